@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Network;
@@ -39,7 +39,7 @@ public sealed record HostedCase
     internal static HostedCase Of(ulong seed, HostedPlan plan) => new()
     {
         Seed = seed,
-        Faults = RunFaults.ListedIn(plan),
+        Faults = plan.Faults,
         Network = plan.Network,
         PowerLoss = plan.PowerLoss,
         HasClockFaults = plan.HasClockFaults,
@@ -52,8 +52,7 @@ public sealed record HostedCase
     internal HostedPlan ApplyTo(HostedPlan plan)
     {
         Network.Validate();
-        string[] known =
-            [.. plan.Machines.Select(static text => text.Split('=')[0]), .. plan.System?.Services.Select(static one => one.Name) ?? []];
+        string[] known = [.. plan.System.Services.SelectMany(static service => SystemPlan.MachinesOf(service).Prepend(service.Name))];
         IEnumerable<string> named =
             Faults.SelectMany(static fault => fault.Machine.Split(HostedFault.Separator).Append(fault.Other).OfType<string>());
         return named.Except(known).FirstOrDefault() is { } unknown

@@ -117,9 +117,9 @@ internal sealed class HostedArguments(TextWriter notes)
             throw new UsageException($"unrecognized command or argument '{unknown}' (see simgraph {HostCommand.Name} --help)");
         }
 
+        string[] machines = parsed.GetRequiredValue(_machines);
         var plan = new HostedPlan
         {
-            Machines = parsed.GetRequiredValue(_machines),
             Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks) || files.Length > 0,
@@ -134,21 +134,21 @@ internal sealed class HostedArguments(TextWriter notes)
         CheckExemptions(plan, parsed.GetValue(_shipped));
         if (files.Length > 0)
         {
-            return plan.Machines.Count > 0 || parsed.GetValue(_shipped)
+            return machines.Length > 0 || parsed.GetValue(_shipped)
                 ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
                 : new HostedScenario(HostedPrograms.Load(files, plan, notes, listsAllNotes)) { Print = print, Warm = warm };
         }
 
         if (parsed.GetValue(_shipped))
         {
-            return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
-                && plan.Calendar == new RunCalendar()
+            return plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
+                && machines is [] && plan.Calendar == new RunCalendar()
                 ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit))
                 : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
         }
 
-        Check(plan);
-        return new HostedScenario(plan) { Print = print, Warm = warm };
+        Check(plan, machines);
+        return new HostedScenario(plan with { Machines = machines }) { Print = print, Warm = warm };
     }
 
     private static void CheckExemptions(HostedPlan plan, bool isShipped)
@@ -166,16 +166,16 @@ internal sealed class HostedArguments(TextWriter notes)
         }
     }
 
-    private static void Check(HostedPlan plan)
+    private static void Check(HostedPlan plan, string[] machines)
     {
-        if (plan.Machines.Count == 0)
+        if (machines.Length == 0)
         {
             throw new UsageException("a Compose file, --machine or --shipped is required");
         }
 
         try
         {
-            string[] names = [.. plan.Machines.Select(static machine => HostedCommandText.Parse(machine).Machine)];
+            string[] names = [.. machines.Select(static machine => HostedCommandText.Parse(machine).Machine)];
             if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
             {
                 throw new UsageException($"--machine: there are two machines '{twice.Key}'");

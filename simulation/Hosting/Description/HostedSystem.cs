@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Hosting.Compose;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Disk;
@@ -74,6 +75,9 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
 
     /// <summary>Messages for the user about what the <see cref="Files"/> contain, but the simulator does differently.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    [JsonInclude]
+    internal SystemRules Rules { get; init; } = new();
 
     /// <summary>Reads Compose files, of which later ones override earlier ones. Nothing is built yet.</summary>
     /// <param name="files">

@@ -34,7 +34,7 @@ internal static partial class FailureDetail
 
     private static string? ServiceIn(string line, HostedPlan plan)
     {
-        IEnumerable<(string Machine, string Service)> machines = plan.System is { } system
+        IEnumerable<(string Machine, string Service)> machines = plan.System is { Rules.ListsMachines: false } system
             ? system.Services.SelectMany(SystemPlan.MachinesOf, static (service, machine) => (machine, service.Name))
             : plan.Machines.Select(static text => text.Split('=')[0]).Select(static machine => (machine, Number.Replace(machine, "N")));
         return Subject.Matches(line)

@@ -29,7 +29,7 @@ internal sealed class HostedTest
         _code = new PlanCode(_types);
         _options = PlanOptions.Of(plan);
         _case = HostedCase.Of(failing.Seed, plan);
-        _files = [.. plan.System?.Files ?? []];
+        _files = [.. plan.System.Files];
 
         // The working folder of a test is not that of the command.
         _machines = [.. _options.Machines.Select(HostedCommandText.Parse)
@@ -38,7 +38,7 @@ internal sealed class HostedTest
     }
 
     /// <summary>Whether the plan comes from Compose files or from a list of machines.</summary>
-    public static bool Supports(HostedPlan plan) => plan.System is not { Files: [] };
+    public static bool Supports(HostedPlan plan) => plan.System is { Files: not [] } or { Rules.ListsMachines: true };
 
     /// <summary>Returns the case as a C# expression.</summary>
     public static string CaseOf(FailingCase failing) =>

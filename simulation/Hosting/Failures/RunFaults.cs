@@ -11,12 +11,7 @@ internal static class RunFaults
     // A fault that an event triggers is counted again under its own kind.
     private const string Triggered = "triggered";
 
-    /// <summary>Returns the faults of a plan, or the recurring faults that a plan without a list implies.</summary>
-    public static IReadOnlyList<HostedFault> ListedIn(HostedPlan plan) => plan.Faults ??
-    [
-        .. plan.Machines.Select(static text => text.Split('=')[0]).Where(plan.Unreliable.Contains)
-            .Select(static machine => HostedFault.Recurring(machine, HostedFaultPlayer.DefaultPauseMax)),
-    ];
+    public static IReadOnlyList<HostedFault> ListedIn(HostedPlan plan) => plan.Faults;
 
     /// <summary>Whether faults strike by chance, so that the plan does not list each of them.</summary>
     public static bool HasChance(HostedPlan plan) =>
@@ -26,7 +21,7 @@ internal static class RunFaults
     /// <summary>Returns the number of listed and scripted faults. If faults also strike by chance, every injection counts.</summary>
     public static long Count(HostedPlan plan, RunResult result)
     {
-        int scripted = plan.System?.Scripts.SelectMany(static script => script.Steps).Count(static step => step.Fault is not null) ?? 0;
+        int scripted = plan.System.Scripts.SelectMany(static script => script.Steps).Count(static step => step.Fault is not null);
         long injected = HasChance(plan) ? InjectedIn(result).Sum(static kind => kind.Value) : 0;
         return Math.Max(ListedIn(plan).Count + scripted, injected);
     }

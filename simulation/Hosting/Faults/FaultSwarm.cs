@@ -22,7 +22,7 @@ internal sealed class FaultSwarm(PlanChoices choices)
     // The last octave of event numbers ends at 131,070.
     private const int Octaves = 16;
 
-    private static readonly TimeSpan ShortestPauseMax = TimeSpan.FromSeconds(5);
+    private const int ShortestPauseMax = 5;
 
     private readonly FaultDraws _draws = new(Profiles.Swarm, choices.Draw);
 

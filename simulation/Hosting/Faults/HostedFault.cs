@@ -42,8 +42,8 @@ public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpa
     public TimeSpan PauseMax { get; init; }
 
     /// <summary>Returns a fault that makes a machine fail in any way, again and again.</summary>
-    internal static HostedFault Recurring(string machine, TimeSpan pauseMax) =>
-        new(Kind: null, machine, DurationMax) { PauseMax = pauseMax };
+    internal static HostedFault Recurring(string machine, int pauseSecondsMax = 10) =>
+        new(Kind: null, machine, DurationMax) { PauseMax = TimeSpan.FromSeconds(pauseSecondsMax) };
 
     /// <summary>Describes the fault as the event log does.</summary>
     public override string ToString() => string.Concat(

@@ -28,10 +28,17 @@ internal sealed class SystemFaultPlayer : IDisposable
 
     public SystemFaultPlayer(HostedPlan plan, World world, TimeProvider clock, SystemMachines machines, SystemCallFaults calls)
     {
-        (_plan, _system, _world, _clock, _machines, _calls) = (plan, plan.System!, world, clock, machines, calls);
+        (_plan, _system, _world, _clock, _machines, _calls) = (plan, plan.System, world, clock, machines, calls);
         _faults = new SystemFaults(_system, world, clock, machines, calls);
         _operator = new OperatorActions(world, clock, machines, _faults);
     }
+
+    /// <summary>A recurring fault is skipped while this returns true.</summary>
+    public required Func<bool> IsSuspended { get; init; }
+
+    private List<Machine> Skewed => _plan.HasClockFaults ? [.. _machines.All] : [];
+
+    public void SkewClocks() => Skewed.ForEach(ClockFaults.Skew);
 
     /// <summary>Plays the scripts of a phase at the same time.</summary>
     /// <param name="phase">Selects the scripts.</param>
@@ -48,7 +55,8 @@ internal sealed class SystemFaultPlayer : IDisposable
     }
 
     /// <summary>Plays the faults of the plan. The task ends soon after <see cref="Heal"/>.</summary>
-    public Task PlayDrawnFaultsAsync() => Task.WhenAll((_plan.Faults ?? []).Select(PlayDrawnAsync));
+    public Task PlayDrawnFaultsAsync() => Task.WhenAll(_plan.Faults.Select(RepeatAsync)
+        .Concat(Skewed.Select(machine => IgnoreCancellationAsync(() => ClockFaults.JumpAsync(machine, _clock, _healed.Token)))));
 
     /// <summary>Ends all faults for good. Scripts continue, but only with the steps of an operator.</summary>
     public void Heal()
@@ -90,9 +98,27 @@ internal sealed class SystemFaultPlayer : IDisposable
         }
     });
 
+    private Task RepeatAsync(HostedFault fault) => fault.PauseMax <= TimeSpan.Zero ? PlayDrawnAsync(fault) : IgnoreCancellationAsync(async () =>
+    {
+        await DelayAsync(fault.From, _healed.Token);
+        while (true)
+        {
+            await DelayAsync(DrawTime(fault.PauseMax), _healed.Token);
+            if (!IsSuspended())
+            {
+                await PlayDrawnAsync(fault with { From = TimeSpan.Zero, Duration = DrawTime(fault.Duration) });
+            }
+        }
+
+        TimeSpan DrawTime(TimeSpan max) => TimeSpan.FromMilliseconds(1 + Draw("hosted.fault.time", fault, max.TotalMilliseconds));
+    });
+
+    private int Draw(string site, HostedFault fault, double bound) =>
+        (int)_world.Choose(_world.Site(site), MachinesOf(fault.Machine.Split(HostedFault.Separator))[0], (uint)Math.Max(1, bound));
+
     private Task PlayDrawnAsync(HostedFault fault) => IgnoreCancellationAsync(async () =>
     {
-        MachineFaultKind kind = fault.Kind ?? MachineFaultKind.Crash;
+        MachineFaultKind kind = fault.Kind ?? RandomMachineFaults.Kinds[Draw("hosted.fault", fault, RandomMachineFaults.Kinds.Count)];
         string[] names = fault.Machine.Split(HostedFault.Separator);
         HostedEvent? after = fault.Event is null ? null : new HostedEvent(fault.Event, names[0]) { Number = fault.Skip + 1 };
         await DelayAsync(fault.From, _healed.Token);

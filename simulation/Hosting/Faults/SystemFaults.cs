@@ -28,6 +28,13 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
     public async Task StopOrKillAsync(Machine machine)
     {
         TimeSpan timeout = machines.ServiceOf(machine).StopTimeout;
+        bool isServer = machines.ReplicaOf(machine).Server is not null;
+        if (!system.Rules.HasContainers && !isServer)
+        {
+            await SystemMachines.StopProcessAsync(machine, timeout);
+            return;
+        }
+
         Incarnation? process = machine.Process;
         await using ITimer timer = clock.CreateTimer(_ => Kill(), null, timeout, Timeout.InfiniteTimeSpan);
         await SystemMachines.StopProcessAsync(machine, timeout + TimeSpan.FromMinutes(1));
@@ -35,7 +42,7 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         void Kill()
         {
             // Redis cancels its shutdown if it cannot save its data.
-            if (process is { IsAlive: true } && (machines.Phase < RunPhase.Healing || machines.ReplicaOf(machine).Server is not null))
+            if (process is { IsAlive: true } && (machines.Phase < RunPhase.Healing || isServer))
             {
                 machine.World.CountFault("kill-after-stop");
                 machine.Crash();
@@ -117,6 +124,7 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         }
 
         Replica replica = machines.ReplicaOf(machine);
+        replica.ShouldRun |= !system.Rules.HasContainers && replica.Exit is not null;
         replica.ShouldRun &= step.Duration is not null || !replica.Service.StartsOnDemand;
         return machines.HoldOff(machine);
     }

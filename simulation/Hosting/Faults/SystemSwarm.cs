@@ -42,21 +42,31 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         new("clocks", 1, [ClockJump, ClockDrift]),
     ];
 
-    private readonly HostedSystem _system = plan.System!;
+    private readonly HostedSystem _system = plan.System;
     private readonly FaultDraws _draws = new(profile, choices.Draw);
 
     // Jobs that end before the workload begins, or begin after it, never meet a random fault.
     private readonly HostedService[] _services =
     [
-        .. plan.System!.Services.Where(service => !service.StartsOnDemand && service.Name != plan.System!.Check
-            && (service.Name == plan.System!.Workload || !plan.System.Services.Any(other => other.Name != plan.System!.Check
+        .. plan.System.Services.Where(service => !service.StartsOnDemand && service.Name != plan.System.Check
+            && (service.Name == plan.System.Workload || !plan.System.Services.Any(other => other.Name != plan.System.Check
                 && SystemPlan.AwaitsCompletion(other, service)))),
     ];
 
     /// <summary>Returns the plan with drawn rates and additional faults.</summary>
     public HostedPlan Draw()
     {
-        IReadOnlyList<HostedFault> given = plan.Faults ?? [];
+        IReadOnlyList<HostedFault> given = plan.Faults;
+        if (_system.Rules.HasShortFaults)
+        {
+            return profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : plan with
+            {
+                Faults = [.. given, .. plan.Unreliable.Select(static machine => HostedFault.Recurring(machine))],
+                HasClockFaults = profile == Profiles.Brutal,
+                Network = profile == Profiles.Performance ? NetworkFaultOptions.None : DrawRates(),
+            };
+        }
+
         if (profile == Profiles.Performance || _system.RandomFaults is [])
         {
             return plan with { Network = NetworkFaultOptions.None, Faults = given };

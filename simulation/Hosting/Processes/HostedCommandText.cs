@@ -13,6 +13,17 @@ internal static class HostedCommandText
     /// <exception cref="FormatException">The text is malformed, or the program does not exist.</exception>
     public static HostedCommand Parse(string text)
     {
+        HostedCommand command = Read(text);
+        string program = Path.GetFullPath(command.Program);
+        return Path.Exists(program)
+            ? command with { Program = program, WorkingFolder = command.WorkingFolder is { } folder ? FolderOf(folder) : null }
+            : throw new FormatException($"there is no program {program}");
+    }
+
+    /// <summary>Leaves the paths as they are written. They need not exist.</summary>
+    /// <exception cref="FormatException">The text is malformed.</exception>
+    public static HostedCommand Read(string text)
+    {
         int equals = text.IndexOf('=', StringComparison.Ordinal);
         if (equals <= 0)
         {
@@ -27,16 +38,11 @@ internal static class HostedCommandText
             throw new FormatException($"'{text}' names no program");
         }
 
-        string program = Path.GetFullPath(words[0]);
-        if (!Path.Exists(program))
-        {
-            throw new FormatException($"there is no program {program}");
-        }
-
-        return new HostedCommand(text[..equals], program, words[1..])
+        return new HostedCommand(text[..equals], words[0], words[1..])
         {
             Variables = [.. variables.Where(static variable => !IsFolder(variable))],
-            WorkingFolder = variables.FindLast(IsFolder) is { } folder ? FolderOf(folder[FolderPrefix.Length..]) : null,
+            WorkingFolder = variables.FindLast(IsFolder) is { } folder
+                ? Path.TrimEndingDirectorySeparator(folder[FolderPrefix.Length..]) : null,
         };
     }
 
@@ -45,17 +51,6 @@ internal static class HostedCommandText
         string[] folder = command.WorkingFolder is null ? [] : [FolderPrefix + command.WorkingFolder];
         string[] words = [.. command.Variables, .. folder, command.Program, .. command.Arguments];
         return $"{command.Machine}={string.Join(' ', words.Select(Quote))}";
-    }
-
-    /// <summary>Replaces the paths of the program and the working folder, which need not exist.</summary>
-    public static string WithPaths(string text, Func<string, string> program, Func<string, string> folder)
-    {
-        int start = text.IndexOf('=', StringComparison.Ordinal) + 1;
-        List<string> words = Split(text[start..]);
-        int variables = words.TakeWhile(IsAssignment).Count();
-        return text[..start] + string.Join(' ', words.Select((word, index) => Quote(
-            index == variables ? program(word)
-            : index < variables && IsFolder(word) ? FolderPrefix + folder(word[FolderPrefix.Length..]) : word)));
     }
 
     /// <summary>Names may contain more than a shell allows, such as the colons and dots of configuration keys.</summary>

@@ -1,5 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -8,17 +10,15 @@ using SimGraph.Simulation.Network;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The configuration of a run of hosted programs.</summary>
-internal sealed record HostedPlan
+internal sealed record HostedPlan : IJsonOnDeserialized
 {
-    /// <summary>
-    /// The machines and their programs, as <see cref="Processes.HostedCommandText"/>. A run ends when the last listed program exits.
-    /// </summary>
-    [KeptInShrinking]
-    public IReadOnlyList<string> Machines { get; init; } = [];
+    private IReadOnlyList<HostedFault>? _faults;
 
-    /// <summary>The services that the machines belong to; null if the machines were listed one by one.</summary>
+    /// <summary>The <see cref="System"/> as a <see cref="MachineList"/>. Setting it replaces the system.</summary>
+    /// <exception cref="FormatException">A text is malformed.</exception>
     [KeptInShrinking]
-    public HostedSystem? System { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWriting)]
+    public IReadOnlyList<string> Machines { get => MachineList.Of(System); init => System = MachineList.ToSystem(value); }
 
     /// <summary>The current folder of the command that drew the plan. A replay in another folder moves the paths accordingly.</summary>
     [KeptInShrinking]
@@ -34,8 +34,9 @@ internal sealed record HostedPlan
     /// <summary>Names of the machines that may fail and recover.</summary>
     public IReadOnlyList<string> Unreliable { get; init; } = [];
 
-    /// <summary>The faults that times and events trigger. If null, each <see cref="Unreliable"/> machine fails every few seconds.</summary>
-    public IReadOnlyList<HostedFault>? Faults { get; init; }
+    /// <summary>The faults that times and events trigger.</summary>
+    [AllowNull]
+    public IReadOnlyList<HostedFault> Faults { get => _faults ?? []; init => _faults = value; }
 
     /// <summary>What a power loss does to unflushed writes.</summary>
     [KeptInShrinking]
@@ -44,10 +45,6 @@ internal sealed record HostedPlan
     /// <summary>Whether all programs are signaled to stop at the end of the run, and checked for leaks.</summary>
     [KeptInShrinking]
     public bool ChecksLeaks { get; init; }
-
-    /// <summary>Names of the machines that <see cref="ChecksLeaks"/> stops but does not check.</summary>
-    [KeptInShrinking]
-    public IReadOnlyList<string> MayLeak { get; init; } = [];
 
     /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Processes.Leftover.Matches"/>.</summary>
     [KeptInShrinking]
@@ -84,6 +81,14 @@ internal sealed record HostedPlan
 
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
 
-    /// <summary>The tests that run in place of the <c>Main</c> of the only machine, or null. Recordings and listings omit it.</summary>
+    /// <summary>What runs. Listings omit it. Older recordings have <see cref="Machines"/>, followed by null here.</summary>
+    [JsonInclude]
+    internal HostedSystem System { get; init => field = value ?? field; } = MachineList.ToSystem([]);
+
+    /// <summary>The tests that run in place of the <c>Main</c> of the workload, or null. Recordings and listings omit it.</summary>
     internal Suites.TestRun? Test { get; init; }
+
+    // Older recordings of machines imply their recurring faults.
+    void IJsonOnDeserialized.OnDeserialized() =>
+        _faults ??= System.Rules.ListsMachines ? [.. Unreliable.Select(static machine => HostedFault.Recurring(machine))] : [];
 }

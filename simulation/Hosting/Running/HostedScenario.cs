@@ -15,7 +15,6 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -133,7 +132,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
         WarmPool? pool = isOfCampaign || isVariant ? Warm : null;
-        if (pool is not null || plan.System is not null)
+        if (pool is not null || plan.System.Rules.HasContainers)
         {
             launcher.Precompile(request.Abort);
         }
@@ -187,7 +186,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {
         HostedPlan plan = plans[plans.Count == 1 ? 0 : choices.Draw("system", plans.Count)];
-        return DrawFaults(plan, choices, profile) with
+        return new SystemSwarm(plan, choices, profile).Draw() with
         {
             Folder = plan.Folder ?? Environment.CurrentDirectory,
             Calendar = DrawCalendar(plan, choices, profile),
@@ -195,28 +194,13 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         };
     }
 
-    private static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
-    {
-        HasClockFaults = profile == Profiles.Brutal,
-        Network = profile switch
-        {
-            Profiles.Performance => NetworkFaultOptions.None,
-            Profiles.Brutal => NetworkFaultOptions.Brutal,
-            _ => NetworkFaultOptions.Lite,
-        },
-    };
-
     // The description of a system is long, and its variables may be secret.
     private static IReadOnlyList<KeyValuePair<string, string>> List(HostedPlan plan)
     {
         IReadOnlyList<KeyValuePair<string, string>> options =
-            PlanListing.Of(plan with { Folder = null, System = null, Machines = plan.System is null ? plan.Machines : [] });
-        return plan.System?.Name is { } name ? [new(nameof(plan.System), name), .. options] : options;
+            PlanListing.Of(plan with { Folder = null, Machines = plan.System.Rules.ListsMachines ? plan.Machines : [] });
+        return plan.System.Name is { } name ? [new(nameof(plan.System), name), .. options] : options;
     }
-
-    private static HostedPlan DrawFaults(HostedPlan plan, PlanChoices choices, string profile) =>
-        plan.System is not null ? new SystemSwarm(plan, choices, profile).Draw()
-        : profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : WithProfile(plan, profile);
 
     private RunCalendar DrawCalendar(HostedPlan plan, PlanChoices choices, string profile)
     {
@@ -226,7 +210,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             DateTimeOffset.UtcNow);
 
         // Most systems are healthy within milliseconds.
-        TimeSpan workloadStart = plan.System is null ? HostedRun.BetweenStarts * (plan.Machines.Count - 1) : TimeSpan.Zero;
+        TimeSpan workloadStart = (plan.System.Rules.StartInterval ?? TimeSpan.Zero) * (plan.System.Services.Count - 1);
         return plan.Calendar.Draw(choices, profile, workloadStart, _certificates);
     }
 

@@ -31,7 +31,7 @@ internal sealed class NativeMachines(HostedPlan plan)
         string folder = command.WorkingFolder ?? Environment.CurrentDirectory;
         var native = new NativeCommand(command.Program, command.Arguments, environment, folder) { StopSignal = command.StopSignal };
         _programs.RemoveAll(static program => !program.IsAlive);
-        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Parse)
+        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
             .All(static other => ProgramFiles.IsNative(other.Program));
         _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
         return _programs[^1];

@@ -6,10 +6,11 @@ namespace SimGraph.Hosting.Running;
 /// <summary>Recovers from a plan what the user has asked for, beyond what its system says.</summary>
 internal static class PlanOptions
 {
-    /// <summary>Returns the options from which <see cref="SystemPlan.Of"/> made the plan, or the plan if it has no system.</summary>
+    /// <summary>Returns the options from which <see cref="SystemPlan.Of"/> made the plan, or the plan if it lists machines.</summary>
     public static HostedPlan Of(HostedPlan plan)
     {
-        if (plan.System is not { } system)
+        HostedSystem system = plan.System;
+        if (system.Rules.ListsMachines)
         {
             return plan;
         }
@@ -43,7 +44,7 @@ internal static class PlanOptions
         return string.Join(
             ' ',
             [
-                .. (plan.System?.Files ?? []).Select(ToArgument),
+                .. plan.System.Files.Select(ToArgument),
                 .. options.Machines.Select(static machine => $"--machine {Quote(machine)}"),
                 .. options.Unreliable.Select(static name => $"--unreliable {name}"),
                 .. options.AllowedCalls.Select(static name => $"--allow '{name}'"),

@@ -7,12 +7,12 @@ namespace SimGraph.Hosting.Running;
 internal static class PlanPaths
 {
     /// <summary>Returns the command of each machine, followed by those that upgrades and scripts start.</summary>
-    public static IEnumerable<string> CommandsOf(HostedPlan plan) => plan.System is not { } system ? plan.Machines :
+    public static IEnumerable<string> CommandsOf(HostedPlan plan) =>
     [
         .. plan.Machines,
-        .. system.Services.Where(static service => service.Upgrade is not null)
+        .. plan.System.Services.Where(static service => service.Upgrade is not null)
             .Select(static service => HostedCommandText.Format(service.Upgrade!.ToCommand($"{service.Name}.upgrade"))),
-        .. system.Scripts.SelectMany(static script => script.Steps).Where(static step => step.Program is not null)
+        .. plan.System.Scripts.SelectMany(static script => script.Steps).Where(static step => step.Program is not null)
             .Select(static step => HostedCommandText.Format(step.Program!.ToCommand($"{string.Join('+', step.Targets)}.script"))),
     ];
 
@@ -36,12 +36,11 @@ internal static class PlanPaths
 
         return plan with
         {
-            Machines = [.. plan.Machines.Select(machine => HostedCommandText.WithPaths(machine, program, other))],
-            System = plan.System is not { } system ? null : system with
+            System = plan.System with
             {
-                Services = [.. system.Services.Select(OfService)],
-                Scripts = [.. system.Scripts.Select(OfScript)],
-                Files = [.. system.Files.Select(other)],
+                Services = [.. plan.System.Services.Select(OfService)],
+                Scripts = [.. plan.System.Scripts.Select(OfScript)],
+                Files = [.. plan.System.Files.Select(other)],
             },
         };
     }
@@ -59,7 +58,7 @@ internal static class PlanPaths
         }
 
         string Moved(string path) => Path.IsPathRooted(path) ? Path.GetFullPath(Path.GetRelativePath(recorded, path), folder) : path;
-        List<string> needed = [.. plan.System?.Files ?? []];
+        List<string> needed = [.. plan.System.Files];
         Replace(plan, Collect, static path => path);
         needed.RemoveAll(path => PresetServices.Of(plan).Any(service => service.Program.Path == path));
         bool isClone = needed.TrueForAll(path => Path.Exists(Moved(path)));

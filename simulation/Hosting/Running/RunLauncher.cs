@@ -53,7 +53,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         using RunProcess process = Start(request);
 
         // Services restart often, and compiling their code again would take half of the run.
-        return run(process, request with { IsWarm = request.IsWarm || request.Plan.System is not null });
+        return run(process, request with { IsWarm = request.IsWarm || request.Plan.System.Rules.HasContainers });
     }
 
     public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));
@@ -69,13 +69,13 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        foreach (string name in request.Plan.System is null ? [] : info.Environment.Keys.Except(MachineVariables).ToArray())
+        foreach (string name in request.Plan.System.Rules.HasContainers ? info.Environment.Keys.Except(MachineVariables).ToArray() : [])
         {
             info.Environment.Remove(name);
         }
 
         info.Environment["DOTNET_PROCESSOR_COUNT"] =
-            (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
+            (request.Plan.System.Services.Sum(static one => one.Replicas) + SpareProcessors).ToString(CultureInfo.InvariantCulture);
 
         // The runtime's own behavior must not depend on the speed of the machine.
         info.Environment["DOTNET_TieredPGO"] = "0";

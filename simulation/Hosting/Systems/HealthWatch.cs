@@ -70,7 +70,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
 
     private string? FindProblem(HealthCheck? check)
     {
-        if (replica.HasEnded || replica.HasCompleted)
+        if (replica.HasEnded || replica.HasCompleted || phase() == RunPhase.Stop)
         {
             return null;
         }

@@ -18,7 +18,7 @@ internal sealed class ServiceNames(SystemMachines machines)
         uint[] addresses =
         [
             .. machines.Replicas
-                .Where(replica => replica.Machine.IsOn && (IsName(replica.Machine.Name)
+                .Where(replica => (replica.Machine.IsOn || !machines.System.Rules.HasContainers) && (IsName(replica.Machine.Name)
                     || (!replica.IsCopy && (IsName(replica.Service.Name) || replica.Service.Aliases.Any(IsName)))))
                 .Select(static replica => MachineAddresses.Of(replica.Machine)),
         ];

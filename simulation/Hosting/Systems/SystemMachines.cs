@@ -12,14 +12,14 @@ namespace SimGraph.Hosting.Systems;
 internal sealed class SystemMachines
 {
     /// <summary>The monotonic clock behaves like CLOCK_MONOTONIC of Linux.</summary>
-    public static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
+    private static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
 
-    private readonly HostedSystem _system;
     private readonly World _world;
     private readonly TimeProvider _clock;
     private readonly TaskScope _restarts;
     private readonly Func<Machine, HostedCommand, Incarnation> _boot;
-    private readonly List<Replica> _replicas;
+    private readonly List<Replica> _replicas = [];
+    private readonly List<Machine> _all = [];
     private TaskCompletionSource _changed = new();
 
     /// <param name="system">A valid system whose programs are assemblies.</param>
@@ -30,17 +30,18 @@ internal sealed class SystemMachines
     public SystemMachines(
         HostedSystem system, World world, TimeProvider clock, TaskScope restarts, Func<Machine, HostedCommand, Incarnation> boot)
     {
-        (_system, _world, _clock, _restarts, _boot) = (system, world, clock, restarts, boot);
-        _replicas =
-        [
-            .. SystemPlan.InMachineOrder(system)
-                .SelectMany(SystemPlan.MachinesOf, (service, name) => new Replica(service, world.AddMachine(name, Options))),
-        ];
-        All = [.. _replicas.Select(static replica => replica.Machine)];
+        (System, _world, _clock, _restarts, _boot) = (system, world, clock, restarts, boot);
+        foreach (HostedService service in SystemPlan.InMachineOrder(system))
+        {
+            AddReplicas(service);
+        }
     }
 
-    /// <summary>The machines of all services, in the order of <see cref="Running.HostedPlan.Machines"/>.</summary>
-    public IReadOnlyList<Machine> All { get; }
+    /// <summary>The system, including the services that were added during the run.</summary>
+    public HostedSystem System { get; private set; }
+
+    /// <summary>The machines of all services. The list grows with <see cref="Add"/>.</summary>
+    public IReadOnlyList<Machine> All => _all;
 
     /// <summary>Includes the copies.</summary>
     public IReadOnlyList<Replica> Replicas => _replicas;
@@ -54,6 +55,20 @@ internal sealed class SystemMachines
     public Replica ReplicaOf(Machine machine) => _replicas.First(replica => replica.Machine == machine);
 
     public HostedService ServiceOf(Machine machine) => ReplicaOf(machine).Service;
+
+    /// <summary>
+    /// Adds a service during the run, and returns its machines, which are off until <see cref="Start"/>. They are named, restarted, healed
+    /// and stopped like the others.
+    /// </summary>
+    /// <param name="service">A service whose program is built. The server of a preset needs its prepared variables and volumes.</param>
+    /// <exception cref="InvalidSystemException">The service is invalid, its name is taken, or there are too many machines.</exception>
+    public IReadOnlyList<Machine> Add(HostedService service)
+    {
+        SystemValidation.CheckAdded(System, service);
+        System = System with { Services = [.. System.Services, service] };
+        AddReplicas(service);
+        return Of(service.Name);
+    }
 
     /// <summary>
     /// Kills the running program, if any, and starts a program that later restarts also use. A held machine starts when it is released.
@@ -168,12 +183,7 @@ internal sealed class SystemMachines
     {
         Replica first = ReplicaOf(original);
         string name = $"{original.Name}-copy{_replicas.Count - All.Count + 1}";
-        var copy = new Replica(first.Service, _world.AddMachine(name, Options with { SharesDiskOf = original }))
-        {
-            IsCopy = true,
-            Volumes = first.Volumes,
-        };
-        _replicas.Add(copy);
+        Replica copy = AddMachine(first.Service, name, first);
         Boot(copy, first.Program);
         return copy.Machine;
     }
@@ -213,7 +223,7 @@ internal sealed class SystemMachines
         if (replica.ShouldRun && !replica.Machine.Process!.StopRequest.IsCancellationRequested)
         {
             replica.HasCompleted |= exit.Code == 0 && !isTolerated;
-            replica.ShouldRun = isTolerated || SystemPlan.Restarts(_system, replica.Service, exit.Code);
+            replica.ShouldRun = isTolerated || SystemPlan.Restarts(System, replica.Service, exit.Code);
             if (replica.ShouldRun && Phase != RunPhase.Stop)
             {
                 TimeSpan delay = replica.NextRestartDelay();
@@ -222,6 +232,17 @@ internal sealed class SystemMachines
         }
 
         Notify();
+    }
+
+    private void AddReplicas(HostedService service) =>
+        _all.AddRange(SystemPlan.MachinesOf(service).Select(name => AddMachine(service, name, original: null).Machine));
+
+    private Replica AddMachine(HostedService service, string name, Replica? original)
+    {
+        Machine machine = _world.AddMachine(name, Options with { SharesDiskOf = original?.Machine });
+        machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = System.PowerLoss ?? default };
+        _replicas.Add(original is null ? new(service, machine) : new(service, machine) { IsCopy = true, Volumes = original.Volumes });
+        return _replicas[^1];
     }
 
     private async Task RestartAsync(Replica replica, HostedExit exit, TimeSpan delay, CancellationToken cancellationToken)
@@ -251,7 +272,8 @@ internal sealed class SystemMachines
             command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder == service.ImageFolder ? own : folder };
         }
 
-        return _boot(replica.Machine, command with { Variables = [$"HOSTNAME={name}", .. command.Variables] });
+        string[] ofEngine = System.Rules.HasContainers ? [$"HOSTNAME={name}"] : [];
+        return _boot(replica.Machine, command with { Variables = [.. ofEngine, .. command.Variables] });
     }
 
     private void Notify()

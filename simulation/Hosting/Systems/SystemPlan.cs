@@ -75,11 +75,8 @@ internal static class SystemPlan
         HostedPlan plan = options with
         {
             System = system,
-            Machines =
-                [.. services.SelectMany(MachinesOf, static (service, name) => HostedCommandText.Format(service.Program.ToCommand(name)))],
             Unreliable =
                 [.. services.Where(service => service.IsUnreliable || options.Unreliable.Contains(service.Name)).SelectMany(MachinesOf)],
-            MayLeak = [.. services.Where(static service => service.MayLeak).SelectMany(MachinesOf)],
             Calendar = calendar with
             {
                 ChosenStart = options.Calendar.ChosenStart ?? calendar.ChosenStart,

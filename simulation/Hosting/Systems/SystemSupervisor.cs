@@ -7,6 +7,7 @@ using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
@@ -24,7 +25,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     private readonly IProgramOutput _output;
     private readonly SystemFaultPlayer _faults;
     private readonly TaskScope _restarts;
-    private readonly SystemMachines _machines;
+    private readonly TimeProvider _clock;
     private readonly ExitRules _exits;
     private TimeSpan _phaseBegan;
 
@@ -32,66 +33,63 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         HostedPlan plan, World world, IPlatform harness, RunVerdicts verdicts, SystemCallFaults calls, IProgramOutput output,
         Func<Machine, HostedCommand, Incarnation> boot)
     {
-        (_plan, _system, _world, _output) = (plan, plan.System!, world, output);
+        (_plan, _system, _world, _clock, _output) = (plan, plan.System, world, harness.Clock, output);
         _restarts = new TaskScope(harness.Tasks, "restart");
-        _machines = new SystemMachines(_system, world, harness.Clock, _restarts, boot);
-        _exits = new ExitRules(_system, _machines, verdicts);
-        _faults = new SystemFaultPlayer(plan, world, harness.Clock, _machines, calls);
-        Names = new ServiceNames(_machines);
+        Machines = new SystemMachines(_system with { PowerLoss = _system.PowerLoss ?? plan.PowerLoss }, world, _clock, _restarts, boot);
+        _exits = new ExitRules(_system, Machines, verdicts);
+        _faults = new SystemFaultPlayer(plan, world, _clock, Machines, calls) { IsSuspended = verdicts.IsWorkloadStalled };
+        Names = new ServiceNames(Machines);
     }
 
     public ServiceNames Names { get; }
 
+    public SystemMachines Machines { get; }
+
+    private bool ShowsPhases => !_system.Rules.EndsWithWorkload;
+
     public async Task RunAsync()
     {
         _world.Network.FaultOptions = NetworkFaultOptions.None;
-        foreach (Machine machine in _machines.All)
-        {
-            machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = _system.PowerLoss ?? _plan.PowerLoss };
-        }
-
+        _faults.SkewClocks();
         await PlayAloneAsync(RunPhase.Setup, ScriptPhase.Setup, CancellationToken.None);
         Enter(RunPhase.Start);
-        await Task.WhenAll(_system.Services.Where(service => !service.StartsOnDemand && !SystemPlan.IsTest(_system, service))
-            .Select(StartServiceAsync));
+        await StartServicesAsync();
         await RunWorkloadAsync();
-        if (_system.Check is { } check)
+        if (_system is { Check: { } check, Rules.EndsWithWorkload: false })
         {
             Enter(RunPhase.Check);
             await RunCheckAsync(_system.Services.First(service => service.Name == check));
         }
 
         Enter(RunPhase.Stop);
-        foreach (HostedService service in SystemPlan.InStartOrder(_system).Reverse())
+        foreach (HostedService service in _plan.ChecksLeaks ? SystemPlan.InStartOrder(Machines.System).Reverse() : [])
         {
-            await Task.WhenAll(_machines.Of(service.Name).Select(machine => _machines.StopAsync(machine)));
+            await Task.WhenAll(Machines.Of(service.Name).Select(machine => Machines.StopAsync(machine)));
         }
     }
 
-    public MachineVolumes VolumesOf(Machine machine) => _machines.ReplicaOf(machine).Volumes;
-
     /// <summary>Returns where a new process of a machine prints. The forbidden output does not apply to the servers of presets.</summary>
     public IProgramOutput OutputOf(Machine machine) =>
-        _machines.ReplicaOf(machine).Server?.Watch(_output) ?? new OutputCheck(_world, _system.ForbiddenOutput, _output);
+        Machines.ReplicaOf(machine).Server?.Watch(_output) ?? new OutputCheck(_world, _system.ForbiddenOutput, _output);
 
-    public void OnStart(MachineProgram process) => _machines.ReplicaOf(process.Machine).OnStart(process);
+    public void OnStart(MachineProgram process) => Machines.ReplicaOf(process.Machine).OnStart(process);
 
     /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>
     public bool OnExit(MachineProgram process, HostedExit exit)
     {
-        Replica replica = _machines.ReplicaOf(process.Machine);
+        Replica replica = Machines.ReplicaOf(process.Machine);
         bool isAwaited = replica.Awaited == process.Machine.Process;
         bool isTolerated = !isAwaited && _exits.Tolerates(replica, process, exit);
-        _machines.OnExit(replica, exit, isTolerated);
+        Machines.OnExit(replica, exit, isTolerated);
         return isTolerated || (isAwaited ? exit.Failure is null : _exits.JudgeServer(replica, process, exit));
     }
 
     /// <summary>Adds the phase to the message of a violation.</summary>
-    public RunResult Explain(RunResult result) => result.Violation is not { } violation ? result : result with
+    public RunResult Explain(RunResult result) => !ShowsPhases || result.Violation is not { } violation ? result : result with
     {
         Violation = violation with
         {
-            Message = $"{violation.Message}\nThe run was in its {NameOf(_machines.Phase)} phase, since {FaultLog.Seconds(_phaseBegan)}.",
+            Message = $"{violation.Message}\nThe run was in its {NameOf(Machines.Phase)} phase, since {FaultLog.Seconds(_phaseBegan)}.",
         },
     };
 
@@ -108,8 +106,8 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         // A violation halts the run only after the current step.
         if (_world.Violation is null)
         {
-            (_machines.Phase, _phaseBegan) = (phase, _world.Now);
-            if (_world.Trace.IsRecording)
+            (Machines.Phase, _phaseBegan) = (phase, _world.Now);
+            if (ShowsPhases && _world.Trace.IsRecording)
             {
                 _world.Trace.Note(null, "phase", NameOf(phase));
             }
@@ -125,18 +123,35 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         }
     }
 
+    private async Task StartServicesAsync()
+    {
+        IEnumerable<HostedService> services = _system.Services.Where(one => !one.StartsOnDemand && !SystemPlan.IsTest(_system, one));
+        if (_system.Rules.StartInterval is not { } interval)
+        {
+            await Task.WhenAll(services.Select(StartServiceAsync));
+            return;
+        }
+
+        _world.Network.FaultOptions = _plan.Network;
+        foreach (HostedService service in services)
+        {
+            StartReplicas(service.Name);
+            await _clock.DelayAsync(interval, CancellationToken.None);
+        }
+    }
+
     private async Task StartServiceAsync(HostedService service)
     {
-        await _machines.WaitUntilAsync(() => service.DependsOn.All(IsMet));
+        await Machines.WaitUntilAsync(() => service.DependsOn.All(IsMet));
         StartReplicas(service.Name);
-        await Task.WhenAll(_machines.Of(service.Name).Select(async machine =>
+        await Task.WhenAll(Machines.Of(service.Name).Select(async machine =>
         {
-            Replica replica = _machines.ReplicaOf(machine);
+            Replica replica = Machines.ReplicaOf(machine);
             if (!_system.Services.Any(other => other.Name != _system.Check && SystemPlan.AwaitsCompletion(other, service)))
             {
-                await _machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None);
+                await Machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None);
             }
-            else if (!await _machines.WaitUntilAsync(() => replica.HasCompleted, HangWatch.HangTime))
+            else if (!await Machines.WaitUntilAsync(() => replica.HasCompleted, HangWatch.HangTime))
             {
                 _world.Fail(
                     ViolationClass.Liveness, Incomplete,
@@ -148,32 +163,38 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     private async Task RunWorkloadAsync()
     {
-        IReadOnlyList<Machine> workload = _machines.Of(_system.Workload);
+        IReadOnlyList<Machine> workload = Machines.Of(_system.Workload);
         using var abandon = new CancellationTokenSource();
         StartReplicas(_system.Workload);
+        Task exited = _system.Rules.EndsWithWorkload ? workload[0].Process!.Exited
+            : Machines.WaitUntilAsync(() => HasEnded(_system.Workload));
         Task ended = AbandonAtEndAsync();
         await PlayAloneAsync(RunPhase.Incident, ScriptPhase.Incident, abandon.Token);
         Enter(RunPhase.Workload);
         _world.Network.FaultOptions = _plan.Network;
         Task faults = Task.WhenAll(_faults.PlayScriptsAsync(ScriptPhase.Faults, abandon.Token), _faults.PlayDrawnFaultsAsync());
-        await _machines.WaitUntilAsync(() => HasEnded(_system.Workload), _system.FaultTime);
-        Enter(RunPhase.Healing);
+        await (_system.FaultTime is { } time ? Machines.WaitUntilAsync(() => HasEnded(_system.Workload), time) : ended);
+
+        // In the stop phase, no machine recovers, and none has to be healthy.
+        Enter(_system.Rules.EndsWithWorkload && exited.IsCompleted ? RunPhase.Stop : RunPhase.Healing);
         abandon.Cancel();
         _faults.Heal();
         _world.HealAll();
-        _machines.RecoverAll();
+        Machines.RecoverAll();
 
         // Upgrades and the jobs of scripts may need a healthy system to finish.
         await faults;
         _faults.ReportSkippedSteps(_output);
-        await Task.WhenAll(_machines.All.Except(workload)
-            .Select(machine => _machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None)));
-        await Task.WhenAll(workload.Select(machine => _machines.StopAsync(machine)));
+        await Task.WhenAll(Machines.All.Except(workload)
+            .Select(machine => Machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None)));
+        await Task.WhenAll(workload.Select(machine => Machines.StopAsync(machine)));
         await ended;
 
         async Task AbandonAtEndAsync()
         {
-            await _machines.WaitUntilAsync(() => HasEnded(_system.Workload));
+            // A fault that ends the workload takes its full effect first.
+            await exited;
+            await Task.Yield();
             abandon.Cancel();
         }
     }
@@ -182,7 +203,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     {
         string limit = string.Create(CultureInfo.InvariantCulture, $"{_system.CheckTimeout.TotalSeconds:0.###} virtual seconds");
         ServiceDependency[] dependencies = [.. check.DependsOn.Where(dependency => dependency.Service != _system.Workload)];
-        if (!await _machines.WaitUntilAsync(() => dependencies.All(IsMet), _system.CheckTimeout))
+        if (!await Machines.WaitUntilAsync(() => dependencies.All(IsMet), _system.CheckTimeout))
         {
             string missing = dependencies.First(dependency => !IsMet(dependency)).Service;
             _world.Fail(ViolationClass.Liveness, Incomplete, $"the check {check.Name} has been waiting for {missing} for {limit}");
@@ -190,7 +211,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         }
 
         StartReplicas(check.Name);
-        if (!await _machines.WaitUntilAsync(() => HasEnded(check.Name), _system.CheckTimeout))
+        if (!await Machines.WaitUntilAsync(() => HasEnded(check.Name), _system.CheckTimeout))
         {
             _world.Fail(ViolationClass.Liveness, CheckTimeout, $"the check {check.Name} has not ended within {limit}");
         }
@@ -199,15 +220,15 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     // A setup script may have started a replica already.
     private void StartReplicas(string service)
     {
-        foreach (Machine machine in _machines.Of(service).Where(static machine => !machine.IsOn))
+        foreach (Machine machine in Machines.Of(service).Where(static machine => !machine.IsOn))
         {
-            _machines.Start(machine);
+            Machines.Start(machine);
         }
     }
 
-    private bool HasEnded(string service) => _machines.Of(service).All(machine => _machines.ReplicaOf(machine).HasEnded);
+    private bool HasEnded(string service) => Machines.Of(service).All(machine => Machines.ReplicaOf(machine).HasEnded);
 
-    private bool IsMet(ServiceDependency dependency) => _machines.Of(dependency.Service).Select(_machines.ReplicaOf).All(replica =>
+    private bool IsMet(ServiceDependency dependency) => Machines.Of(dependency.Service).Select(Machines.ReplicaOf).All(replica =>
         replica.HasCompleted || dependency.Condition switch
         {
             ServiceCondition.Started => replica.ShouldRun || replica.HasBeenHealthy,

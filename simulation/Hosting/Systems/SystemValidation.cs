@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Presets;
+using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Systems;
 
@@ -20,11 +21,7 @@ internal static class SystemValidation
             CheckService(service);
         }
 
-        long machines = system.Services.Sum(static service => (long)service.Replicas);
-        Require(
-            machines <= MachinesMax, null, nameof(system.Services),
-            $"the system has {machines} machines, but at most {MachinesMax} can run");
-        CheckNames(system);
+        CheckMachines(system);
         CheckRole(system, system.Workload, nameof(system.Workload), "workload");
         if (system.Check is { } check)
         {
@@ -49,6 +46,14 @@ internal static class SystemValidation
         }
 
         _ = SystemPlan.InStartOrder(system);
+    }
+
+    /// <summary>Checks a service that joins a running system.</summary>
+    /// <exception cref="InvalidSystemException">The service has a problem, or does not fit into the system.</exception>
+    public static void CheckAdded(HostedSystem system, HostedService service)
+    {
+        CheckService(service);
+        CheckMachines(system with { Services = [.. system.Services, service] });
     }
 
     private static void CheckService(HostedService service)
@@ -78,6 +83,8 @@ internal static class SystemValidation
         Require(
             IsFullPath(service.WorkingFolder ?? "/"), name, nameof(service.WorkingFolder),
             $"the working folder of '{name}' is not a full path");
+        string? variable = service.Program.Environment.Keys.FirstOrDefault(static key => !HostedCommandText.IsVariableName(key));
+        Require(variable is null, name, nameof(service.Program), $"'{variable}' is not a valid name of an environment variable");
         foreach (ServiceVolume volume in service.Volumes)
         {
             CheckVolume(name, volume);
@@ -135,8 +142,12 @@ internal static class SystemValidation
     }
 
     // Several services may share an alias, but a machine needs a name of its own.
-    private static void CheckNames(HostedSystem system)
+    private static void CheckMachines(HostedSystem system)
     {
+        long machines = system.Services.Sum(static service => (long)service.Replicas);
+        Require(
+            machines <= MachinesMax, null, nameof(system.Services),
+            $"the system has {machines} machines, but at most {MachinesMax} can run");
         var owners = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (HostedService service in system.Services)
         {

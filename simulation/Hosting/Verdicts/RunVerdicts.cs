@@ -20,7 +20,7 @@ internal sealed class RunVerdicts
     private readonly NativeMachines _natives;
     private readonly ThreadControl _threads;
 
-    // The machines whose programs are expected to end: the last one, or the workload and the check of a system.
+    // The machines whose programs are expected to end: the workload and the check.
     private readonly string[] _workload;
     private readonly FaultLog _faults;
     private readonly HangWatch _hangs;
@@ -38,8 +38,7 @@ internal sealed class RunVerdicts
         ParentChannel parent)
     {
         (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
-        _workload = _plan.System is not { } system ? [HostedCommandText.Parse(_plan.Machines[^1]).Machine]
-            : [.. system.Services.Where(service => SystemPlan.IsTest(system, service)).SelectMany(SystemPlan.MachinesOf)];
+        _workload = [.. _plan.System.Services.Where(service => SystemPlan.IsTest(_plan.System, service)).SelectMany(SystemPlan.MachinesOf)];
         world.Trace.Observer = _faults = new FaultLog(world, CheckProgress);
         _hangs = new HangWatch(world, processes, natives, _workload);
         _limits = RunWatchdog.Watch(
@@ -185,7 +184,7 @@ internal sealed class RunVerdicts
     private void JudgeExceptions(HostedProcess process)
     {
         ProcessActivity activity = process.Activity;
-        if (_plan.System is not null && activity.Rethrown.Exists(EscapedException.Fits))
+        if (activity.Rethrown.Exists(EscapedException.Fits))
         {
             process.OnError();
         }

@@ -59,7 +59,7 @@ public sealed class HostedFaultTests(PatchingFixture fixture)
         };
         RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);
-        Assert.Equal(["triggered"], result.Faults.Keys);
+        Assert.Equal(["lose-in-flight"], result.Faults.Keys);
     }
 
     [Theory]

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
@@ -192,7 +193,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     [Fact]
     public void Machine_faults_pause_while_the_workload_is_stalled()
     {
-        HostedPlan plan = Plan("other=sleep 600", "me=hang") with { Unreliable = ["other"] };
+        HostedPlan plan = Plan("other=sleep 600", "me=hang") with { Faults = [HostedFault.Recurring("other")] };
         RunResult result = Run(plan with { Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) });
         AssertViolation(result, HostedChecks.Hang, "waits for a SemaphoreSlim");
         Assert.InRange(result.Faults.Values.Sum(), 1, 30);
