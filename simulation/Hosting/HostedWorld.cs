@@ -10,6 +10,7 @@ using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
@@ -180,6 +181,7 @@ public sealed class HostedWorld
             Seeds = seeds,
             Jobs = jobs,
             RunTimeMax = TimeSpan.MaxValue,
+            Sweeps = Sweep.PlannerFor(scenario, Profile),
         });
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
@@ -203,11 +205,15 @@ public sealed class HostedWorld
         if (report.Violations is [var first, ..])
         {
             // The exception has the output of the original run, also if its message shows a smaller one.
-            (string output, ShownFailure? original) = await ObserveAsync(first.FirstSeed, given: null, hasFailed: true, cancellationToken);
-            var found = FoundFailure.Of(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
-            ShownFailure shown = await Task.Run(
-                () => analysis.ShowShrunk(found) ?? (original is null ? analysis.ShowViolation(found) : analysis.WithPage(original, found)),
-                CancellationToken.None);
+            (string output, ShownFailure? original) = await ObserveAsync(first.FirstSeed, given: null, first.Case, cancellationToken);
+            ShownFailure Show()
+            {
+                FoundFailure found = analysis.Keep(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
+                return !first.Case.IsPlain ? analysis.Show(found)
+                    : analysis.ShowShrunk(found) ?? (original is null ? analysis.ShowViolation(found) : analysis.WithPage(original, found));
+            }
+
+            ShownFailure shown = await Task.Run(Show, CancellationToken.None);
             throw new HostedViolationException(shown, first.FirstSeed, output);
         }
     }
@@ -228,13 +234,14 @@ public sealed class HostedWorld
 
     private async Task<string> RunOnceAsync(ulong seed, HostedCase? given, CancellationToken cancellationToken)
     {
-        (string output, ShownFailure? failure) = await ObserveAsync(seed, given, hasFailed: false, cancellationToken);
+        (string output, ShownFailure? failure) = await ObserveAsync(seed, given, failed: null, cancellationToken);
         return failure is null ? output : throw new HostedViolationException(failure, seed, output);
     }
 
     private async Task<(string Output, ShownFailure? Failure)> ObserveAsync(
-        ulong seed, HostedCase? given, bool hasFailed, CancellationToken cancellationToken)
+        ulong seed, HostedCase? given, RunCase? failed, CancellationToken cancellationToken)
     {
+        bool hasFailed = failed is not null;
         Platform.Require();
         var output = new StringBuilder();
         HostedScenario scenario = CreateScenario(line => output.AppendLine(line));
@@ -242,7 +249,7 @@ public sealed class HostedWorld
         var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, Profile, seed));
         ScenarioRequest request =
             capture.Attach(new ScenarioRequest { Seed = seed, Profile = Profile, CaptureStacks = hasFailed, Abort = cancellationToken });
-        var drawn = (HostedPlan)scenario.Plan(request);
+        var drawn = (HostedPlan)(failed?.Plan ?? scenario.Plan(request));
         HostedPlan plan = given?.ApplyTo(drawn) ?? drawn;
         ScenarioOutcome outcome = await Task.Run(() => scenario.Run(request, plan), cancellationToken);
         RunResult result = outcome.Result;

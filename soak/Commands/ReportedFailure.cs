@@ -18,19 +18,22 @@ internal sealed record ReportedFailure(FoundFailure Found, string FoundBy, strin
 
     public static ReportedFailure Of(ViolationGroup group, IScenario scenario, string profile)
     {
-        var commands = RunCommands.OfTool(group switch
+        RunCommands commands = group switch
         {
-            { Sweep: null } => ReproduceCommand.For(scenario, profile, group.FirstSeed),
-            { ArtifactPath: { } path } => ReproduceCommand.For(path, scenario),
-            _ => ReproduceCommand.ForVariant(scenario, profile, group.FirstSeed, Variant.Of(group.Sweep).ToString()),
-        });
-        string run = FormattableString.Invariant($"{(group.Sweep is null ? string.Empty : "a sweep of ")}seed {group.FirstSeed}");
-        return new ReportedFailure(
-            FoundFailure.Of(group, commands, Beside(group.ArtifactPath)) with
-            {
-                Case = group.Sweep?.ToCase((IPlannedScenario)scenario, profile),
-            },
-            run + More(group.Runs), group.ArtifactPath, group.ArtifactProblem)
+            { Case.IsPlain: true } => RunCommands.OfTool(ReproduceCommand.For(scenario, profile, group.FirstSeed)),
+            { ArtifactPath: { } path } => RunCommands.OfTool(ReproduceCommand.For(path, scenario)),
+            _ when Variant.OfSweep(group.Case) is { } sweep =>
+                RunCommands.OfTool(ReproduceCommand.ForVariant(scenario, profile, group.FirstSeed, sweep.ToString())),
+            _ => new RunCommands(string.Empty),
+        };
+        var found = FoundFailure.Of(group, commands, Beside(group.ArtifactPath));
+        if (group.Case.Choices is not null)
+        {
+            // Only the recording has the picks of a strategy.
+            found = group.ArtifactPath is { } path ? found with { Schedule = RunArtifact.Load(path) } : found with { HasEnded = false };
+        }
+
+        return new ReportedFailure(found, group.Case.Describe() + More(group.Runs), group.ArtifactPath, group.ArtifactProblem)
         {
             Options = group.Options,
         };

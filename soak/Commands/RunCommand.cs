@@ -37,23 +37,26 @@ internal static class RunCommand
         reporting.AddTo(command);
         command.SetAction(parsed =>
         {
-            IScenario scenario = Variant.Parse(parsed.GetRequiredValue(variant)).Apply(what.Of(parsed).Wanted);
-            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile)) with { Sweeps = new SweepPlanner() };
+            IScenario scenario = what.Of(parsed).Wanted;
+            var varied = Variant.Parse(parsed.GetRequiredValue(variant));
+            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario? second = what.IsDefault(parsed) && options.Seeds is null
                 ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Second) : null;
             return second is null
-                ? Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal)
+                ? Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal, varied)
                 : RunMix(scenario, second, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
         });
         return command;
     }
 
     /// <summary>Runs a campaign, shows its progress, and prints its findings.</summary>
-    public static int Run(IScenario scenario, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal)
+    public static int Run(
+        IScenario scenario, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal,
+        Variant? variant = null)
     {
         Validate(options);
         using FileStream? summary = Parsing.Create("--summary", summaryPath);
-        return Explore(scenario, options, reporting, terminal, report => Summarize(report, options, summary)).ExitCode;
+        return Explore(scenario, options, reporting, terminal, report => Summarize(report, options, summary), variant).ExitCode;
     }
 
     /// <summary>The summary and the exit code are those of the main scenario, unless only the second one has a violation.</summary>
@@ -72,7 +75,7 @@ internal static class RunCommand
         bool Decides(CampaignReport report) => first.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted);
         terminal.Out.WriteLine();
         CampaignReport last = Explore(
-            second, Share(options, DefaultMix.SecondShare) with { Sweeps = new SweepPlanner() }, reporting, terminal,
+            second, Share(options, DefaultMix.SecondShare), reporting, terminal,
             report => Summarize(report, options, Decides(report) ? summary : null));
         return (Decides(last) ? last : first).ExitCode;
     }
@@ -108,9 +111,13 @@ internal static class RunCommand
     }
 
     private static CampaignReport Explore(
-        IScenario scenario, ExplorerOptions options, ReportOptions reporting, Terminal terminal, Action<CampaignReport> summarize)
+        IScenario scenario, ExplorerOptions options, ReportOptions reporting, Terminal terminal, Action<CampaignReport> summarize,
+        Variant? variant = null)
     {
-        var campaign = new BackgroundCampaign(new Explorer(scenario, options), terminal.Interrupted);
+        variant ??= Variant.Plain;
+        options = options with { Sweeps = variant.Method == Variant.Run ? Sweep.PlannerFor(scenario, options.Profile) : null };
+        var source = new SeedSource(options.FromSeed, options.Sweeps) { CaseOf = variant.CaseOf };
+        var campaign = new BackgroundCampaign(new Explorer(scenario, options, source), terminal.Interrupted);
         bool isHosted = scenario is HostedScenario;
         var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = !isHosted, CountsCommits = !isHosted };
         if (terminal.IsInteractive)

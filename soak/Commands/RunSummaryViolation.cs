@@ -38,7 +38,7 @@ internal sealed record RunSummaryViolation
         Message = group.First.Message,
         Detail = group.First.Detail,
         Seed = group.FirstSeed,
-        Sweep = group.Sweep is { } sweep ? Variant.Of(sweep).ToString() : null,
+        Sweep = Variant.OfSweep(group.Case)?.ToString(),
         Runs = group.Runs,
         Artifact = group.ArtifactPath,
     };

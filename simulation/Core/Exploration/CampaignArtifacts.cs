@@ -1,10 +1,8 @@
-using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Runs the first seed of each kind of violation again, with its choices recorded and stacks captured, and saves it.</summary>
+/// <summary>Runs the first case of each kind of violation again, with its choices recorded and stacks captured, and saves it.</summary>
 internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions options)
 {
     private const int ArtifactsMax = 20;
@@ -19,7 +17,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
         var groups = new List<ViolationGroup>();
         foreach (ViolationGroup group in report.Violations)
         {
-            if (!group.CanRunAgain || groups.Count >= ArtifactsMax)
+            if (!group.CanRunAgain || groups.Count(known => known.Case.Strategy == group.Case.Strategy) >= ArtifactsMax)
             {
                 groups.Add(
                     group with { ArtifactProblem = group.CanRunAgain ? $"only the first {ArtifactsMax} get one"
@@ -49,7 +47,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
             CaptureStacks = group.First.Class == ViolationClass.Leak,
             Abort = cancellation,
         };
-        RunArtifact artifact = Record(group.Sweep, request, out bool stopped);
+        RunArtifact artifact = group.Case.Record(scenario, request, out bool stopped);
         if (stopped)
         {
             return (group with { ArtifactProblem = "interrupted" }, null);
@@ -57,7 +55,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
 
         try
         {
-            string path = artifact.Save(folder);
+            string path = artifact.Save(Path.Combine(folder, group.Case.Strategy ?? string.Empty));
             ViolationGroup saved = group with { ArtifactPath = path };
             bool same = artifact.Hash == group.Hash && artifact.Violation?.Name == group.First.Name;
             if (same)
@@ -72,18 +70,6 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
         {
             return (group with { ArtifactProblem = exception.Message }, null);
         }
-    }
-
-    private RunArtifact Record(Sweep? sweep, ScenarioRequest request, out bool stopped)
-    {
-        if (sweep is null || scenario is not IPlannedScenario planned)
-        {
-            return RunRecorder.Record(scenario, request, out stopped);
-        }
-
-        RunArtifact artifact = RunRecorder.Record(planned, sweep.ToCase(planned, options.Profile), request, out ScenarioOutcome outcome);
-        stopped = outcome.Result.Stopped;
-        return artifact with { Variant = FormattableString.Invariant($"sweep-{sweep.Number}") };
     }
 
     private static ViolationGroup Nondeterministic(ViolationGroup group, RunArtifact artifact)

@@ -99,9 +99,7 @@ public sealed record CampaignReport
     /// The exit code of the most severe violation class (the smallest number, since a safety violation is worse than a late response).
     /// Without violations it is 130 for an interrupted campaign, 7 for a <see cref="Shortcoming"/>, and otherwise 0.
     /// </summary>
-    public int ExitCode => Violations.Count > 0 ? Violations.Min(group => (int)group.First.Class)
-        : Interrupted ? 130
-        : Shortcoming is null ? 0 : (int)ViolationClass.Harness;
+    public int ExitCode => CommandExit.CodeOf(Violations.Select(static group => group.First.Class), Interrupted, Shortcoming is not null);
 
     private static double PerSecond(long count, TimeSpan time) => time > TimeSpan.Zero ? count / time.TotalSeconds : 0;
 }

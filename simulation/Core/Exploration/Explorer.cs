@@ -1,9 +1,8 @@
-// Runs many seeds on many threads. Each run is single-threaded and owns its thread from start to finish, so the threads share only the seed
-// list and the counters, under one lock. The calling thread supervises them: it ends the campaign on time, aborts runs that must stop, and
+// Runs many cases on many threads. Each run is single-threaded and owns its thread from start to finish, so the threads share only the
+// queue and the counters, under one lock. The calling thread supervises them: it ends the campaign on time, aborts runs that must stop, and
 // does not wait for a run that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
 
 using System.Diagnostics;
-using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
@@ -12,42 +11,44 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>A campaign: explores a scenario over a range of seeds. An instance runs only once.</summary>
 public sealed class Explorer
 {
-    /// <summary>The number of seeds that may complete ahead of an unfinished one. It bounds the memory of the fold.</summary>
-    private const int PendingMax = 100_000;
-
-    /// <summary>The same for each thread of a campaign with sweeps, whose runs leave much more data.</summary>
-    private const int PendingPerJobMax = 256;
-
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly object _gate = new();
     private readonly IScenario _scenario;
     private readonly ExplorerOptions _options;
-    private readonly SeedRunner _runner;
+    private readonly CaseRunner _runner;
+    private readonly CaseQueue _queue;
     private readonly CampaignFold _fold;
     private readonly Stopwatch _clock = new();
     private readonly SortedDictionary<string, long> _counters = new(StringComparer.Ordinal);
-    private readonly List<ExplorerWorker> _workers = [];
-    private long _begun;
+    private readonly List<CampaignRun> _running = [];
+    private ulong _lastSeed;
     private long _runs;
     private long _steps;
     private long _faults;
     private long _violations;
     private TimeSpan _virtualTime;
-    private TimeSpan _cpuBefore;
     private bool _closed;
 
     /// <param name="scenario">The scenario to run.</param>
     /// <param name="options">The campaign options, which are validated here.</param>
     public Explorer(IScenario scenario, ExplorerOptions options)
+        : this(scenario, options, source: null)
+    {
+    }
+
+    /// <summary>Runs the cases of a source in place of consecutive seeds. <see cref="ExplorerOptions.Seeds"/> limits them.</summary>
+    internal Explorer(IScenario scenario, ExplorerOptions options, ICaseSource? source)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _scenario = scenario;
-        _options = options.Profile != Profiles.Performance && Sweep.Supports(scenario) ? options : options with { Sweeps = null };
-        _runner = new SeedRunner(scenario, _options);
-        _fold = new CampaignFold(scenario, _options);
+        _options = options;
+        _lastSeed = options.FromSeed;
+        _runner = new CaseRunner(scenario, options);
+        _fold = new CampaignFold(scenario, options);
+        _queue = new CaseQueue(source ?? new SeedSource(options.FromSeed, options.Sweeps), _fold, options);
     }
 
     /// <summary>The current progress. May be read on any thread.</summary>
@@ -65,99 +66,101 @@ public sealed class Explorer
                     VirtualTime = _virtualTime,
                     Faults = _faults,
                     Violations = _violations,
-                    LastSeed = _begun > 0 ? _options.FromSeed + (ulong)(_begun - 1) : _options.FromSeed,
+                    LastSeed = _lastSeed,
                     Counters = new SortedDictionary<string, long>(_counters, StringComparer.Ordinal),
                 };
             }
         }
     }
 
-    private TimeSpan CpuTime => Environment.CpuUsage.TotalTime - _cpuBefore;
+    /// <summary>Called on the thread of <see cref="Run"/> at short intervals and after the last run, while the source is idle.</summary>
+    internal Action? Watcher { get; init; }
 
     /// <summary>Runs the campaign to its end. Cancellation ends it promptly and returns a report of the work so far.</summary>
     public CampaignReport Run(CancellationToken cancellation)
     {
-        if (_clock.IsRunning || _begun > 0)
+        if (_clock.IsRunning)
         {
             throw new InvalidOperationException("a campaign runs once");
         }
 
         _clock.Start();
-        _cpuBefore = Environment.CpuUsage.TotalTime;
-        _workers.AddRange(Enumerable.Range(0, _options.Jobs).Select(number => new ExplorerWorker($"simgraph.worker.{number}", this)));
-        _workers.ForEach(static worker => worker.Start());
-        while (_workers.Exists(worker => worker.IsRunning))
+        var cpu = new CpuClock(_options.CountsChildProcesses);
+        var threads = new ParallelRunner(_options.Jobs, () => RunNext(cpu, cancellation));
+        bool hasEnded = false;
+        try
         {
-            Watch(cancellation);
-            Thread.Sleep(WatchInterval);
+            while (!hasEnded)
+            {
+                hasEnded = threads.Wait(WatchInterval);
+                Watch(threads, cpu, cancellation);
+            }
+        }
+        finally
+        {
+            Close();
         }
 
-        TimeSpan wallTime = _clock.Elapsed;
-        TimeSpan cpuTime = CpuTime;
-        foreach (ExplorerWorker worker in _workers.Where(worker => !worker.IsLost))
-        {
-            worker.Dispose();
-        }
-
-        CampaignReport report;
-        lock (_gate)
-        {
-            _fold.Finish();
-            report = _fold.Report(wallTime, cpuTime, cancellation.IsCancellationRequested);
-        }
-
+        threads.ThrowIfFailed();
+        _queue.Finish();
+        CampaignReport report = _fold.Report(_clock.Elapsed, cpu.Elapsed, cancellation.IsCancellationRequested);
         return new CampaignArtifacts(_scenario, _options).SaveAll(report, cancellation);
     }
 
-    /// <summary>Assigns the next sweep or seed to a worker. Returns false if there is none.</summary>
-    internal bool TryBegin(ExplorerWorker worker, out ExplorerJob job)
+    private bool RunNext(CpuClock cpu, CancellationToken cancellation)
+    {
+        using var abort = new CancellationTokenSource();
+        if (Begin(abort, cpu, cancellation) is not { } run)
+        {
+            return false;
+        }
+
+        RunDigest digest = _runner.Run(run.Case, abort.Token);
+        lock (_gate)
+        {
+            return Complete(run, digest.Unfinished && run.IsTooLong ? TooLong(digest.Case) : digest);
+        }
+    }
+
+    /// <summary>Waits for the next case. Returns null if there will be none.</summary>
+    private CampaignRun? Begin(CancellationTokenSource abort, CpuClock cpu, CancellationToken cancellation)
     {
         lock (_gate)
         {
-            while (!worker.IsLost && !_closed && !_fold.Ended && _clock.Elapsed < (_options.Time ?? TimeSpan.MaxValue)
-                && !(_options.CpuTime is { } cpuTime && CpuTime >= cpuTime))
+            while (!_closed && !cancellation.IsCancellationRequested && !_queue.HasEnded && !IsTimeUp(cpu, TimeSpan.Zero))
             {
-                bool hasSeeds = _begun < (_options.Seeds ?? long.MaxValue) && (ulong)_begun <= ulong.MaxValue - _options.FromSeed;
-                bool maySweep = _options.Sweeps is { HasCandidates: true };
-                Sweep? sweep = _fold.TakeSweep();
-                if (sweep is not null || (hasSeeds && _fold.Pending < (maySweep ? _options.Jobs * PendingPerJobMax : PendingMax)))
+                if (_queue.Take() is { } run)
                 {
-                    job = new ExplorerJob(sweep?.Seed ?? _options.FromSeed + (ulong)_begun++, sweep);
-                    worker.Begin(job, _clock.Elapsed);
-                    return true;
+                    (run.Thread, run.Abort, run.BegunAt) = (Thread.CurrentThread, abort, _clock.Elapsed);
+                    _running.Add(run);
+                    _lastSeed = Math.Max(_lastSeed, run.Case.Seed);
+                    return run;
                 }
 
-                // A run in progress may lead to another round of sweeps.
-                if (!hasSeeds && !(maySweep && _workers.Exists(static other => other is { IsLost: false, BegunAt: not null })))
+                if (_running.Count == 0)
                 {
                     break;
                 }
 
                 Monitor.Wait(_gate, WatchInterval);
             }
-        }
 
-        job = default;
-        return false;
+            return null;
+        }
     }
 
-    internal RunDigest Run(ExplorerJob job, CancellationToken abort) => _runner.Run(job, abort);
-
-    internal void Complete(ExplorerWorker worker, RunDigest run)
+    /// <summary>Returns false if the run has been abandoned.</summary>
+    private bool Complete(CampaignRun run, RunDigest digest)
     {
-        lock (_gate)
+        if (!_running.Remove(run))
         {
-            if (worker.IsLost)
-            {
-                return;
-            }
-
-            RunDigest counted = run.Unfinished && worker.IsTooLong ? TooLong(worker.Job) : run;
-            worker.End();
-            Count(counted);
-            _fold.Add(counted);
-            Monitor.PulseAll(_gate);
+            return false;
         }
+
+        Count(digest);
+        _queue.Complete(run, digest with { Elapsed = _clock.Elapsed - run.BegunAt });
+        Monitor.PulseAll(_gate);
+        return true;
     }
 
     private void Count(RunDigest run)
@@ -167,7 +170,7 @@ public sealed class Explorer
             return;
         }
 
-        _runs += run.Sweep is null ? 1 : 0;
+        _runs += run.IsSweep ? 0 : 1;
         _violations += run.Violation is null ? 0 : 1;
         if (run.Result is { } result)
         {
@@ -181,48 +184,47 @@ public sealed class Explorer
         }
     }
 
-    private void Watch(CancellationToken cancellation)
+    private bool IsTimeUp(CpuClock cpu, TimeSpan grace) =>
+        _clock.Elapsed >= _options.Time + grace || cpu.HasReached(_options.CpuTime + grace);
+
+    private void Watch(ParallelRunner threads, CpuClock cpu, CancellationToken cancellation)
     {
         lock (_gate)
         {
             TimeSpan now = _clock.Elapsed;
-            bool timeIsUp = (_options.Time is { } time && now >= time + _options.Grace)
-                || (_options.CpuTime is { } cpuTime && CpuTime >= cpuTime + _options.Grace);
-            _closed |= cancellation.IsCancellationRequested;
-            foreach (ExplorerWorker worker in _workers)
+            _closed |= cancellation.IsCancellationRequested || threads.HasFailed || IsTimeUp(cpu, _options.Grace);
+            foreach (CampaignRun run in _running.ToArray())
             {
-                if (!worker.IsRunning || worker.BegunAt is not { } begun)
+                if (run.AbortedAt is null && (_closed || now - run.BegunAt >= _options.RunTimeMax))
                 {
-                    continue;
+                    (run.AbortedAt, run.IsTooLong) = (now, !_closed);
+                    run.Abort!.Cancel();
                 }
-
-                bool ends = _closed || timeIsUp;
-                if (worker.AbortedAt is null && (ends || now - begun >= _options.RunTimeMax))
+                else if (now - run.AbortedAt >= EndlessStep.Grace)
                 {
-                    worker.Abort(now, isTooLong: !ends);
-                }
-                else if (worker.AbortedAt is { } aborted && now - aborted >= EndlessStep.Grace)
-                {
-                    Abandon(worker);
+                    threads.Abandon(run.Thread!);
+                    Complete(run, new RunDigest(run.Case) { Violation = EndlessStep.Violation });
                 }
             }
+
+            Watcher?.Invoke();
         }
     }
 
-    private RunDigest TooLong(ExplorerJob job) => new()
+    /// <summary>Stops the runs that remain if the watcher has thrown.</summary>
+    private void Close()
     {
-        Seed = job.Seed,
-        Sweep = job.Sweep,
+        lock (_gate)
+        {
+            _closed = true;
+            _running.ForEach(static run => run.Abort!.Cancel());
+        }
+    }
+
+    private RunDigest TooLong(RunCase tried) => new(tried)
+    {
         Violation = new Violation(
             ViolationClass.Harness, "harness.run-too-long", $"the run took more than {_options.RunTimeMax} of real time and was aborted",
             0, TimeSpan.Zero),
     };
-
-    private void Abandon(ExplorerWorker worker)
-    {
-        worker.IsLost = true;
-        var run = new RunDigest { Seed = worker.Job.Seed, Sweep = worker.Job.Sweep, Violation = EndlessStep.Violation };
-        Count(run);
-        _fold.Add(run);
-    }
 }

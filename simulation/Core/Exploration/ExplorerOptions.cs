@@ -42,7 +42,10 @@ public sealed record ExplorerOptions
     public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Chooses the sweeps that run between the seeds; null for none. One campaign at a time may use it.</summary>
-    internal SweepPlanner? Sweeps { get; init; }
+    internal ISweepPlanner? Sweeps { get; init; }
+
+    /// <summary>Whether the CPU time of the limit and of the report includes that of child processes.</summary>
+    internal bool CountsChildProcesses { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentException">A value is out of its range.</exception>

@@ -13,6 +13,8 @@ public static class RunComparison
     private const int RecordsMax = 1_000_000;
     private const int AttemptsMax = 3;
 
+    internal delegate ScenarioOutcome Runner(ScenarioRequest request);
+
     /// <summary>Builds the violation for two differing runs of one request, including the first observable difference.</summary>
     public static Violation Explain(IScenario scenario, ScenarioRequest request, RunResult first, RunResult second)
     {
@@ -20,11 +22,16 @@ public static class RunComparison
         ArgumentNullException.ThrowIfNull(request);
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(second);
+        return Explain(scenario.Run, request, first, second);
+    }
+
+    internal static Violation Explain(Runner run, ScenarioRequest request, RunResult first, RunResult second)
+    {
         (long after, long before) = Window(first, second);
         string message =
             $"two runs of seed {request.Seed} differ: hash {first.Hash:x16} after {first.Steps} steps, and {second.Hash:x16} after "
                 + $"{second.Steps}; "
-            + $"equal up to step {after}, different at step {before}; {FirstEvent(scenario, request)}";
+            + $"equal up to step {after}, different at step {before}; {FirstEvent(run, request)}";
         return new Violation(ViolationClass.Nondeterminism, "nondeterminism.run-twice", message, before, first.VirtualTime);
     }
 
@@ -51,15 +58,15 @@ public static class RunComparison
         return (after, Math.Min(first.Steps, second.Steps));
     }
 
-    private static string FirstEvent(IScenario scenario, ScenarioRequest request)
+    private static string FirstEvent(Runner run, ScenarioRequest request)
     {
-        List<TraceRecord> expected = Record(scenario, request);
+        List<TraceRecord> expected = Record(run, request);
         for (int i = 0; i < AttemptsMax; i++)
         {
-            TraceComparison comparison = Compare(scenario, request, expected);
+            TraceComparison comparison = Compare(run, request, expected);
             if (comparison.Position is { } position)
             {
-                return Describe(scenario, request, expected, comparison, position);
+                return Describe(run, request, expected, comparison, position);
             }
         }
 
@@ -67,7 +74,7 @@ public static class RunComparison
     }
 
     private static string Describe(
-        IScenario scenario, ScenarioRequest request, List<TraceRecord> expected, TraceComparison comparison, int position)
+        Runner run, ScenarioRequest request, List<TraceRecord> expected, TraceComparison comparison, int position)
     {
         TraceRecord? first = expected.ElementAtOrDefault(position);
         string text = $"first different event: {Describe(first)} | {Describe(comparison.Instead)}";
@@ -79,7 +86,7 @@ public static class RunComparison
         // To get the first run's stack, stop a run that behaves like it at this event. That may take several attempts.
         for (int i = 0; i < AttemptsMax && first is not null; i++)
         {
-            TraceComparison again = Compare(scenario, request, expected[..position]);
+            TraceComparison again = Compare(run, request, expected[..position]);
             if (again.Position == position && again.Instead is { } same && same.WithoutDetails() == first.WithoutDetails())
             {
                 return again.Stack.Length > 0 ? $"{text}\n  the first came from\n{again.Stack}" : text;
@@ -89,10 +96,10 @@ public static class RunComparison
         return text;
     }
 
-    private static List<TraceRecord> Record(IScenario scenario, ScenarioRequest request)
+    private static List<TraceRecord> Record(Runner run, ScenarioRequest request)
     {
         var records = new List<TraceRecord>();
-        scenario.Run(request with
+        run(request with
         {
             TraceListener = record =>
             {
@@ -105,11 +112,11 @@ public static class RunComparison
         return records;
     }
 
-    private static TraceComparison Compare(IScenario scenario, ScenarioRequest request, List<TraceRecord> expected)
+    private static TraceComparison Compare(Runner run, ScenarioRequest request, List<TraceRecord> expected)
     {
         using var found = CancellationTokenSource.CreateLinkedTokenSource(request.Abort);
         var comparison = new TraceComparison(expected, found);
-        ScenarioOutcome outcome = scenario.Run(request with { TraceListener = comparison.Add, Abort = found.Token });
+        ScenarioOutcome outcome = run(request with { TraceListener = comparison.Add, Abort = found.Token });
         if (!outcome.Result.Stopped && expected.Count < RecordsMax)
         {
             comparison.End();

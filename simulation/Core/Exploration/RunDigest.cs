@@ -3,26 +3,30 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>The summary of a run that a campaign keeps until the run can be counted in seed order.</summary>
-internal sealed record RunDigest
+/// <summary>What a campaign keeps of a run until it has been counted and observed.</summary>
+/// <param name="Case">A copy of the source's case that repeats the run. If the run was given a plan, it has that plan.</param>
+internal sealed record RunDigest(RunCase Case)
 {
-    public required ulong Seed { get; init; }
-
-    /// <summary>Null for the seed's own run.</summary>
-    public Sweep? Sweep { get; init; }
-
     /// <summary>Null in a campaign without sweeps.</summary>
     public RunWindows? Windows { get; init; }
 
     /// <summary>Null when the run threw or did not end.</summary>
-    public RunResult? Result { get; init; }
+    public ScenarioOutcome? Outcome { get; init; }
 
-    public IReadOnlyList<KeyValuePair<string, string>> Options { get; init; } = [];
+    public RunResult? Result => Outcome?.Result;
 
     public Violation? Violation { get; init; }
+
+    /// <summary>What the scenario threw, if that is the violation.</summary>
+    public Exception? Exception { get; init; }
+
+    /// <summary>The real time of the run and its repetition.</summary>
+    public TimeSpan Elapsed { get; init; }
 
     /// <summary>Steps of the second run; -1 when there was none.</summary>
     public long RepeatedSteps { get; init; } = -1;
 
-    public bool Unfinished { get; init; }
+    public bool Unfinished => Result is { Stopped: true };
+
+    public bool IsSweep => Case.Swept is not null;
 }

@@ -1,5 +1,3 @@
-using SimGraph.Simulation.Kernel;
-
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
@@ -13,16 +11,12 @@ public sealed record StrategyCampaignReport(IReadOnlyList<StrategyReport> Strate
     /// <summary>The total number of runs.</summary>
     public long Runs => Strategies.Sum(strategy => strategy.Runs);
 
-    /// <summary>
-    /// The exit code of the most severe violation class. Without violations it is 130 for an interrupted campaign, 7 if no run completed,
-    /// and otherwise 0.
-    /// </summary>
-    public int ExitCode
-    {
-        get
-        {
-            ViolationClass[] found = [.. Strategies.SelectMany(strategy => strategy.Findings).Select(finding => finding.First.Class)];
-            return found.Length > 0 ? found.Min(each => (int)each) : Interrupted ? 130 : Runs == 0 ? (int)ViolationClass.Harness : 0;
-        }
-    }
+    /// <summary>See <see cref="CampaignReport.Shortcoming"/>.</summary>
+    internal string? Shortcoming { get; init; }
+
+    /// <summary>The exit code, as for <see cref="CampaignReport.ExitCode"/>.</summary>
+    public int ExitCode => CommandExit.CodeOf(
+        Strategies.SelectMany(static strategy => strategy.Findings).Select(static finding => finding.First.Class),
+        Interrupted,
+        isInconclusive: Runs == 0 || Shortcoming is not null);
 }

@@ -1,4 +1,4 @@
-using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
@@ -29,8 +29,11 @@ public sealed record ViolationGroup
     /// <summary>Why there is no artifact; null if there is one, or none was requested.</summary>
     public string? ArtifactProblem { get; init; }
 
-    /// <summary>The sweep that showed the violation first; null if the seed's own run did.</summary>
-    internal Sweep? Sweep { get; init; }
+    /// <summary>The case that showed the violation first.</summary>
+    internal RunCase Case { get => field ?? new RunCase(FirstSeed); init; }
+
+    /// <summary>Its seed and plan; null if the seed has drawn the plan.</summary>
+    internal FailingCase? GivenCase => Case.Plan is { } plan ? FailingCase.Of(FirstSeed, plan) : null;
 
     /// <summary>Whether a replay is worth trying: false when the run did not end, or never began.</summary>
     internal bool CanRunAgain { get; init; } = true;

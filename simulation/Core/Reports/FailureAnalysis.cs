@@ -34,6 +34,20 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 
     public ShownFailure Show(FoundFailure found) => ShowShrunk(found) ?? ShowOriginal(found);
 
+    /// <summary>For a campaign that saves no recordings: saves that of a sweep, because its seed alone does not repeat it.</summary>
+    public FoundFailure Keep(ViolationGroup group, RunCommands ofSeed, string? path)
+    {
+        var found = FoundFailure.Of(group, ofSeed, path);
+        if (group.Case.IsPlain)
+        {
+            return found;
+        }
+
+        string? recording = path is null || !group.CanRunAgain ? null : Attempt(
+            () => group.Case.Record(scenario, RequestOf(found.Seed, found.Violation), out _).SaveAs(path + RunArtifact.Extension));
+        return found with { Commands = recording is null ? new RunCommands(string.Empty) : replay(recording) };
+    }
+
     public bool CanShrink(FoundFailure found) => scenario is IPlannedScenario && found is { IsRepeatable: true, Path: not null }
         && found.Schedule is null && ShrinkTime > TimeSpan.Zero && !StopShrinking.IsCancellationRequested;
 

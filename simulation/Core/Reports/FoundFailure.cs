@@ -25,5 +25,10 @@ internal sealed record FoundFailure(Violation Violation, ulong Seed, RunCommands
     public bool IsRepeatable => HasEnded && Violation.Class != ViolationClass.Nondeterminism;
 
     public static FoundFailure Of(ViolationGroup group, RunCommands commands, string? path) =>
-        new(group.First, group.FirstSeed, commands) { Path = path, HasEnded = group is { CanRunAgain: true, Hash: not 0 } };
+        new(group.First, group.FirstSeed, commands)
+        {
+            Path = path,
+            Case = group.GivenCase,
+            HasEnded = group is { CanRunAgain: true, Hash: not 0 },
+        };
 }

@@ -63,7 +63,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         catch (Exception exception) when (exception is not ArtifactException)
 #pragma warning restore CA1031
         {
-            violation = SeedRunner.Thrown(exception);
+            violation = CaseRunner.Thrown(exception);
         }
 
         // Other runs would hit the user's breakpoints.
@@ -101,6 +101,6 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
     private Violation? Compare(ScenarioRequest request)
     {
         var twice = new ExplorerOptions { Profile = options.Profile, RunTwicePercent = 100 };
-        return new SeedRunner(scenario, twice).Run(request.Seed, request.Abort).Violation;
+        return new CaseRunner(scenario, twice).Run(new RunCase(request.Seed), request.Abort).Violation;
     }
 }

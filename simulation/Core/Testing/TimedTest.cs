@@ -2,11 +2,12 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs seeds from 1 upwards until the time is up, and reports the first failure.</summary>
+/// <summary>Runs seeds from 1 upwards, and their sweeps, until the time is up, and reports the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
     public void Run(TimeSpan time)
@@ -18,7 +19,8 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             campaign = campaign with { Grace = TimeSpan.FromDays(1), RunTimeMax = TimeSpan.FromDays(1) };
         }
 
-        CampaignReport report = new Explorer(scenario, campaign).Run(CancellationToken.None);
+        CampaignReport report = new Explorer(scenario, campaign with { Sweeps = Sweep.PlannerFor(scenario, options.Profile) })
+            .Run(CancellationToken.None);
         if (report.Violations.Count > 0)
         {
             throw Explain(report.Violations[0]);
@@ -43,7 +45,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         // Tests of different classes, and the cases of a theory, can have the same name and seed.
         string path = TestFiles.PathOf(FormattableString.Invariant($"{test} {group.FirstSeed} {(uint)group.Hash:x8}"));
-        ShownFailure shown = analysis.Show(FoundFailure.Of(group, RepeatCommand.OfSeed(group.FirstSeed, test), path));
+        ShownFailure shown = analysis.Show(analysis.Keep(group, RepeatCommand.OfSeed(group.FirstSeed, test), path));
         string plan = shown.Smallest is not { } smallest ? string.Empty
             : $"\n\nThe plan:\n  {RegressionTest.PlanOf(smallest).Trim().Replace("\n", "\n  ", StringComparison.Ordinal)}";
         return new SimulationFailedException($"{shown.ToReport()}{plan}", shown.Run.Violation, group.FirstSeed);

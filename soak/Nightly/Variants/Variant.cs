@@ -1,7 +1,11 @@
 using System.Globalization;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Guidance;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Strategies;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Soak.Nightly.Variants;
 
@@ -9,7 +13,7 @@ namespace SimGraph.Soak.Nightly.Variants;
 /// Defines how the seeds of a turn become runs. A run depends only on its seed and its variant, so it can be repeated in other commits.
 /// </summary>
 /// <param name="Method">One of <see cref="Methods"/>, or <see cref="Swept"/>.</param>
-/// <param name="Corpus">For <see cref="Guide"/>: the seeds whose runs reached new coverage. For <see cref="Swept"/>: the faults.</param>
+/// <param name="Corpus">For <see cref="Guide"/>: the seeds whose runs reached new coverage.</param>
 internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
 {
     public const string Run = "run";
@@ -25,30 +29,64 @@ internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
 
     public static Variant Plain { get; } = new(Run, []);
 
-    public static Variant Of(Sweep sweep) => new(Swept, [.. sweep.ToNumbers()]);
+    /// <summary>For <see cref="Swept"/>: its <see cref="RunCase.Swept"/>, which only its scenario can read.</summary>
+    public string? Faults { get; init; }
+
+    /// <summary>Returns null if the case is not a sweep.</summary>
+    public static Variant? OfSweep(RunCase run) => run.Swept is null ? null : new(Swept, []) { Faults = run.Swept };
 
     /// <summary>Reads the text of <see cref="ToString"/>.</summary>
     /// <exception cref="UsageException">The text is not a variant.</exception>
-    public static Variant Parse(string text)
+    public static Variant Parse(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
     {
-        string[] words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        Variant? variant = words is [var method, .. var seeds] && seeds.All(static seed => ulong.TryParse(seed, out _))
-            ? new Variant(method, [.. seeds.Select(static seed => ulong.Parse(seed, CultureInfo.InvariantCulture))])
-            : null;
-        return variant is not null
-            && (variant.Method == Swept ? Sweep.Parse(0, variant.Corpus) is not null : Methods.Contains(variant.Method))
-            ? variant : throw new UsageException($"'{text}' is not a variant of a scenario");
-    }
-
-    /// <param name="scenario">The scenario to vary.</param>
-    /// <param name="found">Collects the guided runs that reach new coverage.</param>
-    public IScenario Apply(IScenario scenario, GuidedCorpus? found = null) => Method switch
-    {
-        Explore => new StrategyRuns(scenario),
-        Guide when scenario is IPlannedScenario planned => new GuidedRuns(planned, Corpus, found),
-        Swept when scenario is IPlannedScenario planned => new SweptRuns(planned, Corpus),
-        _ => scenario,
+        [Swept, ..] => new Variant(Swept, []) { Faults = text.Trim()[Swept.Length..].TrimStart() },
+        [var method, .. var seeds] when Methods.Contains(method) && seeds.All(static seed => ulong.TryParse(seed, out _)) =>
+            new Variant(method, [.. seeds.Select(static seed => ulong.Parse(seed, CultureInfo.InvariantCulture))]),
+        _ => throw new UsageException($"'{text}' is not a variant of a scenario"),
     };
 
-    public override string ToString() => string.Join(' ', [Method, .. Corpus.Select(static seed => $"{seed}")]);
+    /// <summary>In a guided turn, even seeds vary the plans of the corpus. Odd seeds run their own plan, and collect coverage.</summary>
+    public RunCase CaseOf(ulong seed) => Method switch
+    {
+        Explore => new RunCase(seed) { Choices = () => ScheduleOf(seed), Label = Method },
+        Guide when Corpus.Count == 0 || seed % 2 == 1 => new Guided(seed, []) { Coverage = new Coverage(), Label = Method },
+        Guide => new Guided(seed, Corpus) { Label = Method },
+        Swept => new RepeatedSweep(seed, Faults!) { Label = Method },
+        _ => new RunCase(seed),
+    };
+
+    public override string ToString() =>
+        Faults is null ? string.Join(' ', [Method, .. Corpus.Select(static seed => $"{seed}")]) : $"{Method} {Faults}";
+
+    /// <summary>Only fair strategies are used, because polling code exceeds the step limit under others.</summary>
+    private static IChoiceSource ScheduleOf(ulong seed) => (seed % 3) switch
+    {
+        0 => new RandomWalk(new SeededChoices(seed)),
+        1 => new PartialOrderSampling(new SeededChoices(seed)),
+
+        // The length of the run is unknown, so the seed selects how many steps have priorities: 16 to 16,384.
+        _ => new FairPriorityChangePoints(new SeededChoices(seed), new StrategyOptions().Depth, 16L << (int)(seed % 11)),
+    };
+
+    /// <summary>It counts as the run of its seed, which a sweep between seeds does not.</summary>
+    private sealed record RepeatedSweep(ulong Seed, string Text) : RunCase(Seed)
+    {
+        public override object? PlanIn(IScenario scenario, string profile) => Plan ?? Sweep.PlanOf(scenario, Seed, profile, Text);
+    }
+
+    private sealed record Guided(ulong Seed, IReadOnlyList<ulong> Kept) : RunCase(Seed)
+    {
+        public override object? PlanIn(IScenario scenario, string profile)
+        {
+            if (Plan is not null || scenario is not IPlannedScenario planned)
+            {
+                return Plan;
+            }
+
+            var draws = new PlanChoices(new SeededChoices(~Seed));
+            FailingCase Fresh(ulong own) => FailingCase.Of(own, planned.Plan(new ScenarioRequest { Seed = own, Profile = profile }));
+            FailingCase Choose() => Fresh(Kept[draws.Draw("corpus", Kept.Count)]);
+            return (Kept.Count == 0 ? Fresh(Seed) : GuidedCorpus.Vary(Choose, Fresh, Seed, draws)).Plan;
+        }
+    }
 }

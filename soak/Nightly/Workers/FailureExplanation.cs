@@ -16,24 +16,23 @@ internal static class FailureExplanation
         Turn turn = work.Turn;
         Directory.CreateDirectory(work.Folder);
         string name = RunFileName.Of(turn.Scenario, turn.Profile, turn.FromSeed);
-        IScenario varied = turn.Variant.Apply(scenario);
+        RunCase varied = turn.Variant.CaseOf(turn.FromSeed);
+        var request = new ScenarioRequest { Seed = turn.FromSeed, Profile = turn.Profile };
         string command = turn.Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, turn.Profile, turn.FromSeed)
             : ReproduceCommand.For(work.Artifact!, scenario);
         var found = new FoundFailure(work.Violation!, turn.FromSeed, RunCommands.OfTool(command))
         {
             Path = Path.Combine(work.Folder, name),
-            Case = varied is ChangedPlans changed ? FailingCase.Of(turn.FromSeed, changed.PlanOf(turn.FromSeed, turn.Profile)) : null,
+            Case = varied.PlanIn(scenario, turn.Profile) is { } plan ? FailingCase.Of(turn.FromSeed, plan) : null,
+            Schedule = varied.Choices is null ? null : varied.Record(scenario, request, out _),
         };
-
-        // A scenario whose runs a strategy schedules has no plans, so it is not shrunk.
-        IScenario runs = varied is StrategyRuns ? varied : scenario;
-        var analysis = new FailureAnalysis(runs, turn.Profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
+        var analysis = new FailureAnalysis(scenario, turn.Profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
         {
             ShrinkTime = turn.Time!.Value,
             Jobs = work.Jobs,
         };
         ShownFailure shown = analysis.Show(found);
-        if (runs is IPlannedScenario planned && shown.Outcome?.Result.Violation is { } violation
+        if (found.Schedule is null && scenario is IPlannedScenario planned && shown.Outcome?.Result.Violation is { } violation
             && (shown.Smallest ?? analysis.CaseOf(found)) is var failing && RegressionTestFile.Supports(failing))
         {
             string test = $"{found.Path}.cs";

@@ -46,7 +46,7 @@ internal static class WorkerCommand
         var corpora = new Dictionary<string, GuidedCorpus>(StringComparer.Ordinal);
 
         // A turn is too short to learn what is rare, so the planners outlive it.
-        var planners = new Dictionary<(string Scenario, string Profile), SweepPlanner>();
+        var planners = new Dictionary<(string Scenario, string Profile), ISweepPlanner?>();
         using var warm = new WarmPool(Console.Error.WriteLine);
         HostedScenario? hosted = null;
         foreach (string line in requests.GetConsumingEnumerable())
@@ -56,8 +56,8 @@ internal static class WorkerCommand
             IScenario scenario = hosted ?? Parsing.Find(scenarios, request.Turn.Scenario);
             corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
             GuidedCorpus corpus = corpora[scenario.Name];
-            planners.TryAdd((scenario.Name, request.Turn.Profile), new SweepPlanner());
-            SweepPlanner? sweeps = request.Turn is { IsRepetition: false, Seeds: not 1 }
+            planners.TryAdd((scenario.Name, request.Turn.Profile), Sweep.PlannerFor(scenario, request.Turn.Profile));
+            ISweepPlanner? sweeps = request.Turn is { IsRepetition: false, Seeds: not 1, Variant.Method: Variant.Run }
                 ? planners[(scenario.Name, request.Turn.Profile)] : null;
             Reply(request.Kind switch
             {
@@ -79,11 +79,18 @@ internal static class WorkerCommand
     }
 
     private static TurnResult Explore(
-        IScenario original, WorkerRequest request, GuidedCorpus corpus, SweepPlanner? sweeps, Action<WorkerReply>? announce)
+        IScenario scenario, WorkerRequest request, GuidedCorpus corpus, ISweepPlanner? sweeps, Action<WorkerReply>? announce)
     {
-        IScenario scenario = request.Turn.Variant.Apply(original, corpus);
-        bool isVaried = scenario != original;
-        scenario = announce is null ? scenario : new AnnouncedRuns(scenario, announce);
+        RunCase CaseOf(ulong seed)
+        {
+            announce?.Invoke(new WorkerReply(seed));
+            return request.Turn.Variant.CaseOf(seed);
+        }
+
+        CampaignReport Run(ExplorerOptions limits) =>
+            new Explorer(scenario, limits, new SeedSource(limits.FromSeed, sweeps) { CaseOf = CaseOf, Observer = corpus.Offer })
+                .Run(CancellationToken.None);
+
         var options = new ExplorerOptions
         {
             Profile = request.Turn.Profile,
@@ -93,27 +100,17 @@ internal static class WorkerCommand
             Jobs = request.Jobs,
             KeepGoing = true,
             Sweeps = sweeps,
-            ArtifactFolder = isVaried ? null : request.Folder,
+            ArtifactFolder = request.Folder,
+            CountsChildProcesses = scenario is HostedScenario,
             RunTimeMax = request.RunTimeout,
 
             // Every run that begins is counted: it ends, or exceeds its limit. So the next turn neither skips nor repeats a seed.
             Grace = request.RunTimeout + TimeSpan.FromMinutes(1),
         };
-        CampaignReport report = new Explorer(scenario, options).Run(CancellationToken.None);
+        CampaignReport report = Run(options);
 
         // On a busy machine, a short turn can be over before its first run.
-        report = report.Runs > 0 ? report : new Explorer(scenario, options with { Seeds = 1, Time = null }).Run(CancellationToken.None);
-        ViolationGroup Recorded(ViolationGroup one) => isVaried ? VariantRecording.Save(one, original, request.Turn, request.Folder) : one;
-        report = report with { Violations = [.. report.Violations.Select(Recorded)] };
+        report = report.Runs > 0 ? report : Run(options with { Seeds = 1, Time = null });
         return TurnResult.Of(report) with { NovelSeeds = corpus.TakeSeeds() };
-    }
-
-    private sealed class AnnouncedRuns(IScenario scenario, Action<WorkerReply> reply) : ScenarioDecorator<IScenario>(scenario)
-    {
-        public override ScenarioOutcome Run(ScenarioRequest request)
-        {
-            reply(new WorkerReply(request.Seed));
-            return Inner.Run(request);
-        }
     }
 }

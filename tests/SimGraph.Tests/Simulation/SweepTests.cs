@@ -2,7 +2,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Trace;
-using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
@@ -24,7 +23,7 @@ public sealed class SweepTests
     public void Sweeps_crash_a_rare_procedure_and_then_its_repair(int crashes)
     {
         ViolationGroup found = Explore(new SweepScenario([Crash], crashes)).Violations.Single();
-        Assert.Equal((SweepScenario.Check, crashes), (found.First.Name, found.Sweep!.Faults.Count));
+        Assert.Equal((SweepScenario.Check, crashes), (found.First.Name, ((Sweep)found.Case).Faults.Count));
     }
 
     [Fact]
@@ -49,12 +48,12 @@ public sealed class SweepTests
     [Fact]
     public void A_sweep_repeats_its_seed_until_the_fault_and_ends_early()
     {
-        Sweep sweep = Explore(_scenario).Violations.Single().Sweep!;
+        RunCase sweep = Explore(_scenario).Violations.Single().Case;
         var sound = new SweepScenario([Crash], crashesToFail: 9);
         List<TraceRecord> plain = [];
         List<TraceRecord> swept = [];
         sound.Run(new ScenarioRequest { Seed = sweep.Seed, TraceListener = plain.Add });
-        sound.Run(new ScenarioRequest { Seed = sweep.Seed, TraceListener = swept.Add }, sweep.ToCase(sound, Profiles.Swarm).Plan);
+        sound.Run(new ScenarioRequest { Seed = sweep.Seed, TraceListener = swept.Add }, sweep.Plan!);
         long step = swept.First(static record => record.Kind == TraceKind.Fault).Step;
         Assert.Equal(plain.Where(record => record.Step < step - 1), swept.Where(record => record.Step < step - 1));
         Assert.True(swept[^1].At < plain[^1].At / 2);
@@ -82,16 +81,20 @@ public sealed class SweepTests
         state.Add(0, new Turn(_scenario.Name, Profiles.Swarm, 1), TurnResult.Of(report));
         SoakFailure failure = state.History.Failures().Single();
         Assert.Equal(Variant.Run, failure.Subject.Method);
-        ScenarioOutcome again = failure.Variant.Apply(_scenario).Run(new ScenarioRequest { Seed = failure.Seed });
+        ScenarioOutcome again = failure.Variant.CaseOf(failure.Seed).Run(_scenario, new ScenarioRequest { Seed = failure.Seed });
         Assert.Equal(report.Violations[0].Hash, again.Result.Hash);
     }
 
     [Theory]
     [InlineData("sweep 1 2 3")]
     [InlineData("sweep 1 2 1 200 5")]
-    public void Invalid_faults_are_refused(string variant) => Assert.Throws<UsageException>(() => Variant.Parse(variant));
+    public void Invalid_faults_are_refused(string variant) =>
+        Assert.Throws<FormatException>(() => Variant.Parse(variant).CaseOf(1).PlanIn(_scenario, Profiles.Swarm));
 
-    private static CampaignReport Explore(SweepScenario scenario, ExplorerOptions? options = null) =>
-        new Explorer(scenario, (options ?? new ExplorerOptions()) with { Seeds = Seeds, Sweeps = new SweepPlanner() })
+    private static CampaignReport Explore(SweepScenario scenario, ExplorerOptions? options = null)
+    {
+        options ??= new ExplorerOptions();
+        return new Explorer(scenario, options with { Seeds = Seeds, Sweeps = Sweep.PlannerFor(scenario, options.Profile) })
             .Run(TestContext.Current.CancellationToken);
+    }
 }

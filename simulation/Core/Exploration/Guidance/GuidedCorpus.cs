@@ -1,13 +1,11 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>Keeps the runs that reached new coverage, for <c>guide</c> and for the guided turns of <c>soak</c>. Thread-safe.</summary>
+/// <summary>Keeps the runs that reached new coverage, for <c>guide</c> and for the guided turns of <c>soak</c>.</summary>
 internal sealed class GuidedCorpus(int capacity)
 {
-    private readonly Lock _gate = new();
     private readonly HashSet<int> _levels = [];
     private readonly List<Entry> _entries = [];
 
@@ -26,49 +24,45 @@ internal sealed class GuidedCorpus(int capacity)
     }
 
     /// <summary>Keeps a run if it passed, and reached a level of coverage that no earlier run reached.</summary>
-    public void Offer(FailingCase run, Coverage coverage, bool hasPassed)
+    public void Offer(RunDigest run)
     {
-        lock (_gate)
+        if (run is not { Result: not null, Case: { Coverage: { } coverage, Plan: { } plan } })
         {
-            int before = _levels.Count;
-            _levels.UnionWith(coverage.Levels);
-            if (!hasPassed || _levels.Count == before)
-            {
-                return;
-            }
-
-            if (_entries.Count == capacity)
-            {
-                // Evicts the oldest of the entries that were chosen most often.
-                _entries.Remove(_entries.MaxBy(static entry => entry.Chosen)!);
-            }
-
-            _entries.Add(new Entry(run));
+            return;
         }
+
+        int before = _levels.Count;
+        _levels.UnionWith(coverage.Levels);
+        if (run.Violation is not null || _levels.Count == before)
+        {
+            return;
+        }
+
+        if (_entries.Count == capacity)
+        {
+            // Evicts the oldest of the entries that were chosen most often.
+            _entries.Remove(_entries.MaxBy(static entry => entry.Chosen)!);
+        }
+
+        _entries.Add(new Entry(FailingCase.Of(run.Case.Seed, plan)));
     }
 
     /// <summary>Draws two entries, and returns the one that was chosen less often. The corpus must not be empty.</summary>
     public FailingCase Choose(PlanChoices draws)
     {
-        lock (_gate)
-        {
-            Entry first = _entries[draws.Draw("corpus", _entries.Count)];
-            Entry second = _entries[draws.Draw("corpus", _entries.Count)];
-            Entry chosen = second.Chosen < first.Chosen ? second : first;
-            chosen.Chosen++;
-            return chosen.Case;
-        }
+        Entry first = _entries[draws.Draw("corpus", _entries.Count)];
+        Entry second = _entries[draws.Draw("corpus", _entries.Count)];
+        Entry chosen = second.Chosen < first.Chosen ? second : first;
+        chosen.Chosen++;
+        return chosen.Case;
     }
 
     /// <summary>Removes all entries and returns their seeds, oldest first. Their coverage still counts as reached.</summary>
     public ulong[] TakeSeeds()
     {
-        lock (_gate)
-        {
-            ulong[] seeds = [.. _entries.Select(static entry => entry.Case.Seed)];
-            _entries.Clear();
-            return seeds;
-        }
+        ulong[] seeds = [.. _entries.Select(static entry => entry.Case.Seed)];
+        _entries.Clear();
+        return seeds;
     }
 
     private sealed class Entry(FailingCase run)

@@ -1,5 +1,3 @@
-using SimGraph.Simulation.Kernel;
-
 namespace SimGraph.Simulation.Exploration.Guidance;
 
 /// <summary>
@@ -52,11 +50,12 @@ public sealed record GuidedReport
     /// <summary>Combined hash of all runs, in order.</summary>
     public required ulong Hash { get; init; }
 
-    /// <summary>
-    /// The exit code of the most severe violation class. Without violations it is 130 for an interrupted campaign, 7 if no run completed,
-    /// and otherwise 0.
-    /// </summary>
-    public int ExitCode => Findings.Count > 0 ? Findings.Min(finding => (int)finding.First.Class)
-        : Interrupted ? 130
-        : Runs == 0 ? (int)ViolationClass.Harness : 0;
+    /// <summary>See <see cref="CampaignReport.Shortcoming"/>.</summary>
+    internal string? Shortcoming { get; init; }
+
+    /// <summary>The exit code, as for <see cref="CampaignReport.ExitCode"/>.</summary>
+    public int ExitCode => CommandExit.CodeOf(
+        Findings.Select(static finding => finding.First.Class),
+        Interrupted,
+        isInconclusive: Runs == 0 || Shortcoming is not null);
 }

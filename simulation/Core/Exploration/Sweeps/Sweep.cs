@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Reflection;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
@@ -7,26 +8,48 @@ namespace SimGraph.Simulation.Exploration.Sweeps;
 /// <summary>The run of a seed with more faults. They become triggers of its plan, so it is recorded and shrunk like any plan.</summary>
 /// <param name="Seed">The seed.</param>
 /// <param name="Faults">The additional faults, in the order of time.</param>
-internal sealed record Sweep(ulong Seed, IReadOnlyList<TriggeredFault<MachineFaultKind>> Faults)
+internal sealed record Sweep(ulong Seed, IReadOnlyList<TriggeredFault<MachineFaultKind>> Faults) : RunCase(Seed)
 {
     private const int NumbersPerFault = 5;
     private const int NestingMax = 3;
 
-    /// <summary>The one-based position among the sweeps of its campaign.</summary>
-    public long Number { get; init; }
-
     /// <summary>The probe whose window is swept; null for a rare site.</summary>
     public ulong? Probe { get; init; }
 
-    /// <summary>Whether the plans of a scenario have a list of triggers.</summary>
-    public static bool Supports(IScenario scenario) =>
-        scenario is IPlannedScenario planned && PathIn(planned.PlanType, NestingMax) is not null;
-
-    /// <summary>Reads the result of <see cref="ToNumbers"/>. Returns null if the numbers are not valid.</summary>
-    public static Sweep? Parse(ulong seed, IReadOnlyList<ulong> numbers)
+    /// <summary>Returns null if the scenario has no sweeps with this profile.</summary>
+    public static ISweepPlanner? PlannerFor(IScenario scenario, string profile) => scenario switch
     {
+        ISweptScenario own => own.CreatePlanner(profile),
+        IPlannedScenario planned when profile != Profiles.Performance && PathIn(planned.PlanType, NestingMax) is not null =>
+            new SweepPlanner(),
+        _ => null,
+    };
+
+    /// <summary>Returns the plan of a seed, changed by a <see cref="RunCase.Swept"/>; null if the scenario has no plans.</summary>
+    /// <exception cref="FormatException">The text is not a sweep of this scenario.</exception>
+    public static object? PlanOf(IScenario scenario, ulong seed, string profile, string sweep)
+    {
+        object? plan = (scenario as IPlannedScenario)?.Plan(new ScenarioRequest { Seed = seed, Profile = profile });
+        if (scenario is ISweptScenario own)
+        {
+            return own.AddSweep(plan!, sweep);
+        }
+
+        Sweep parsed = Parse(seed, sweep) ?? throw new FormatException($"'{sweep}' is not a sweep of scenario {scenario.Name}");
+        return scenario is IPlannedScenario planned ? parsed.AddTo(plan!, PathIn(planned.PlanType, NestingMax)) : null;
+    }
+
+    /// <summary>Reads the result of <see cref="ToNumbers"/>, separated by spaces. Returns null if the numbers are not valid.</summary>
+    public static Sweep? Parse(ulong seed, string text)
+    {
+        string[] words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        if (!words.All(static word => ulong.TryParse(word, out _)))
+        {
+            return null;
+        }
+
         var faults = new List<TriggeredFault<MachineFaultKind>>();
-        foreach (ulong[] fault in numbers.Chunk(NumbersPerFault))
+        foreach (ulong[] fault in words.Select(static word => ulong.Parse(word, CultureInfo.InvariantCulture)).Chunk(NumbersPerFault))
         {
             if (fault is not [var site, <= long.MaxValue / 4 and var from, <= byte.MaxValue and var machine, <= byte.MaxValue and var kind,
                 <= int.MaxValue and var duration] || !Enum.IsDefined((MachineFaultKind)kind))
@@ -48,9 +71,6 @@ internal sealed record Sweep(ulong Seed, IReadOnlyList<TriggeredFault<MachineFau
         SweptFaults.SiteOf(fault.Event)!.Value, (ulong)fault.From.Ticks, (ulong)fault.Machine, (ulong)fault.Kind,
         (ulong)fault.Duration.Ticks,
     ]);
-
-    public FailingCase ToCase(IPlannedScenario scenario, string profile) => FailingCase.Of(
-        Seed, AddTo(scenario.Plan(new ScenarioRequest { Seed = Seed, Profile = profile }), PathIn(scenario.PlanType, NestingMax)));
 
     /// <summary>Returns the properties that lead from a record to its triggers; null if it has none.</summary>
     private static PropertyInfo[]? PathIn(Type record, int nesting)

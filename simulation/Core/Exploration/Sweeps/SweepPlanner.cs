@@ -9,7 +9,7 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Simulation.Exploration.Sweeps;
 
 /// <summary>Learns what is rare in one scenario, and chooses the sweeps. Not thread-safe.</summary>
-internal sealed class SweepPlanner
+internal sealed class SweepPlanner : ISweepPlanner
 {
     /// <summary>The share of all steps that sweeps may use.</summary>
     public const int SharePercent = 35;
@@ -37,23 +37,20 @@ internal sealed class SweepPlanner
     private readonly HashSet<(ulong Earlier, ulong Later)> _pairs = [];
     private readonly HashSet<ulong> _tried = [];
     private long _seeds;
-    private long _sweeps;
     private long _credit;
 
-    public bool HasCandidates => _candidates.Count > 0;
-
-    /// <summary>Learns from a completed run, and returns the sweeps that are due after it.</summary>
-    public IReadOnlyList<Sweep> Add(RunDigest run)
+    public IReadOnlyList<RunCase> Add(RunDigest run)
     {
+        var sweep = run.Case as Sweep;
         long steps = (run.Result?.Steps ?? 0) + StepsPerRun;
-        _credit += run.Sweep is null ? steps * SharePercent / (100 - SharePercent) : -steps;
-        _seeds += run.Sweep is null ? 1 : 0;
-        if (run is { Violation: null, Windows: { Kinds.Count: > 0 } windows } && (run.Sweep?.Faults.Count ?? 0) < FaultsMax)
+        _credit += sweep is null ? steps * SharePercent / (100 - SharePercent) : -steps;
+        _seeds += sweep is null ? 1 : 0;
+        if (run is { Violation: null, Windows: { Kinds.Count: > 0 } windows } && (sweep?.Faults.Count ?? 0) < FaultsMax)
         {
-            Learn(run.Sweep ?? new Sweep(run.Seed, []), windows, steps - windows.LastStep);
+            Learn(new Sweep(run.Case.Seed, sweep?.Faults ?? []) { Probe = sweep?.Probe }, windows, steps - windows.LastStep);
         }
 
-        return run.Sweep is null && _seeds % SeedsPerRound == 0 ? PlanRound() : [];
+        return sweep is null && _seeds % SeedsPerRound == 0 ? PlanRound() : [];
     }
 
     /// <summary>A swept run is continued only where it has reached a new site or a new pair of rare probes.</summary>
@@ -120,13 +117,12 @@ internal sealed class SweepPlanner
             SweepFault chosen = SweepFault.All[fault];
             var trigger = new TriggeredFault<MachineFaultKind>(
                 point.At, SweptFaults.EventOf(point.Site), 0, point.Machine, chosen.Kind, 0, chosen.DurationOf(candidate.Take(fault)));
-            var sweep = new Sweep(candidate.Run.Seed, [.. candidate.Run.Faults, trigger]) { Probe = candidate.Probe, Number = _sweeps + 1 };
+            var sweep = new Sweep(candidate.Run.Seed, [.. candidate.Run.Faults, trigger]) { Probe = candidate.Probe };
 
             // The windows of several probes can contain the same point.
             if (IsNew(sweep))
             {
-                round.Add(sweep);
-                _sweeps++;
+                round.Add(sweep with { Swept = string.Join(' ', sweep.ToNumbers()) });
                 left -= candidate.Steps;
             }
         }

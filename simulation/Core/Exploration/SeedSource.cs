@@ -1,0 +1,24 @@
+using SimGraph.Simulation.Exploration.Sweeps;
+
+namespace SimGraph.Simulation.Exploration;
+
+/// <summary>Consecutive seeds, and the sweeps that a planner derives from their runs.</summary>
+internal sealed class SeedSource(ulong fromSeed, ISweepPlanner? planner) : ICaseSource
+{
+    private UInt128 _next = fromSeed;
+    private long _sweeps;
+
+    public Func<ulong, RunCase> CaseOf { get; init; } = static seed => new RunCase(seed);
+
+    public Action<RunDigest>? Observer { get; init; }
+
+    public RunCase? Next() => _next <= ulong.MaxValue ? CaseOf((ulong)_next++) : null;
+
+    public IReadOnlyList<RunCase> Observe(RunDigest run)
+    {
+        Observer?.Invoke(run);
+        return planner?.Add(run) is [_, ..] due ? [.. due.Select(Labelled)] : [];
+    }
+
+    private RunCase Labelled(RunCase sweep) => sweep with { Label = sweep.Label ?? FormattableString.Invariant($"sweep-{++_sweeps}") };
+}
