@@ -18,10 +18,10 @@ internal static class NativeLibraries
 
     private static readonly (string Library, NativeFunction Function)[] Simulated =
     [
-        .. SystemCalls.LibcFiles.Functions.Select(static function => (C, function)),
-        .. SystemCalls.LibcNames.Functions.Select(static function => (C, function)),
-        .. SystemCalls.LibcProcess.Functions.Select(static function => (C, function)),
-        .. SystemCalls.TsavoriteDevice.Functions.Select(static function => (SystemCalls.TsavoriteDevice.Library, function)),
+        .. LibcFiles.Functions.Select(static function => (C, function)),
+        .. LibcNames.Functions.Select(static function => (C, function)),
+        .. LibcProcess.Functions.Select(static function => (C, function)),
+        .. TsavoriteDevice.Functions.Select(static function => (TsavoriteDevice.Library, function)),
     ];
 
     private static readonly Dictionary<(string Library, string Name), int> Numbers = Simulated

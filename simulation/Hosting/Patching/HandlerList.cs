@@ -20,16 +20,16 @@ internal sealed class HandlerList : IDisposable
     /// <summary>One line per handler, which changes whenever the handler's binary signature changes.</summary>
     public IEnumerable<string> Signatures => _byName.Values.Select(handler => $"{handler.Name}({CallShape.OfHandler(handler)})");
 
-    /// <param name="type">The class whose public static methods are the handlers.</param>
+    /// <param name="types">The classes whose public static methods are the handlers, all in one assembly.</param>
     /// <param name="framework">The folder of the shared framework.</param>
-    public static HandlerList Read(Type type, string framework)
+    public static HandlerList Read(Type[] types, string framework)
     {
-        string assembly = type.Assembly.Location;
+        string assembly = types[0].Assembly.Location;
         IAssemblyResolver resolver = FrameworkFolder.Resolve(framework, Path.GetDirectoryName(assembly)!);
         ModuleDefinition module = ModuleDefinition.ReadModule(assembly, new ReaderParameters { AssemblyResolver = resolver });
         var list = new HandlerList(module, resolver);
-        TypeDefinition compiled = module.GetType(type.FullName!.Replace('+', '/'));
-        foreach (MethodDefinition method in compiled.Methods.Where(method => method.IsPublic && method.IsStatic))
+        IEnumerable<MethodDefinition> methods = types.SelectMany(type => module.GetType(type.FullName!.Replace('+', '/')).Methods);
+        foreach (MethodDefinition method in methods.Where(method => method.IsPublic && method.IsStatic))
         {
             if (method.Parameters.LastOrDefault()?.ParameterType is not ByReferenceType { ElementType.MetadataType: MetadataType.Boolean })
             {

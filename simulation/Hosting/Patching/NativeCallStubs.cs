@@ -8,7 +8,7 @@ using SimGraph.Hosting.Libc;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Replaces the P/Invokes of one of a program's modules with stubs that ask <see cref="SystemCalls.ResolveNative"/>.</summary>
+/// <summary>Replaces the P/Invokes of one of a program's modules with stubs that ask <see cref="NativeCalls.ResolveNative"/>.</summary>
 internal sealed class NativeCallStubs(ModuleDefinition module, HookType hook)
 {
     private int _delegates;

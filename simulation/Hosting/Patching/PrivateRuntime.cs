@@ -35,7 +35,8 @@ internal sealed class PrivateRuntime
         Action<string> progress, CancellationToken cancellation, string? cache = null, bool precompile = true)
     {
         InstalledRuntime installed = InstalledRuntime.Find();
-        using HandlerList handlers = HandlerList.Read(typeof(SystemCalls), Path.Join(installed.Root, installed.Framework));
+        using HandlerList handlers =
+            HandlerList.Read(SystemCallHandlersAttribute.OfSimulator.Classes, Path.Join(installed.Root, installed.Framework));
         cache = Path.GetFullPath(cache ?? RuntimeCache.OfUser());
         ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Ensure(installed.Version, cache, progress, cancellation) : null;
         string folder = Path.Join(cache, Name(installed, handlers, compiler));

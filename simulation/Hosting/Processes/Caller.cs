@@ -4,7 +4,7 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting;
 
-/// <summary>The hosted process on whose behalf the current thread runs. Its state is static, because patched code passes no context.</summary>
+/// <summary>The hosted process that the current thread belongs to. This state is static, because patched code passes no context.</summary>
 internal static class Caller
 {
     [ThreadStatic]

@@ -1,7 +1,10 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Checks;
+using SimGraph.Hosting.Libc;
+using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.SystemCalls;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -34,7 +37,7 @@ internal static class SimulatorHook
         // consume random numbers of the first program that needs a hash code, and only in the first run of a warm process.
         RuntimeHelpers.RunClassConstructor(typeof(HashCode).TypeHandle);
         RuntimeHelpers.RunClassConstructor(typeof(object).Assembly.GetType("System.Marvin", throwOnError: true)!.TypeHandle);
-        foreach (MethodInfo call in typeof(SystemCalls).GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.DeclaredOnly))
+        foreach (MethodInfo call in SystemCallHandlersAttribute.OfSimulator.Methods)
         {
             // Compiles the handler now, because compiling it during a call would trigger nested system calls.
             RuntimeHelpers.PrepareMethod(call.MethodHandle);
@@ -42,8 +45,8 @@ internal static class SimulatorHook
         }
 
         hook.GetField("Threading")!.SetValue(null, ((Delegate)ThreadCalls.Answer).Method.MethodHandle.GetFunctionPointer());
-        hook.GetField("Refuse")!.SetValue(null, ((Delegate)SystemCalls.Refuse).Method.MethodHandle.GetFunctionPointer());
-        hook.GetField("ResolveNative")!.SetValue(null, ((Delegate)SystemCalls.ResolveNative).Method.MethodHandle.GetFunctionPointer());
+        hook.GetField("Refuse")!.SetValue(null, ((Delegate)UnsupportedCalls.Refuse).Method.MethodHandle.GetFunctionPointer());
+        hook.GetField("ResolveNative")!.SetValue(null, ((Delegate)NativeCalls.ResolveNative).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("Process")!.SetValue(null, ((Delegate)ProcessCalls.Answer).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("MapPath")!.SetValue(null, ((Delegate)ProcessCalls.MapPath).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("IsActive")!.SetValue(null, true);

@@ -40,7 +40,7 @@ internal sealed class SqliteLibraries
         }
 
         Name ??= NativeLibraries.NameOf(file);
-        return (_copies.TryGetValue(file, out LibraryCopy? copy) ? copy : _copies[file] = new(file, SystemCalls.SqliteImports.Find)).Path;
+        return (_copies.TryGetValue(file, out LibraryCopy? copy) ? copy : _copies[file] = new(file, SqliteImports.Find)).Path;
     });
 
     /// <summary>Discards all state of the previous process, which must have ended.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -37,8 +36,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     public void The_hook_has_a_field_for_each_handler()
     {
         using ModuleDefinition core = ReadModule("System.Private.CoreLib");
-        IEnumerable<string> handlers = Type.GetType("SimGraph.Hosting.SystemCalls, SimGraph.Hosting", throwOnError: true)!
-            .GetMethods(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly).Select(method => $"IntPtr {method.Name}");
+        IEnumerable<string> handlers = SystemCallHandlersAttribute.OfSimulator.Methods.Select(method => $"IntPtr {method.Name}");
         string[] fields = [.. core.GetType("System.SimulatorHook").Fields.Select(field => $"{field.FieldType.Name} {field.Name}")];
         string[] pointers = ["Threading", "Refuse", "ResolveNative", "Process", "MapPath", .. CoreStateStubs.Pointers];
         string[] expected = ["Boolean IsActive", "Int32[] Processor", .. pointers.Select(static name => $"IntPtr {name}"), .. handlers];

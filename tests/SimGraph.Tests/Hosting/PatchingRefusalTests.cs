@@ -19,7 +19,7 @@ public sealed class PatchingRefusalTests : IDisposable
         File.Copy(typeof(ConcurrentDictionary<,>).Assembly.Location, Path.Join(_folder, HashSeedStubs.ConcurrentFile));
         File.Copy(typeof(System.Diagnostics.Activity).Assembly.Location, Path.Join(_folder, ActivityStubs.File));
         byte[] before = File.ReadAllBytes(file);
-        using HandlerList handlers = HandlerList.Read(typeof(UnfitHandlers), _folder);
+        using HandlerList handlers = HandlerList.Read([typeof(UnfitHandlers)], _folder);
 
         string message = Assert.Throws<PrivateRuntimeException>(
             () => FrameworkPatcher.Patch(_folder, handlers, TestContext.Current.CancellationToken)).Message;
@@ -56,7 +56,7 @@ public sealed class PatchingRefusalTests : IDisposable
     public void A_handler_that_cannot_fall_back_to_the_real_call_is_reported()
         => Assert.Contains(
             nameof(HandlersWithoutReal.GetTimestamp),
-            Assert.Throws<PrivateRuntimeException>(() => HandlerList.Read(typeof(HandlersWithoutReal), _folder)).Message,
+            Assert.Throws<PrivateRuntimeException>(() => HandlerList.Read([typeof(HandlersWithoutReal)], _folder)).Message,
             StringComparison.Ordinal);
 
     [Fact]

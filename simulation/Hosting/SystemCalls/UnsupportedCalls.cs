@@ -1,0 +1,35 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.SystemCalls;
+
+/// <summary>Ends a run whose program makes a call that is not simulated.</summary>
+internal static class UnsupportedCalls
+{
+    /// <summary>
+    /// Ends the run on a call that has no handler, unless the user allows it. Otherwise it would reach the real system unnoticed.
+    /// </summary>
+    public static void Refuse(string entryPoint)
+    {
+        // Calls of programs are LIBRARY!FUNCTION; those of the framework have no library.
+        if (Caller.Process is { AllowedCalls: var allowed } && entryPoint.Split('!')[0] is var library
+            && !allowed.Contains(entryPoint) && !allowed.Contains(library))
+        {
+            EndRun(entryPoint, $" (`--allow {library}` passes it to the real system, at your own risk)");
+        }
+    }
+
+    public static void EndRun(string call, string hint = "")
+    {
+        if (Caller.Process is { } process)
+        {
+            process.Machine.World.Fail(
+                ViolationClass.Harness,
+                "hosted.unsupported-call",
+                $"{process.Machine.Name} makes the system call {call}, which is not simulated{hint}:{Environment.NewLine}"
+                    + StackText.OfProgram(new StackTrace(fNeedFileInfo: true)));
+            Caller.Threads.Wait(static () => false, Timeout.Infinite, "the run to end");
+        }
+    }
+}
