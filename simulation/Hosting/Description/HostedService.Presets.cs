@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Presets;
 

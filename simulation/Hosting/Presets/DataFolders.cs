@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
@@ -15,7 +16,7 @@ namespace SimGraph.Hosting.Presets;
 /// <param name="cache">Created when the first folder is added.</param>
 /// <param name="launcher">Starts the processes of the jobs.</param>
 /// <param name="progress">Receives a message before each job.</param>
-internal sealed class DataFolders(string cache, RunLauncher launcher, Action<string> progress)
+internal sealed class DataFolders(string cache, RunLauncher launcher, Action<string> progress) : IDataFolders
 {
     private const int Kept = 12;
     private const int PrintedMax = 8;
@@ -36,13 +37,6 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         return _used.RemoveAll(static folder => !Directory.Exists(folder)) == 0;
     }
 
-    /// <summary>Returns the real folder with the content that a volume has after a job.</summary>
-    /// <param name="server">The server whose tools the job uses.</param>
-    /// <param name="what">Names the job in messages.</param>
-    /// <param name="job">The job. Its name appears only in messages.</param>
-    /// <param name="data">The volume. Its source, if any, is a folder of this cache.</param>
-    /// <param name="cancellation">Kills the job.</param>
-    /// <exception cref="FormatException">The job has failed, or the cache cannot be written.</exception>
     public string Create(InstalledServer server, string what, HostedService job, ServiceVolume data, CancellationToken cancellation)
     {
         HostedService anonymous = job with
@@ -122,7 +116,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         cancellation.ThrowIfCancellationRequested();
         if (result.Violation is { } violation)
         {
-            string? reason = violation.Name == Verdicts.HostedChecks.ExitCode ? null : $" {violation.Message}";
+            string? reason = violation.Name == HostedChecks.ExitCode ? null : $" {violation.Message}";
             throw new FormatException(string.Join('\n', [$"{subject} failed:{reason}", .. printed]));
         }
 

@@ -82,7 +82,7 @@ internal sealed class PresetServices(Action<string> progress)
 
     private HostedSystem Prepare(HostedSystem system, DataFolders folders, CancellationToken cancellation)
     {
-        var postgres = new PostgreSqlData(system, ServerOf, folders);
+        var setup = new ServerSetup(system, ServerOf, folders);
         HostedSystem prepared = system with
         {
             Services = [.. system.Services.Select(OfService)],
@@ -93,13 +93,7 @@ internal sealed class PresetServices(Action<string> progress)
 
         HostedService OfService(HostedService service)
         {
-            HostedService withData = Preset.OfServer(service) switch
-            {
-                PostgreSqlPreset => postgres.Prepare(service, cancellation),
-                { WorkingFolder: not "/" and var folder } when ServiceFiles.Find(service, folder) is null =>
-                    service with { Volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(folder)) },
-                _ => service,
-            };
+            HostedService withData = Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
             return withData with { Program = OfProgram(service, service.Program)!, Upgrade = OfProgram(service, service.Upgrade) };
         }
 
@@ -119,7 +113,7 @@ internal sealed class PresetServices(Action<string> progress)
 
             program = ServerCommand.WithSearchPath(ServerOf(service), program);
             return Preset.OfServer(service, program) is not { } preset ? program
-                : preset.Configure(service, preset is PostgreSqlPreset ? postgres.Configure(service, program) : program);
+                : preset.Configure(service, preset.Connect(setup, service, program));
         }
     }
 
@@ -129,10 +123,8 @@ internal sealed class PresetServices(Action<string> progress)
         if (!_servers.TryGetValue(key, out InstalledServer? server))
         {
             _servers[key] = server = InstalledServer.Of(service);
-            string? locale = Preset.OfServer(service) is PostgreSqlPreset && !service.Program.Environment.ContainsKey("LANG")
-                && PostgreSqlSettings.Locale != PostgreSqlSettings.ImageLocale
-                ? $" It sorts text by code point, because the locale {PostgreSqlSettings.ImageLocale} is not installed." : null;
-            progress($"{service.Name} uses {server.Describe(service.Image!)}.{locale}");
+            string? difference = Preset.OfServer(service)?.DescribeDifference(service);
+            progress($"{service.Name} uses {server.Describe(service.Image!)}. {difference}".TrimEnd());
         }
 
         return server;

@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Presets;
 
-/// <summary>A failover to a PostgreSQL standby. Faults may interrupt it, so it is repeated until the standby is a primary.</summary>
+/// <summary>A failover to a standby. Faults may interrupt it, so it is repeated until the standby is a primary.</summary>
 /// <param name="machines">The machines of the system.</param>
 /// <param name="standby">The replica to promote.</param>
 /// <param name="clock">A clock that no fault affects.</param>
@@ -15,11 +15,12 @@ internal sealed class Promotion(SystemMachines machines, Replica standby, TimePr
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
-    // The process in which pg_ctl is running.
+    private readonly Failover _failover = Preset.OfServer(standby.Service)!.Failover!;
+
+    // The process in which the command is running.
     private MachineProgram? _promoting;
 
-    private bool IsStandby => MachineFiles.Exists(
-        standby.Machine, MachineFiles.PathOf($"{standby.Program.Environment[PostgreSqlSettings.Data]}/{PostgreSqlPreset.StandbyFile}"));
+    private bool IsStandby => MachineFiles.Exists(standby.Machine, MachineFiles.PathOf(_failover.StandbyFileOf(standby.Program)));
 
     public async Task RunAsync()
     {
@@ -47,7 +48,7 @@ internal sealed class Promotion(SystemMachines machines, Replica standby, TimePr
 
     private async Task PromoteAsync(NativeProgram server, CancellationToken cancellationToken)
     {
-        NativeCommand command = server.Command with { Program = "/bin/sh", Arguments = ["-c", "exec pg_ctl promote --wait"] };
+        NativeCommand command = server.Command with { Program = "/bin/sh", Arguments = ["-c", _failover.Command] };
         await server.RunAsync(command, server.Output, cancellationToken);
         _promoting = null;
     }

@@ -82,7 +82,8 @@ internal static unsafe class FileNameHandlers
             return 0;
         }
 
-        IEnumerable<string> lower = RealNames($"/{place}").Where(name => !CallerPaths.IsDeletedCopy(MachineFiles.PathOf($"/{place}/{name}")));
+        IEnumerable<string> lower =
+            RealNames($"/{place}").Where(name => !CallerPaths.IsDeletedCopy(MachineFiles.PathOf($"/{place}/{name}")));
         return process.Descriptors.Add(
             new FolderListing(MachineFiles.List(process.Machine, place, lower), (nint)NativeMemory.Alloc(LongestName)));
     }

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Sqlite;
 using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Verdicts;
@@ -17,7 +18,7 @@ internal sealed class PooledConnections
     /// <summary>Whether a timer only maintains connection pools, or the handlers of <c>IHttpClientFactory</c>.</summary>
     public static bool IsMaintenance(Delegate callback) => callback.Method.DeclaringType is { FullName: { } name } type
         && (name.StartsWith(PoolManager, StringComparison.Ordinal) || type.Namespace == "Microsoft.Extensions.Http"
-            || name == "Microsoft.Data.Sqlite.SqliteConnectionFactory");
+            || name == SqliteClient.ConnectionPool);
 
     /// <summary>Called between steps. A pool starts its timer before it opens its first socket.</summary>
     public void Track(HostedProcess process)

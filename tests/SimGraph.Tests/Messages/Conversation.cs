@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Presets;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -11,7 +12,7 @@ internal sealed class Conversation
 
     public List<TraceRecord> Events { get; } = [];
 
-    public IReadOnlyList<TraceMessage> Messages => MessageReader.Read(Events, []);
+    public IReadOnlyList<TraceMessage> Messages => MessageReader.Read(Events, Preset.Protocols);
 
     /// <summary>The messages that are not routine. An answer follows the text of its request.</summary>
     public string[] Lines

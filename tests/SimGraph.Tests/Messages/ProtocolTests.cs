@@ -1,5 +1,6 @@
 using System.Text;
 using FsCheck.Xunit;
+using SimGraph.Hosting.Presets;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
@@ -113,7 +114,8 @@ public sealed class ProtocolTests
             foreach (TraceRecord send in events.Where(record => record.Payload is not null))
             {
                 IEnumerable<TraceMessage> messages = Enumerable.Range(1, send.Payload!.Length).SelectMany(length =>
-                    MessageReader.Read([.. events.Take((int)send.Number - 1), send with { Payload = send.Payload[..length] }], []));
+                    MessageReader.Read(
+                        [.. events.Take((int)send.Number - 1), send with { Payload = send.Payload[..length] }], Preset.Protocols));
                 Assert.DoesNotContain(messages, message => (message.Text + message.Detail).Contains(Secret[..3], StringComparison.Ordinal));
             }
         }

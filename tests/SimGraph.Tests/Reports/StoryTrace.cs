@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Presets;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Reports;
@@ -55,6 +56,7 @@ internal sealed class StoryTrace
         return new RecordedRun("a run", _events, new Violation(violationClass, "a.check", message, number, _events[^1].At))
         {
             Repeat = "simgraph repro 1",
+            Protocols = Preset.Protocols,
         };
     }
 

@@ -70,7 +70,7 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
 
     public bool Overlaps(Exchange other) => request.Sent < other.End && other.Request.Sent < End;
 
-    private static string TextOf(TraceMessage request) => request.Protocol != "PostgreSQL" ? request.Text
+    private static string TextOf(TraceMessage request) => !request.IsSql ? request.Text
         : Spaces().Replace(request.Detail.Length > 0 ? request.Detail : request.Text, " ").Replace("\"", null, StringComparison.Ordinal);
 
     [GeneratedRegex(@"^(BEGIN|START TRANSACTION|MULTI)\b", RegexOptions.IgnoreCase)]

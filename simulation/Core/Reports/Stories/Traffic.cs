@@ -86,8 +86,7 @@ internal sealed class Traffic
         foreach (Exchange exchange in exchanges)
         {
             TraceMessage request = exchange.Request;
-            exchange.ExpectsAnswer = !request.IsAnswer
-                && (request.Protocol is "HTTP" or "HTTP/2" or "gRPC" or "PostgreSQL" or "Redis" || answered.Contains(VerbOf(request)));
+            exchange.ExpectsAnswer = request.ExpectsAnswer || (!request.IsAnswer && answered.Contains(VerbOf(request)));
             exchange.End = exchange.IsAnswered ? exchange.Answer!.Delivered
                 : exchange is { ExpectsAnswer: false, HasArrived: true } ? request.Delivered
                 : _closes.GetValueOrDefault((request.Connection, request.From), long.MaxValue);

@@ -8,6 +8,8 @@ internal sealed partial class Http1Protocol : IProtocol
 {
     public string Name => "HTTP";
 
+    public bool ExpectsAnswers => true;
+
     public IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server)
     {
         var messages = new List<ProtocolMessage>();

@@ -5,6 +5,8 @@ internal sealed class Http2Protocol : IProtocol
 {
     public string Name => "HTTP/2";
 
+    public bool ExpectsAnswers => true;
+
     private static ReadOnlySpan<byte> Preface => "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8;
 
     public IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server)

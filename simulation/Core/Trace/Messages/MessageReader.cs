@@ -4,8 +4,7 @@ namespace SimGraph.Simulation.Trace.Messages;
 internal sealed class MessageReader
 {
     private static readonly TlsProtocol Tls = new();
-    private static readonly IProtocol[] WellKnown =
-        [new Http2Protocol(), new Http1Protocol(), new PostgresProtocol(), new RedisProtocol(), Tls];
+    private static readonly IProtocol[] WellKnown = [new Http2Protocol(), new Http1Protocol(), Tls];
 
     private readonly SortedDictionary<long, RecordedConnection> _connections = [];
     private readonly Dictionary<long, TraceRecord> _sends = [];
@@ -86,7 +85,7 @@ internal sealed class MessageReader
 
         // An end that does not record its plaintext, such as a native server, still shows when it has sent something.
         IEnumerable<ProtocolMessage> records = Tls.Read(client.Bytes, server.Bytes) ?? [];
-        Add(connection, Tls.Name, client, server, records.Where(record => (record.IsFromClient ? plainClient : plainServer).Bytes.IsEmpty));
+        Add(connection, Tls, client, server, records.Where(record => (record.IsFromClient ? plainClient : plainServer).Bytes.IsEmpty));
     }
 
     private void Decode(RecordedConnection connection, SentBytes client, SentBytes server)
@@ -96,16 +95,16 @@ internal sealed class MessageReader
             if (protocol.Read(client.Bytes, server.Bytes) is { } decoded)
             {
                 ProtocolMessage[] all = [.. decoded, .. Remainder(decoded, client, true), .. Remainder(decoded, server, false)];
-                Add(connection, protocol.Name, client, server, all);
+                Add(connection, protocol, client, server, all);
                 return;
             }
         }
 
-        Add(connection, "TCP", client, server, UnknownProtocol.Read(client, server));
+        Add(connection, protocol: null, client, server, UnknownProtocol.Read(client, server));
     }
 
     private void Add(
-        RecordedConnection connection, string protocol, SentBytes client, SentBytes server, IEnumerable<ProtocolMessage> decoded)
+        RecordedConnection connection, IProtocol? protocol, SentBytes client, SentBytes server, IEnumerable<ProtocolMessage> decoded)
     {
         int first = _messages.Count;
         string serverName = connection.Server;
@@ -116,11 +115,13 @@ internal sealed class MessageReader
             (string from, string to) = message.IsFromClient ? (connection.Client, serverName) : (serverName, connection.Client);
 
             // The encrypted part of a server's handshake looks like data, but it is sent together with the readable part.
-            bool isHandshake = protocol == Tls.Name && !message.IsFromClient && _messages is [.., { IsRoutine: true } previous]
+            bool isHandshake = protocol == Tls && !message.IsFromClient && _messages is [.., { IsRoutine: true } previous]
                 && previous.Sent == sent;
             _messages.Add(new TraceMessage(sent, from, to, connection.Number, message.Text)
             {
-                Protocol = protocol,
+                Protocol = protocol?.Name ?? "TCP",
+                ExpectsAnswer = protocol is { ExpectsAnswers: true } && !message.IsAnswer,
+                IsSql = protocol is { IsSql: true },
                 Delivered = _deliveries.GetValueOrDefault(sent),
                 IsAnswer = message.IsAnswer,
                 Request = message.Request < 0 ? -1 : first + message.Request,

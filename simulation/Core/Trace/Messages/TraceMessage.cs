@@ -11,6 +11,12 @@ internal sealed record TraceMessage(long Sent, string From, string To, long Conn
     /// <summary>The name of the protocol, such as <c>HTTP</c>.</summary>
     public string Protocol { get; init; } = string.Empty;
 
+    /// <summary>See <see cref="IProtocol.ExpectsAnswers"/>.</summary>
+    public bool ExpectsAnswer { get; init; }
+
+    /// <summary>See <see cref="IProtocol.IsSql"/>.</summary>
+    public bool IsSql { get; init; }
+
     /// <summary>The number of the event that delivered its last byte; 0 if it never arrived.</summary>
     public long Delivered { get; init; }
 

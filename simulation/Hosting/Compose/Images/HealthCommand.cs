@@ -34,7 +34,7 @@ internal static partial class HealthCommand
             return null;
         }
 
-        if ((AddressOf(script) ?? (DatabaseClient().IsMatch(script) ? server?.Health.Address : null)) is not { } address)
+        if ((AddressOf(script) ?? ProbeOf(script, server)) is not { } address)
         {
             input.Note(test.Line, $"the health check {Spelling.Quote(script)} is not run; the default health applies");
             return null;
@@ -76,6 +76,9 @@ internal static partial class HealthCommand
         return RequestLine().Match(script) is { Success: true } line ? $"http://{place}{line.Groups[1].Value}" : $"tcp://{place}";
     }
 
+    private static string? ProbeOf(string script, Preset? server) =>
+        server is not null && Word().Matches(script).Any(word => server.Clients.Contains(word.Value)) ? server.Health.Address : null;
+
     private static string HostOf(string host) => host is "127.0.0.1" or "0.0.0.0" or "[::1]" ? "localhost" : host;
 
     [GeneratedRegex(@"\b(?<tool>curl|wget)\s(?:[^|;&]*?\s)??[""']?(?<url>(?:https?://|localhost\b|127\.0\.0\.1|0\.0\.0\.0)[^\s""'|;)]*)")]
@@ -88,8 +91,8 @@ internal static partial class HealthCommand
         + @"|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
     private static partial Regex Connection();
 
-    [GeneratedRegex(@"\b(?:pg_isready|psql|redis-cli)\b")]
-    private static partial Regex DatabaseClient();
+    [GeneratedRegex(@"[\w-]+")]
+    private static partial Regex Word();
 
     [GeneratedRegex(@"\bGET (/\S*) HTTP/")]
     private static partial Regex RequestLine();

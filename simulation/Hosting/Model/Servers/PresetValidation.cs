@@ -23,16 +23,14 @@ internal static class PresetValidation
                 $"the service '{service.Name}' cannot be a standby of '{name}': {problem}", service.Name, nameof(service.StandbyOf));
         }
 
-        if (Preset.OfServer(service) is PostgreSqlPreset)
-        {
-            PostgreSqlData.Check(system, service);
-        }
+        Preset.OfServer(service)?.Check(system, service);
     }
 
     private static string? ProblemOfStandby(HostedService standby, HostedService? primary) =>
         primary is null ? "there is no such service"
-        : Preset.OfServer(standby) is not PostgreSqlPreset || Preset.OfServer(primary) is not PostgreSqlPreset
-            ? "both must be servers of the image postgres"
+        : Preset.OfServer(standby) is not { Failover: not null } preset || Preset.OfServer(primary) != preset
+            ? "both must be servers of the image "
+                + string.Join(" or ", Preset.All.Where(static one => one.Failover is not null).Select(static one => one.Repository))
         : primary.StandbyOf is not null ? "that is a standby itself"
         : primary.Replicas != 1 ? "a primary has only one replica"
         : primary.StartsOnDemand ? "only a script starts that service" : null;

@@ -1,15 +1,27 @@
-namespace SimGraph.Hosting.Presets;
+using SimGraph.Hosting.Presets;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.Redis;
 
 /// <summary>The image <c>redis</c>.</summary>
 internal sealed class RedisPreset : Preset
 {
     private const string ProtectedMode = "protected-mode";
 
+    // The server is restarting, cannot write to its disk, or is not a reachable primary.
+    private static readonly string[] FaultReplies = ["LOADING", "MISCONF", "READONLY", "MASTERDOWN", "CLUSTERDOWN", "NOREPLICAS"];
+
     public override string Repository => "redis";
 
     public override string Title => "Redis";
 
     public override string Program => "redis-server";
+
+    public override IEnumerable<string> Clients => ["redis-cli"];
+
+    public override IProtocol Protocol => new RedisProtocol();
 
     public override string WorkingFolder => "/data";
 
@@ -30,4 +42,20 @@ internal sealed class RedisPreset : Preset
             .Where(static file => !Path.GetFileName(file).StartsWith("temp-", StringComparison.Ordinal))
             .OrderBy(static file => Path.GetExtension(file) == ".aof").FirstOrDefault() is { } found
             ? $"echo y | redis-check-aof --fix {ServerCommand.Quote(found)}" : null;
+
+    public override async Task<string?> ProbeAsync(
+        IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken)
+    {
+        string answer = await ProbeRequest.OfLine("PING").SendAsync(connection, cancellationToken);
+        return answer.Split(' ', '\r')[0] switch
+        {
+            "+PONG" or "-NOAUTH" or "-NOPERM" => null,
+            ['-', ..] => $"answers: {answer[1..].TrimEnd()}",
+            _ => WrongAnswer,
+        };
+    }
+
+    public override bool FitsFault(Exception exception) => Members.Is(exception, "StackExchange.Redis.RedisConnectionException")
+        || (Members.Is(exception, "StackExchange.Redis.RedisServerException")
+            && Array.Exists(FaultReplies, reply => exception.Message.StartsWith(reply, StringComparison.Ordinal)));
 }

@@ -2,15 +2,17 @@
 
 using System.Collections.Immutable;
 using SimGraph.Hosting.Compose;
-using static SimGraph.Hosting.Presets.PostgreSqlSettings;
+using SimGraph.Hosting.Presets;
+using SimGraph.Hosting.Systems;
+using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgreSqlSettings;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Gives the PostgreSQL services of a system their data folders, and connects standbys to their primaries.</summary>
 /// <param name="system">A valid system.</param>
 /// <param name="servers">Finds the server of a service.</param>
 /// <param name="folders">Creates and keeps the folders.</param>
-internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, InstalledServer> servers, DataFolders folders)
+internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, InstalledServer> servers, IDataFolders folders)
 {
     private const string Shell = "/bin/bash";
     private const string SocketFolder = "/run/postgresql-init";
@@ -54,7 +56,7 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
         exec initdb --no-sync "$@"
         """;
 
-    /// <exception cref="Systems.InvalidSystemException">The image would refuse to start.</exception>
+    /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
     public static void Check(HostedSystem system, HostedService service)
     {
         ImmutableSortedDictionary<string, string> variables = Of(system, service, installedMajor: 0);

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Presets;
 using SimGraph.Hosting.Systems;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>The variables of the image <c>postgres</c>, with their defaults.</summary>
 internal static partial class PostgreSqlSettings

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Simulation.Trace.Messages;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Decodes what a client of PostgreSQL sends after its startup message: one message for each statement that it executes.</summary>
 /// <param name="messages">Receives the messages. Its last element is the startup message.</param>

@@ -1,4 +1,7 @@
-namespace SimGraph.Hosting.Presets;
+using SimGraph.Hosting.Presets;
+using SimGraph.Runtime.Network;
+
+namespace SimGraph.Hosting.Model.Servers.Nats;
 
 /// <summary>The image <c>nats</c>.</summary>
 internal sealed class NatsPreset : Preset
@@ -27,5 +30,12 @@ internal sealed class NatsPreset : Preset
             : ServerCommand.Append(this, program);
 
         bool IsMounted(string file) => ServiceFiles.Find(service, file) is not null;
+    }
+
+    public override async Task<string?> ProbeAsync(
+        IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken)
+    {
+        string answer = await ProbeRequest.OfLine("PING").SendAsync(connection, cancellationToken);
+        return answer.StartsWith("INFO ", StringComparison.Ordinal) ? null : WrongAnswer;
     }
 }

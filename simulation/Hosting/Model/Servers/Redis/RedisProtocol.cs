@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Simulation.Trace.Messages;
+namespace SimGraph.Hosting.Model.Servers.Redis;
 
 /// <summary>The protocol of Redis, in versions 2 and 3 (RESP).</summary>
 internal sealed partial class RedisProtocol : IProtocol
@@ -10,6 +11,8 @@ internal sealed partial class RedisProtocol : IProtocol
     private const int ElementsMax = 20;
 
     public string Name => "Redis";
+
+    public bool ExpectsAnswers => true;
 
     public IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server)
     {

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text;
+using SimGraph.Simulation.Trace.Messages;
 using static System.FormattableString;
 
-namespace SimGraph.Simulation.Trace.Messages;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Formats a parameter or a column of PostgreSQL like a literal of SQL.</summary>
 internal static class PostgresValue

@@ -1,4 +1,6 @@
-namespace SimGraph.Simulation.Trace.Messages;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Decodes what a PostgreSQL server sends: one message for the result of each statement.</summary>
 internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<PostgresRequests.Batch> batches)

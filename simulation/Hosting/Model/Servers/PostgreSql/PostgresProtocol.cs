@@ -1,9 +1,15 @@
-namespace SimGraph.Simulation.Trace.Messages;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Version 3 of the protocol of PostgreSQL.</summary>
 internal sealed class PostgresProtocol : IProtocol
 {
     public string Name => "PostgreSQL";
+
+    public bool ExpectsAnswers => true;
+
+    public bool IsSql => true;
 
     public IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server)
     {

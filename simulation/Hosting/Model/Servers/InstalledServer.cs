@@ -26,8 +26,8 @@ internal sealed partial record InstalledServer(Preset Preset, string Path, Versi
         Preset preset = Preset.Of(image)!;
         int? major = Preset.MajorOf(image);
         List<InstalledServer> others = [];
-        foreach (string path in FoldersOf(variables).Select(folder => System.IO.Path.Join(folder, preset.Program)).Where(File.Exists)
-            .Select(WithTools).Distinct())
+        foreach (string path in FoldersOf(preset, variables).Select(folder => System.IO.Path.Join(folder, preset.Program))
+            .Where(File.Exists).Select(WithTools).Distinct())
         {
             if (At(preset, path) is { } server)
             {
@@ -89,21 +89,22 @@ internal sealed partial record InstalledServer(Preset Preset, string Path, Versi
     private static string WithTools(string path) => File.ResolveLinkTarget(path, returnFinalTarget: true) is { } target
         && target.Name == System.IO.Path.GetFileName(path) ? target.FullName : path;
 
-    private static IEnumerable<string> FoldersOf(Func<string, string?> variables)
+    private static IEnumerable<string> FoldersOf(Preset preset, Func<string, string?> variables)
     {
         string? home = variables("HOME");
         string?[] condaRoots = [variables("MAMBA_ROOT_PREFIX"), $"{home}/micromamba", $"{home}/miniforge3", $"{home}/.conda", "/opt/conda"];
         string?[] prefixes =
         [
-            variables("CONDA_PREFIX"), .. Below("/usr/lib/postgresql", "*"), .. Below("/usr", "pgsql-*"), "/usr/local/pgsql", "/usr/local",
-            "/usr", .. condaRoots.SelectMany(static root => Below($"{root}/envs", "*")),
+            variables("CONDA_PREFIX"), .. preset.InstallPrefixes.SelectMany(Matching), "/usr/local", "/usr",
+            .. condaRoots.SelectMany(static root => Matching($"{root}/envs/*")),
         ];
         string[] folders =
             [.. variables("PATH")?.Split(':') ?? [], .. prefixes.OfType<string>().Select(static prefix => $"{prefix}/bin"), "/usr/sbin"];
         return folders.Where(System.IO.Path.IsPathRooted).Select(System.IO.Path.GetFullPath);
 
-        static IEnumerable<string> Below(string folder, string pattern) => Directory.Exists(folder)
-            ? Directory.GetDirectories(folder, pattern, new EnumerationOptions()).Order(StringComparer.Ordinal) : [];
+        static IEnumerable<string> Matching(string path) => System.IO.Path.GetDirectoryName(path) is { } folder && Directory.Exists(folder)
+            ? Directory.GetDirectories(folder, System.IO.Path.GetFileName(path), new EnumerationOptions()).Order(StringComparer.Ordinal)
+            : [];
     }
 
     [GeneratedRegex(@"[0-9]{1,6}(?:\.[0-9]{1,6}){0,2}")]

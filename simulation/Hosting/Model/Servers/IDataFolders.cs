@@ -1,0 +1,14 @@
+namespace SimGraph.Hosting.Presets;
+
+/// <summary>A cache of the folders that simulated jobs create.</summary>
+internal interface IDataFolders
+{
+    /// <summary>Returns the real folder with the content that a volume has after a job.</summary>
+    /// <param name="server">The server whose tools the job uses.</param>
+    /// <param name="what">Names the job in messages.</param>
+    /// <param name="job">The job. Its name appears only in messages.</param>
+    /// <param name="data">The volume. Its source, if any, is a folder of this cache.</param>
+    /// <param name="cancellation">Kills the job.</param>
+    /// <exception cref="FormatException">The job has failed, or the cache cannot be written.</exception>
+    string Create(InstalledServer server, string what, HostedService job, ServiceVolume data, CancellationToken cancellation);
+}

@@ -1,0 +1,100 @@
+using System.Buffers.Binary;
+using System.Text;
+using SimGraph.Hosting.Presets;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
+
+/// <summary>The image <c>postgres</c>. <see cref="PostgreSqlData"/> creates its data folder.</summary>
+internal sealed class PostgreSqlPreset : Preset
+{
+    public const string ScriptFolder = "/docker-entrypoint-initdb.d";
+
+    /// <summary>The file in the data folder that makes a server a standby until it is promoted.</summary>
+    public const string StandbyFile = "standby.signal";
+
+    private const string LockFile = "postmaster.pid";
+    private const int ProtocolVersion = 3 << 16;
+    private const string AuthenticationOk = "R\0\0\0\u0008\0\0\0\0";
+    private const string Terminate = "X\0\0\0\u0004";
+    private const string CannotConnectNow = "C57P03";
+
+    private static readonly string[] StaleLockMessages =
+        [$"\"{LockFile}\" is empty", $"\"{LockFile}\" already exists", $"bogus data in lock file \"{LockFile}\""];
+
+    public override string Repository => "postgres";
+
+    public override string Title => "PostgreSQL";
+
+    public override string Program => "postgres";
+
+    public override string Package => "postgresql";
+
+    public override IEnumerable<string> InstallPrefixes => ["/usr/lib/postgresql/*", "/usr/pgsql-*", "/usr/local/pgsql"];
+
+    public override IEnumerable<string> Clients => ["pg_isready", "psql"];
+
+    public override IProtocol Protocol => new PostgresProtocol();
+
+    public override Failover Failover =>
+        new("exec pg_ctl promote --wait", static program => $"{program.Environment[PostgreSqlSettings.Data]}/{StandbyFile}");
+
+    /// <summary>After SIGTERM, the server would wait for all its clients to disconnect.</summary>
+    public override int StopSignal => SignalNames.Interrupt;
+
+    public override void Check(HostedSystem system, HostedService service) => PostgreSqlData.Check(system, service);
+
+    public override string? DescribeDifference(HostedService service) =>
+        service.Program.Environment.ContainsKey("LANG") || PostgreSqlSettings.Locale == PostgreSqlSettings.ImageLocale ? null
+            : $"It sorts text by code point, because the locale {PostgreSqlSettings.ImageLocale} is not installed.";
+
+    public override HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation) =>
+        DataOf(setup).Prepare(service, cancellation);
+
+    public override HostedProgram Connect(ServerSetup setup, HostedService service, HostedProgram program) =>
+        DataOf(setup).Configure(service, program);
+
+    // No other machine can use a Unix socket, and its folder may have the lock file of a real server.
+    public override HostedProgram Configure(HostedService service, HostedProgram program) =>
+        ServerCommand.Append(this, program, "-c", "unix_socket_directories=");
+
+    // A power loss can leave the lock file empty or torn. The server that has written it is no longer running.
+    public override string? FindRepair(string log, IEnumerable<string> files) =>
+        StaleLockMessages.Any(message => log.Contains(message, StringComparison.Ordinal)) ? $"rm -f \"$PGDATA/{LockFile}\"" : null;
+
+    public override async Task<string?> ProbeAsync(
+        IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken)
+    {
+        string answer = await StartupOf(variables).SendAsync(connection, cancellationToken);
+        if (answer.StartsWith(AuthenticationOk, StringComparison.Ordinal))
+        {
+            // Otherwise the server logs a lost connection.
+            await connection.WriteAsync(Encoding.Latin1.GetBytes(Terminate), cancellationToken);
+        }
+
+        // As for pg_isready, an error about the user or the database does not count.
+        string[] fields = answer.Split('\0');
+        if (fields.Contains(CannotConnectNow))
+        {
+            return $"answers: {Array.FindLast(fields, static one => one is ['M', ..])?[1..]}";
+        }
+
+        return answer is ['R' or 'E', ..] ? null : WrongAnswer;
+    }
+
+    // The errors that the server itself reports have a derived type, and are judged by their SQLSTATE.
+    public override bool FitsFault(Exception exception) => exception.GetType().FullName == "Npgsql.NpgsqlException";
+
+    private static PostgreSqlData DataOf(ServerSetup setup) => new(setup.System, setup.ServerOf, setup.Folders);
+
+    private static ProbeRequest StartupOf(IReadOnlyDictionary<string, string> variables)
+    {
+        string user = variables.GetValueOrDefault(PostgreSqlSettings.User, "postgres");
+        byte[] message = [.. new byte[2 * sizeof(int)], .. Encoding.UTF8.GetBytes($"user\0{user}\0database\0postgres\0\0")];
+        BinaryPrimitives.WriteInt32BigEndian(message, message.Length);
+        BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(sizeof(int)), ProtocolVersion);
+        return new ProbeRequest(
+            message, static answer => answer.Length > sizeof(int) && answer.Length > BinaryPrimitives.ReadInt32BigEndian(answer[1..]));
+    }
+}

@@ -1,0 +1,106 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Servers.Nats;
+using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Hosting.Model.Servers.Redis;
+using SimGraph.Hosting.Systems;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Presets;
+
+/// <summary>
+/// Everything that the simulator knows about one server and its official image, for which the installed server stands in. Each preset has
+/// its own folder and an entry in <see cref="All"/>.
+/// </summary>
+internal abstract partial class Preset
+{
+    public static IReadOnlyList<Preset> All { get; } = [new PostgreSqlPreset(), new RedisPreset(), new NatsPreset()];
+
+    /// <summary>The decoders of all servers.</summary>
+    public static IReadOnlyList<IProtocol> Protocols => [.. All.Select(static preset => preset.Protocol).OfType<IProtocol>()];
+
+    /// <summary>The name of the image, which is also the scheme of the server's <see cref="HealthCheck"/>.</summary>
+    public abstract string Repository { get; }
+
+    public abstract string Title { get; }
+
+    /// <summary>The file name of the server.</summary>
+    public abstract string Program { get; }
+
+    /// <summary>The name of the server's package in Debian.</summary>
+    public virtual string Package => Program;
+
+    /// <summary>Folders with a <c>bin</c> that only this server is installed in. The last name may contain <c>*</c>.</summary>
+    public virtual IEnumerable<string> InstallPrefixes => [];
+
+    /// <summary>The programs that health checks use. <see cref="ProbeAsync"/> stands in for them.</summary>
+    public virtual IEnumerable<string> Clients => [];
+
+    /// <summary>Decodes requests and answers; null if reports show them as plain text.</summary>
+    public virtual IProtocol? Protocol => null;
+
+    /// <summary>Null if the server cannot have standbys.</summary>
+    public virtual Failover? Failover => null;
+
+    public virtual string WorkingFolder => "/";
+
+    public virtual int StopSignal => SignalNames.Terminate;
+
+    public HealthCheck Health => new($"{Repository}://localhost");
+
+    /// <summary>The result of a probe that receives an answer in another protocol.</summary>
+    protected string WrongAnswer => $"does not answer as {Title} does";
+
+    /// <summary>Returns null if no preset stands in for the image.</summary>
+    public static Preset? Of(string? image) => image is not null && ImageName.Match(image) is { Success: true } name
+        ? All.FirstOrDefault(preset => preset.Repository == name.Groups["repository"].Value) : null;
+
+    /// <summary>Returns the major version that the tag of an image names; null for tags such as <c>latest</c>.</summary>
+    public static int? MajorOf(string image) =>
+        int.TryParse(ImageName.Match(image).Groups["major"].ValueSpan, CultureInfo.InvariantCulture, out int major) ? major : null;
+
+    /// <summary>Returns the preset whose server a service starts; null for a client such as <c>psql</c>, and for other services.</summary>
+    public static Preset? OfServer(HostedService service, HostedProgram? program = null) =>
+        Of(service.Image) is { } preset && ServerCommand.Starts(preset, program ?? service.Program) ? preset : null;
+
+    /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
+    public virtual void Check(HostedSystem system, HostedService service)
+    {
+    }
+
+    /// <summary>Returns a sentence on how the installed server differs from that of the image, or null.</summary>
+    public virtual string? DescribeDifference(HostedService service) => null;
+
+    /// <summary>Gives a service the data folder with which its server starts.</summary>
+    /// <exception cref="FormatException">The folder cannot be initialised.</exception>
+    public virtual HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation) =>
+        WorkingFolder == "/" || ServiceFiles.Find(service, WorkingFolder) is not null ? service
+            : service with { Volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(WorkingFolder)) };
+
+    /// <summary>Adds the settings that depend on the rest of the system, such as the address of a primary.</summary>
+    public virtual HostedProgram Connect(ServerSetup setup, HostedService service, HostedProgram program) => program;
+
+    /// <summary>Adds the arguments that the installed server needs to behave as in its image.</summary>
+    public abstract HostedProgram Configure(HostedService service, HostedProgram program);
+
+    /// <summary>Asks the server whether it accepts clients, because it may listen while it still recovers its data.</summary>
+    /// <param name="connection">A new connection to the server.</param>
+    /// <param name="variables">The variables of its service.</param>
+    /// <param name="cancellationToken">Ends the wait for the answer.</param>
+    /// <returns>Null if it does, and otherwise what it does instead.</returns>
+    public abstract Task<string?> ProbeAsync(
+        IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken);
+
+    /// <summary>Whether an exception comes from a .NET client of this server, and a fault can cause it.</summary>
+    public virtual bool FitsFault(Exception exception) => false;
+
+    /// <summary>Returns the shell command that the server's manual prescribes after a refusal to start; null if there is none.</summary>
+    /// <param name="log">The last lines that the server has printed.</param>
+    /// <param name="files">The full paths of the files on its disk.</param>
+    public virtual string? FindRepair(string log, IEnumerable<string> files) => null;
+
+    /// <summary>The image name of a registry that mirrors the official images has <c>library/</c> before the repository.</summary>
+    [GeneratedRegex(@"^(?:(?:.*/)?library/|(?:index\.)?docker\.io/)?(?<repository>[a-z]+)(?::(?<major>[0-9]*)[\w.-]*)?(?:@\S+)?$")]
+    private static partial Regex ImageName { get; }
+}
