@@ -1,13 +1,14 @@
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Soak;
 
-/// <summary>Exit codes other than those of the violation classes (2 to 6), which are the values of their enum.</summary>
+/// <summary>Names of exit codes. <see cref="CommandExit"/> derives the code of a search from its findings.</summary>
 internal static class ExitCodes
 {
-    public const int Held = 0;
+    public const int Held = CommandExit.Held;
     public const int Usage = 1;
-    public const int Nondeterminism = 5;
+    public const int Nondeterminism = (int)ViolationClass.Nondeterminism;
 
     /// <summary>A planted defect was not found.</summary>
     public const int Survived = (int)ViolationClass.Safety;
@@ -15,6 +16,6 @@ internal static class ExitCodes
     /// <summary>An existing test fails under a legal schedule.</summary>
     public const int FlakyTest = (int)ViolationClass.Safety;
 
-    public const int Harness = 7;
-    public const int Interrupted = 130;
+    public const int Harness = (int)ViolationClass.Harness;
+    public const int Interrupted = CommandExit.Interrupted;
 }

@@ -4,13 +4,14 @@ using SimGraph.Simulation.Exploration;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The options of a campaign over many seeds, for every command that runs one.</summary>
-internal sealed class CampaignOptions
+/// <param name="seeds">The option that limits the number of runs, if a command describes it differently.</param>
+internal sealed class CampaignOptions(Option<long?>? seeds = null)
 {
     private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(30);
 
     private readonly Option<TimeSpan?> _time = CampaignArguments.Time();
     private readonly Option<TimeSpan?> _cpuTime = CampaignArguments.CpuTime();
-    private readonly Option<long?> _seeds = CampaignArguments.Seeds("How many seeds.");
+    private readonly Option<long?> _seeds = seeds ?? CampaignArguments.Seeds("How many seeds.");
     private readonly Option<ulong> _from = CampaignArguments.From();
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for the recordings of failed runs.");
@@ -20,35 +21,38 @@ internal sealed class CampaignOptions
         Description = "Continue after a violation, and group violations by class and name.",
     };
 
-    private readonly Option<string?> _summary = new("--summary")
-    {
-        Description = "Also write the summary to this file, as JSON.",
-        HelpName = "FILE",
-    };
+    private readonly Option<string?> _summary = ResultArguments.FileOption("--summary", "Also write the summary to this file, as JSON.");
+    private readonly ResultArguments _results = new("each has seeds of its own, and applies the limits to them");
+    private readonly ReportArguments _reporting = new();
 
-    /// <param name="command">The command to add the options to.</param>
-    /// <param name="measuresCpuTime">Whether the runs execute in this process, so that their processor time is known.</param>
-    public void AddTo(Command command, bool measuresCpuTime = true)
+    public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_time, _cpuTime, _seeds, _from, _jobs, _keepGoing, _artifacts, _summary])
+        foreach (Option option in (Option[])[_time, _cpuTime, _seeds, _from, _jobs, _keepGoing, _artifacts, _summary, .. _results.Options])
         {
-            if (option != _cpuTime || measuresCpuTime)
-            {
-                command.Options.Add(option);
-            }
+            command.Options.Add(option);
         }
+
+        _reporting.AddTo(command);
     }
 
-    public ExplorerOptions Of(ParseResult parsed, string profile)
+    /// <summary>Without any limit, the campaign gets a default time.</summary>
+    /// <exception cref="UsageException">The seeds are out of range.</exception>
+    public ExplorerOptions Of(ParseResult parsed, string profile, bool hasOwnLimit = false)
     {
-        long? seeds = parsed.GetValue(_seeds);
-        TimeSpan? cpuTime = parsed.GetResult(_cpuTime) is null ? null : parsed.GetValue(_cpuTime);
+        long? count = parsed.GetValue(_seeds);
+        TimeSpan? cpuTime = parsed.GetValue(_cpuTime);
+        UInt128 first = (UInt128)parsed.GetValue(_from) + _results.ShardOf(parsed).SeedOffset;
+        if (first + (ulong)(count ?? 0) > ulong.MaxValue)
+        {
+            throw new UsageException($"the seeds from {first} go beyond the largest seed");
+        }
+
         return new ExplorerOptions
         {
             Profile = profile,
-            FromSeed = parsed.GetValue(_from),
-            Seeds = seeds,
-            Time = parsed.GetValue(_time) ?? (seeds is null && cpuTime is null ? DefaultTime : null),
+            FromSeed = (ulong)first,
+            Seeds = count,
+            Time = parsed.GetValue(_time) ?? (count is null && cpuTime is null && !hasOwnLimit ? DefaultTime : null),
             CpuTime = cpuTime,
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             KeepGoing = parsed.GetValue(_keepGoing),
@@ -56,5 +60,13 @@ internal sealed class CampaignOptions
         };
     }
 
-    public string? SummaryOf(ParseResult parsed) => parsed.GetValue(_summary);
+    public bool IsVerbose(ParseResult parsed) => _reporting.Of(parsed).IsVerbose;
+
+    /// <summary>Returns the name of a given option for CI, which a single run would ignore; null if there is none.</summary>
+    public string? FindResultOption(ParseResult parsed) =>
+        _results.Options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false })?.Name;
+
+    /// <exception cref="UsageException">A file cannot be read or written.</exception>
+    public CampaignSession Open(ParseResult parsed, Terminal terminal) =>
+        new(_results.Open(parsed, parsed.GetValue(_summary)), parsed.GetValue(_summary), _reporting.Of(parsed), terminal);
 }

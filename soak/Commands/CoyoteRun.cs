@@ -1,11 +1,8 @@
-using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Properties.Coyote;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
@@ -15,71 +12,34 @@ internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOption
     public const string TraceEnding = ".trace";
     private const string ReportEnding = ".report.txt";
 
-    private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private ScenarioOutcome? _last;
-    private long _steps;
-
     public int Explore(string artifactFolder)
     {
         terminal.Out.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{scenario.Name}, profile {profile}, Coyote's engine, {CoyoteStrategies.MarkOf(options.Strategy)}, {options.Runs} runs, "
                 + $"seeds from {options.Seed}"));
-        CoyoteFinding finding = CoyoteExplorer.Explore(options, RunOnce, terminal.Interrupted);
+        using var source = new CoyoteSource(options, CoyoteStrategies.MarkOf(options.Strategy));
+        var limits = new ExplorerOptions { Profile = profile, FromSeed = options.Seed, Jobs = 1, ArtifactFolder = artifactFolder };
+        CampaignReport report = new Explorer(scenario, limits, source).Run(terminal.Interrupted);
         ViolationView.Line(
-            terminal, "runs", $"{Quantity.Count(finding.Runs)} in {Quantity.Time(_clock.Elapsed)}, {Quantity.Count(_steps)} steps");
-        if (!finding.Failed)
+            terminal, "runs", $"{Quantity.Count(report.Runs)} in {Quantity.Time(report.WallTime)}, {Quantity.Count(report.Steps)} steps");
+        SummaryView.WriteVerdict(report, isVerbose: false, terminal.Console);
+        new FailureReports(scenario, profile, new ReportOptions(TimeSpan.Zero), terminal).Write(report);
+        if (source.Stop() is { } finding && report.Violations is [{ ArtifactPath: { } path }, ..])
         {
-            terminal.Out.WriteLine();
-            terminal.Out.WriteLine("Violations: none");
-            return ExitCodes.Held;
+            Save(finding, Path.ChangeExtension(path, null));
         }
 
-        return Report(finding, artifactFolder);
+        return report.ExitCode;
     }
 
-    private int Report(CoyoteFinding finding, string artifactFolder)
+    private void Save(CoyoteFinding finding, string basePath)
     {
-        if (_last?.Result is not { Violation: { } violation } result || finding.Choices is not { } choices)
-        {
-            throw new InvalidOperationException($"Coyote could not end a run: {finding.Report}");
-        }
-
-        var request = new ScenarioRequest { Seed = finding.Seed, Profile = profile };
-        RunArtifact artifact = RunRecorder.ArtifactOf(scenario, request, _last, choices) with
-        {
-            Variant = CoyoteStrategies.MarkOf(options.Strategy),
-        };
-        string path = artifact.Save(artifactFolder);
-        string basePath = Path.ChangeExtension(path, null);
         File.WriteAllText(basePath + TraceEnding, finding.Trace);
         File.WriteAllText(basePath + ReportEnding, $"{finding.Report}\n\n{finding.Statistics}\n");
-        terminal.Out.WriteLine();
-        ViolationView.WriteHead(violation, terminal);
-        ViolationView.Line(
-            terminal, "found by",
-            string.Create(CultureInfo.InvariantCulture, $"run {finding.Runs}, Coyote's seed {finding.Seed}, {result.Steps} steps"));
-        ViolationView.WriteOptions(_last.Options, terminal);
-        ViolationView.Line(terminal, "artifact", path);
-        ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, scenario));
         ViolationView.Line(
             terminal, "by Coyote",
             $"{ReproduceCommand.For(basePath + TraceEnding, scenario)} --scenario {scenario.Name} --profile {profile}");
         ViolationView.Line(terminal, "report", basePath + ReportEnding);
-        return (int)violation.Class;
-    }
-
-    private RunResult RunOnce(IChoiceSource choices, Coverage coverage)
-    {
-        _last = scenario.Run(new ScenarioRequest
-        {
-            Seed = options.Seed,
-            Profile = profile,
-            Choices = choices,
-            Coverage = options.Strategy == CoyoteStrategy.QLearning ? coverage : null,
-            Abort = terminal.Interrupted,
-        });
-        _steps += _last.Result.Steps;
-        return _last.Result;
     }
 }

@@ -12,7 +12,7 @@ internal static class ExploreCommand
 
     private const string Description =
         "Lets a strategy choose the order of tasks, and reports which strategy found which violation (docs/strategies.md). Seeds decide "
-            + "faults and delays.";
+            + "faults and delays. Exit codes are those of `run`.";
 
     public static Example[] Examples { get; } =
     [
@@ -29,61 +29,54 @@ internal static class ExploreCommand
             HelpName = string.Join('|', [.. StrategyCatalog.Names, StrategyCatalog.Portfolio]),
             DefaultValueFactory = static _ => StrategyCatalog.Portfolio,
         };
-        Option<TimeSpan?> time = CampaignArguments.Time();
-        Option<long?> seeds = CampaignArguments.Seeds("How many runs, each with a seed of its own, over all strategies.");
-        Option<ulong> from = CampaignArguments.From();
+        var campaign = new CampaignOptions(CampaignArguments.Seeds("How many runs, each with a seed of its own, over all strategies."));
         Option<int> depth = Parsing.Bound(
             "--depth", "Depth of the bugs that pct and fair-pct look for.", new StrategyOptions().Depth, 1, 64);
         Option<int> delays = Parsing.Bound("--delays", "Delays of delay-bounded.", new StrategyOptions().Delays, 0, 64);
         Option<int> decisions = Parsing.Bound(
             "--decisions", "Decisions of a run whose alternatives dfs tries.", new StrategyOptions().DecisionsMax, 1, 1_000_000);
-        var keepGoing = new Option<bool>("--keep-going") { Description = "Continue after a violation, to see which strategies find it." };
-        Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recordings of failed runs; each strategy has one in it.");
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
-        var command = new Command(
-            Name, Description) { strategy, what.Scenario, what.Assembly, time, seeds, from, profile, depth, delays, decisions, keepGoing,
-            artifacts };
-        var reporting = new ReportArguments();
-        reporting.AddTo(command);
+        var command = new Command(Name, Description) { strategy, what.Scenario, what.Assembly, profile, depth, delays, decisions };
+        campaign.AddTo(command);
         command.SetAction(parsed =>
         {
-            long? seedsWanted = parsed.GetValue(seeds);
-            var options = new StrategyCampaignOptions
+            string name = parsed.GetRequiredValue(strategy);
+            IReadOnlyList<IStrategy> strategies = StrategiesOf(name, new StrategyOptions
             {
-                Strategy = parsed.GetRequiredValue(strategy),
-                Bounds =
-                    new StrategyOptions { Depth = parsed.GetValue(depth), Delays = parsed.GetValue(delays),
-                    DecisionsMax = parsed.GetValue(decisions) },
-                Profile = parsed.GetRequiredValue(profile),
-                FromSeed = parsed.GetValue(from),
-                Seeds = seedsWanted,
-                Time = parsed.GetValue(time) ?? (seedsWanted is null ? TimeSpan.FromSeconds(30) : null),
-                KeepGoing = parsed.GetValue(keepGoing),
-                ArtifactFolder = parsed.GetRequiredValue(artifacts),
-            };
-            return Run(what.Of(parsed).Wanted, options, reporting.Of(parsed), terminal);
+                Depth = parsed.GetValue(depth),
+                Delays = parsed.GetValue(delays),
+                DecisionsMax = parsed.GetValue(decisions),
+            });
+            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
+            IScenario scenario = what.Of(parsed).Wanted;
+            using CampaignSession session = campaign.Open(parsed, terminal);
+            terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, seeds from {options.FromSeed}");
+            return session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal)).ExitCode;
         });
         return command;
     }
 
-    private static int Run(IScenario scenario, StrategyCampaignOptions options, ReportOptions reporting, Terminal terminal)
+    private static IReadOnlyList<IStrategy> StrategiesOf(string name, StrategyOptions bounds)
     {
-        StrategyCampaign campaign;
         try
         {
-            campaign = new StrategyCampaign(scenario, options);
+            return StrategyCatalog.CreateAll(name, bounds);
         }
         catch (ArgumentException exception)
         {
             throw new UsageException(exception.Message);
         }
+    }
 
-        terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {options.Strategy}, seeds from {options.FromSeed}");
-        StrategyCampaignReport report = campaign.Run(terminal.Interrupted);
-        StrategyView.Write(report, terminal);
-        new FailureReports(scenario, options.Profile, reporting, terminal).Write(
-            [.. report.Strategies.SelectMany(static one => one.Findings, (one, found) => ReportedFailure.Of(found, one.Name, scenario))]);
-        return report.ExitCode;
+    private static CampaignReport Explore(
+        IScenario scenario, IReadOnlyList<IStrategy> strategies, ExplorerOptions options, bool isVerbose, Terminal terminal)
+    {
+        var source = new StrategySource(strategies, options.FromSeed);
+        CampaignReport report =
+            new Explorer(scenario, options with { Jobs = Math.Min(options.Jobs, strategies.Count) }, source).Run(terminal.Interrupted);
+        StrategyView.Write(source.Report(report.WithAccepted()), terminal);
+        SummaryView.WriteVerdict(report, isVerbose, terminal.Console);
+        return report;
     }
 }

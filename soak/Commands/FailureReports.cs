@@ -1,6 +1,8 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Commands;
@@ -17,8 +19,11 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
 
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    public void Write(IReadOnlyList<ReportedFailure> failures)
+    /// <summary>Returns the reports for result files, also those that were too many to print.</summary>
+    public IReadOnlyList<ResultRow.Failure> Write(CampaignReport report)
     {
+        ReportedFailure[] failures = [.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, profile))];
+        var written = new List<ResultRow.Failure>();
         using var abort = new CancellationTokenSource();
         using CancellationTokenRegistration grace = terminal.Interrupted.Register(() => abort.CancelAfter(InterruptGrace));
         foreach ((int index, ReportedFailure failure) in failures.Take(ReportsMax).Index())
@@ -38,14 +43,21 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
             }
 
             terminal.Out.Flush();
-            Write(failure, getsStory ? analysis.Show(failure.Found) : analysis.ShowViolation(failure.Found));
+            ShownFailure shown = getsStory ? analysis.Show(failure.Found) : analysis.ShowViolation(failure.Found);
+            Write(failure, shown);
+            written.Add(ResultOf(failure.Found, shown.ToReport().ToString()));
         }
 
-        if (failures.Count > ReportsMax)
+        if (failures.Length > ReportsMax)
         {
-            terminal.Out.WriteLine($"and {failures.Count - ReportsMax} more kinds");
+            terminal.Out.WriteLine($"and {failures.Length - ReportsMax} more kinds");
         }
+
+        return [.. written, .. failures.Skip(ReportsMax).Select(static rest => ResultOf(rest.Found, rest.Found.Commands.Repeat))];
     }
+
+    private static ResultRow.Failure ResultOf(FoundFailure found, string details) =>
+        new(ViolationSignature.Of(found.Violation), found.Violation.Message.Split('\n')[0], details);
 
     private void Write(ReportedFailure failure, ShownFailure shown)
     {

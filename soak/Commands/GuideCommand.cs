@@ -26,11 +26,10 @@ internal static class GuideCommand
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        Option<TimeSpan?> time = CampaignArguments.Time();
         Option<long?> runs = Limit("--runs", "How many runs.");
+        runs.Aliases.Add("--seeds");
+        var campaign = new CampaignOptions(runs);
         Option<long?> flat = Limit("--until-flat", "End when this many runs in a row have shown nothing new.");
-        Option<ulong> from = CampaignArguments.From();
-        Option<int?> jobs = CampaignArguments.Jobs();
         var fresh = new Option<int>("--fresh")
         {
             Description = "Share of fresh seeds, in percent; the rest are variants.",
@@ -38,37 +37,25 @@ internal static class GuideCommand
             CustomParser = static result => Parsing.Number<int>(result, "--fresh", 0, 100),
             DefaultValueFactory = static _ => new GuidedOptions().FreshPercent,
         };
-        var keepGoing = new Option<bool>("--keep-going")
-        {
-            Description = "Continue after a violation, and group violations by class and name.",
-        };
-        Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recordings of failed runs.");
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
-        var command = new Command(
-            Name, Description) { what.Scenario, what.Assembly, time, runs, flat, from, profile, fresh, jobs, keepGoing, artifacts };
-        var reporting = new ReportArguments();
-        reporting.AddTo(command);
+        var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, flat, fresh };
+        campaign.AddTo(command);
         command.SetAction(parsed =>
         {
-            long? runsWanted = parsed.GetValue(runs);
-            long? flatWanted = parsed.GetValue(flat);
-            var options = new GuidedOptions
+            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile), hasOwnLimit: parsed.GetValue(flat) is not null);
+            var guidance = new GuidedOptions
             {
-                Profile = parsed.GetRequiredValue(profile),
-                FromSeed = parsed.GetValue(from),
-                Runs = runsWanted,
-                FlatRuns = flatWanted,
-                Time = parsed.GetValue(time) ?? (runsWanted is null && flatWanted is null ? TimeSpan.FromSeconds(30) : null),
+                Profile = options.Profile,
+                FromSeed = options.FromSeed,
+                FlatRuns = parsed.GetValue(flat),
                 FreshPercent = parsed.GetValue(fresh),
-                Jobs = parsed.GetValue(jobs) ?? Environment.ProcessorCount,
-                KeepGoing = parsed.GetValue(keepGoing),
-                ArtifactFolder = parsed.GetRequiredValue(artifacts),
             };
             IScenario wanted = what.Of(parsed).Wanted;
-            return Run(
-                wanted as IPlannedScenario ?? throw new UsageException($"scenario {wanted.Name} has no plans that could be varied"),
-                options, reporting.Of(parsed), terminal);
+            IPlannedScenario scenario =
+                wanted as IPlannedScenario ?? throw new UsageException($"scenario {wanted.Name} has no plans that could be varied");
+            using CampaignSession session = campaign.Open(parsed, terminal);
+            return session.Run(scenario, options, limits => Explore(scenario, guidance, limits, session.IsVerbose, terminal)).ExitCode;
         });
         return command;
     }
@@ -80,23 +67,22 @@ internal static class GuideCommand
         CustomParser = result => Parsing.Number<long>(result, name, 1, long.MaxValue),
     };
 
-    private static int Run(IPlannedScenario scenario, GuidedOptions options, ReportOptions reporting, Terminal terminal)
+    private static CampaignReport Explore(
+        IPlannedScenario scenario, GuidedOptions guidance, ExplorerOptions options, bool isVerbose, Terminal terminal)
     {
-        terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, seeds from {options.FromSeed}, {options.FreshPercent} % "
+        terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, seeds from {options.FromSeed}, {guidance.FreshPercent} % "
             + $"fresh, {options.Jobs} at a time");
-        GuidedReport report = Explore(scenario, options, reporting.IsVerbose, terminal);
-        GuidedView.Write(report, terminal);
-        new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }
-            .Write([.. report.Findings.Select(finding => ReportedFailure.Of(finding, scenario))]);
-        return report.ExitCode;
-    }
+        var source = new GuidedSource(scenario, guidance);
+        CampaignReport report;
+        using (var progress = new SearchProgress(terminal, isVerbose))
+        {
+            void Show() => progress.Show($"{Quantity.Count(source.Runs, "run")}, {Quantity.Count(source.Pairs)} pairs of events seen, "
+                + $"{Quantity.Count(source.Kept, "run")} kept");
+            report = new Explorer(scenario, options, source) { Watcher = Show }.Run(terminal.Interrupted);
+        }
 
-    private static GuidedReport Explore(IPlannedScenario scenario, GuidedOptions options, bool isVerbose, Terminal terminal)
-    {
-        using var progress = new SearchProgress(terminal, isVerbose);
-        void Show(long runs, int pairs, int kept) =>
-            progress.Show(
-                $"{Quantity.Count(runs, "run")}, {Quantity.Count(pairs)} pairs of events seen, {Quantity.Count(kept, "run")} kept");
-        return new GuidedCampaign(scenario, options) { Progress = Show }.Run(terminal.Interrupted);
+        GuidedView.Write(source.Report(report.WithAccepted()), terminal);
+        SummaryView.WriteVerdict(report, isVerbose, terminal.Console);
+        return report;
     }
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Variants;
 
 namespace SimGraph.Soak.Commands;
 
@@ -50,16 +51,21 @@ internal static class HostCommand
         command.Options.Add(seed);
         reuse.AddTo(command);
         view.AddHostedTo(command);
-        campaign.AddTo(command, measuresCpuTime: false);
-        var reporting = new ReportArguments();
-        reporting.AddTo(command);
+        campaign.AddTo(command);
+        Option<string> variant = RunCommand.VariantOption();
+        command.Options.Add(variant);
         command.SetAction(parsed =>
         {
             terminal.RequireHosting();
-            ReproOptions shown = view.Of(parsed, printsEvents: false) with { IsVerbose = reporting.Of(parsed).IsVerbose };
+            ReproOptions shown = view.Of(parsed, printsEvents: false) with { IsVerbose = campaign.IsVerbose(parsed) };
             string profileName = parsed.GetRequiredValue(profile);
             if (parsed.GetValue(seed) is { } single)
             {
+                if (campaign.FindResultOption(parsed) is { } ignored)
+                {
+                    throw new UsageException($"--seed cannot be combined with {ignored}; use --from {single} --seeds 1");
+                }
+
                 HostedScenario one = programs.Of(parsed, terminal.WriteProgramOutput, warm: null, listsAllNotes: true);
                 return new Repro(HostedPrograms.Prepare(one, terminal.Interrupted), shown, terminal).OfSeed(single, profileName);
             }
@@ -70,12 +76,13 @@ internal static class HostCommand
             }
 
             // Hosted runs enforce their own time limit.
-            ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
+            ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue, CountsChildProcesses = true };
+            using CampaignSession session = campaign.Open(parsed, terminal);
             using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario =
                 HostedPrograms.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);
             scenario.ShrinksWarm = reuse.AllowsReuse(parsed);
-            return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
+            return RunCommand.Run(scenario, Variant.Parse(parsed.GetRequiredValue(variant)), options, session, terminal).ExitCode;
         });
         return command;
     }

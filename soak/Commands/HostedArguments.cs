@@ -97,19 +97,35 @@ internal sealed class HostedArguments(TextWriter notes)
     private readonly Option<TimeSpan?> _duration =
         Parsing.DurationOption("--duration", "Virtual time after which a run that has not ended is a violation.");
 
+    /// <summary>The options that describe a system and its checks, which <c>soak</c> also has.</summary>
+    public IEnumerable<Option> SystemOptions =>
+        [_machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _start, _duration, _history];
+
+    public string[] MachinesOf(ParseResult parsed) => parsed.GetRequiredValue(_machines);
+
+    /// <summary>Returns the <see cref="SystemOptions"/> as they were typed, so that relative paths also work in a clone.</summary>
+    public string[] WordsOf(ParseResult parsed) =>
+    [
+        .. from option in SystemOptions
+           let given = parsed.GetResult(option)
+           where given is { Implicit: false }
+           from value in given.Tokens.Select(static token => token.Value).DefaultIfEmpty(bool.TrueString)
+           from word in new[] { option.Name, value }
+           select word,
+    ];
+
     public void AddTo(Command command)
     {
         command.Arguments.Add(_files);
-        Option[] options = [_machines, _shipped, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _limit, _start, _duration];
-        foreach (Option option in options.Append(_history))
+        foreach (Option option in SystemOptions.Append(_shipped).Append(_limit))
         {
             command.Options.Add(option);
         }
     }
 
-    public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm, bool listsAllNotes)
+    public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm, bool listsAllNotes, string[]? files = null)
     {
-        string[] files = parsed.GetValue(_files) ?? [];
+        files ??= parsed.GetValue(_files) ?? [];
 
         // The parser takes an unknown option for a file.
         if (Array.Find(files, static file => file.StartsWith('-')) is { } unknown)

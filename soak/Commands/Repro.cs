@@ -284,7 +284,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     }
 
     private static int ExitCode(ScenarioOutcome outcome) =>
-        outcome.Result.Violation is { } violation ? (int)violation.Class : ExitCodes.Held;
+        CommandExit.CodeOf(outcome.Result.Violation);
 
     private int Interrupted()
     {

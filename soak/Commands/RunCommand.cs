@@ -28,13 +28,9 @@ internal static class RunCommand
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
         var campaign = new CampaignOptions();
-
-        // Used by `soak` when it bisects, and by `mutants` to repeat a sweep.
-        var variant = new Option<string>("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
+        Option<string> variant = VariantOption();
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, variant };
-        var reporting = new ReportArguments();
         campaign.AddTo(command);
-        reporting.AddTo(command);
         command.SetAction(parsed =>
         {
             IScenario scenario = what.Of(parsed).Wanted;
@@ -42,100 +38,58 @@ internal static class RunCommand
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario? second = what.IsDefault(parsed) && options.Seeds is null
                 ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Second) : null;
-            return second is null
-                ? Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal, varied)
-                : RunMix(scenario, second, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
+            using CampaignSession session = campaign.Open(parsed, terminal);
+            CampaignReport first =
+                Run(scenario, varied, second is null ? options : Share(options, DefaultMix.MainShare), session, terminal);
+            if (second is not null && !terminal.Interrupted.IsCancellationRequested && (first.Violations is [] || options.KeepGoing))
+            {
+                terminal.Out.WriteLine();
+                Run(second, Variant.Plain, Share(options, DefaultMix.SecondShare), session, terminal);
+            }
+
+            return session.ExitCode;
         });
         return command;
     }
 
-    /// <summary>Runs a campaign, shows its progress, and prints its findings.</summary>
-    public static int Run(
-        IScenario scenario, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal,
-        Variant? variant = null)
-    {
-        Validate(options);
-        using FileStream? summary = Parsing.Create("--summary", summaryPath);
-        return Explore(scenario, options, reporting, terminal, report => Summarize(report, options, summary), variant).ExitCode;
-    }
+    /// <summary>Used by <c>soak</c> when it bisects, and by <c>mutants</c> to repeat a sweep.</summary>
+    public static Option<string> VariantOption() => new("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
 
-    /// <summary>The summary and the exit code are those of the main scenario, unless only the second one has a violation.</summary>
-    private static int RunMix(
-        IScenario main, IScenario second, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal)
+    /// <summary>Runs seeds and their sweeps, shows the progress, and prints the findings.</summary>
+    public static CampaignReport Run(
+        IScenario scenario, Variant variant, ExplorerOptions options, CampaignSession session, Terminal terminal)
     {
-        Validate(options);
-        using FileStream? summary = Parsing.Create("--summary", summaryPath);
-        CampaignReport first = Explore(
-            main, Share(options, DefaultMix.MainShare), reporting, terminal, report => Summarize(report, options, summary));
-        if (first.Interrupted || terminal.Interrupted.IsCancellationRequested || (first.Violations.Count > 0 && !options.KeepGoing))
+        try
         {
-            return first.ExitCode;
+            _ = variant.CaseOf(options.FromSeed).PlanIn(scenario, options.Profile);
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException($"--variant: {exception.Message}");
         }
 
-        bool Decides(CampaignReport report) => first.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted);
-        terminal.Out.WriteLine();
-        CampaignReport last = Explore(
-            second, Share(options, DefaultMix.SecondShare), reporting, terminal,
-            report => Summarize(report, options, Decides(report) ? summary : null));
-        return (Decides(last) ? last : first).ExitCode;
+        options = options with { Sweeps = variant.Method == Variant.Run ? Sweep.PlannerFor(scenario, options.Profile) : null };
+        return session.Run(scenario, options, limits => Explore(scenario, variant, limits, session.IsVerbose, terminal));
     }
 
     private static ExplorerOptions Share(ExplorerOptions options, double share) =>
         options with { Time = options.Time * share, CpuTime = options.CpuTime * share };
 
-    private static void Validate(ExplorerOptions options)
+    private static CampaignReport Explore(IScenario scenario, Variant variant, ExplorerOptions options, bool isVerbose, Terminal terminal)
     {
-        try
-        {
-            options.Validate();
-        }
-        catch (ArgumentException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
-    }
-
-    private static void Summarize(CampaignReport report, ExplorerOptions options, FileStream? summary)
-    {
-        if (summary is not null)
-        {
-            // The second summary of a mix replaces the first, except in a pipe.
-            if (summary is { CanSeek: true, Position: > 0 })
-            {
-                summary.SetLength(0);
-            }
-
-            RunSummary.Of(report, options).WriteTo(summary);
-            summary.Flush();
-        }
-    }
-
-    private static CampaignReport Explore(
-        IScenario scenario, ExplorerOptions options, ReportOptions reporting, Terminal terminal, Action<CampaignReport> summarize,
-        Variant? variant = null)
-    {
-        variant ??= Variant.Plain;
-        options = options with { Sweeps = variant.Method == Variant.Run ? Sweep.PlannerFor(scenario, options.Profile) : null };
         var source = new SeedSource(options.FromSeed, options.Sweeps) { CaseOf = variant.CaseOf };
         var campaign = new BackgroundCampaign(new Explorer(scenario, options, source), terminal.Interrupted);
-        bool isHosted = scenario is HostedScenario;
-        var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = !isHosted, CountsCommits = !isHosted };
+        var heading = new CampaignHeading(scenario.Name, options) { CountsCommits = scenario is not HostedScenario };
         if (terminal.IsInteractive)
         {
             LiveView.Watch(campaign, heading, terminal.Console);
         }
         else
         {
-            PlainProgress.Watch(campaign, heading, reporting.IsVerbose, terminal.Out);
+            PlainProgress.Watch(campaign, heading, isVerbose, terminal.Out);
         }
 
-        CampaignReport report = campaign.Report;
-        SummaryView.Write(report, heading, reporting.IsVerbose, terminal);
-
-        // A second Ctrl-C during shrinking ends the process at once.
-        summarize(report);
-        new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }
-            .Write([.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, options.Profile))]);
-        return report;
+        SummaryView.Write(campaign.Report, heading, isVerbose, terminal);
+        return campaign.Report;
     }
 }

@@ -1,28 +1,28 @@
 using System.CommandLine;
 using System.Globalization;
+using SimGraph.Hosting.Running;
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Processes;
-using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The options of <c>simgraph soak</c>, except those of reports and fleets.</summary>
-internal sealed class SoakArguments
+/// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>
+internal sealed class SoakArguments(TextWriter notes)
 {
-    /// <summary>Each machine or change gets a range of 2^SeedBits seeds.</summary>
-    private const int SeedBits = 40;
-
     /// <summary>A session of this length has time to build other commits.</summary>
     private static readonly TimeSpan Night = TimeSpan.FromHours(1);
 
     /// <summary>A shorter session is not worth building the suites.</summary>
     private static readonly TimeSpan SuitesTimeMin = TimeSpan.FromMinutes(1);
 
+    private readonly HostedArguments _hosted = new(notes);
     private readonly Option<TimeSpan> _time = Parsing.TimeOption(TimeSpan.FromMinutes(10), "For how long, such as 5m or 8h.");
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, pictures and tests of failures.");
@@ -120,11 +120,14 @@ internal sealed class SoakArguments
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
-        _planted, _build, _method, _tests,
+        _planted, _build, _method, _tests, .. _hosted.SystemOptions,
     ];
 
-    public bool NeedsHosting(ParseResult parsed) =>
-        parsed.GetRequiredValue(_compose) is not [] || parsed.GetRequiredValue(_tests) is not [];
+    public bool NeedsHosting(ParseResult parsed) => IsHosted(parsed) || parsed.GetRequiredValue(_tests) is not [];
+
+    /// <summary>Returns null if neither Compose files nor machines are given.</summary>
+    public HostedScenario? HostedOf(ParseResult parsed) =>
+        IsHosted(parsed) ? _hosted.Of(parsed, print: null, warm: null, listsAllNotes: true, ComposeFilesOf(parsed)) : null;
 
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
@@ -153,26 +156,28 @@ internal sealed class SoakArguments
         string? assembly = parsed.GetValue(_assembly);
         string[] compose = ComposeFilesOf(parsed);
         string[] tests = TestsOf(parsed, isFleet);
-        bool buildsItself = compose is not [] || tests is not [];
-        bool isOwn = assembly is null && !buildsItself;
+        bool buildsItself = NeedsHosting(parsed)
+            && !_hosted.MachinesOf(parsed).Any(static machine => machine.Contains(".dll", StringComparison.Ordinal));
+        bool isOwn = assembly is null && !NeedsHosting(parsed);
         bool isNight = parsed.GetValue(_time) >= Night;
         bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
         bool isChange = parsed.GetValue(_change);
-        ulong first = (isChange ? FirstSeedOfChange(revision) - 1 : 0) + FirstSeedOfShard(parsed.GetValue(_shard));
+        ulong first = (isChange ? FirstSeedOfChange(revision) - 1 : 0) + Shard.Parse(parsed.GetValue(_shard)).SeedOffset + 1;
         return new SoakOptions
         {
             Time = parsed.GetValue(_time),
-            Methods = methods.Length > 0 ? methods : isNight && !isFleet && compose is [] ? Variant.Methods : [Variant.Run],
-            Suites = buildsItself ? [] : SuitesOf(parsed, isFleet),
+            Methods = methods.Length > 0 ? methods : isNight && !isFleet && !IsHosted(parsed) ? Variant.Methods : [Variant.Run],
+            Suites = NeedsHosting(parsed) ? [] : SuitesOf(parsed, isFleet),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
-            LastSeed = first + (1UL << SeedBits) - 1,
+            LastSeed = first + (1UL << Shard.SeedBits) - 1,
             Revision = revision,
             IsChange = isChange,
             Folder = parsed.GetRequiredValue(_artifacts),
             OnNew = parsed.GetValue(_onNew),
             Assembly = assembly,
             ComposeFiles = compose,
+            HostOptions = _hosted.WordsOf(parsed),
             Tests = tests,
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
@@ -183,14 +188,21 @@ internal sealed class SoakArguments
         };
     }
 
+    private bool IsHosted(ParseResult parsed) => parsed.GetRequiredValue(_compose) is not [] || _hosted.MachinesOf(parsed) is not [];
+
     private string[] ComposeFilesOf(ParseResult parsed)
     {
         string[] files = parsed.GetRequiredValue(_compose);
-        string? error = files is [] ? null
-            : files.Contains(string.Empty) ? "--compose: the path is empty"
+        if (!IsHosted(parsed))
+        {
+            return _hosted.WordsOf(parsed) is [var given, ..] ? throw new UsageException($"{given} needs --compose or --machine") : [];
+        }
+
+        string option = files is [] ? "--machine" : _compose.Name;
+        string? error = files.Contains(string.Empty) ? "--compose: the path is empty"
             : parsed.GetResult(_assembly) is not null || parsed.GetResult(_scenario) is not null
-                ? "--compose cannot be combined with --assembly or --scenario"
-            : (parsed.GetValue(_method) ?? []).Any(static method => method != Variant.Run) ? "--compose supports only --method run"
+                ? $"{option} cannot be combined with --assembly or --scenario"
+            : (parsed.GetValue(_method) ?? []).Any(static method => method != Variant.Run) ? $"{option} supports only --method run"
             : null;
         return error is null ? [.. files.Select(static file => Path.GetRelativePath(Environment.CurrentDirectory, file))]
             : throw new UsageException(error);
@@ -199,7 +211,7 @@ internal sealed class SoakArguments
     private string[] TestsOf(ParseResult parsed, bool isFleet)
     {
         string[] paths = parsed.GetRequiredValue(_tests);
-        Option[] others = [_assembly, _compose, _scenario, _method, _planted, _runLimit, _memoryLimit];
+        Option[] others = [_assembly, _compose, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];
         string? error = paths is [] ? null
             : paths.FirstOrDefault(static path => !Path.Exists(path)) is { } missing ? $"--tests: there is no file or folder '{missing}'"
             : isFleet ? "--postgres does not support --tests; use --shard"
@@ -230,7 +242,5 @@ internal sealed class SoakArguments
     // Far from the seeds of nightly sessions, and stable when the job is rerun.
     private static ulong FirstSeedOfChange(string revision) =>
         ulong.TryParse(revision, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out ulong number)
-            ? (1UL << 62) | ((number & 0xFFFFF) << SeedBits) : 1UL << 62;
-
-    private static ulong FirstSeedOfShard(string? shard) => ((ulong)(Shard.Parse(shard).Number - 1) << SeedBits) + 1;
+            ? (1UL << 62) | ((number & 0xFFFFF) << Shard.SeedBits) : 1UL << 62;
 }

@@ -18,7 +18,7 @@ internal static class SoakCommand
 
     private const string Description =
         """
-        Explores all scenarios in turns, or the system of a Compose file, and remembers what it finds: failures are reported as
+        Explores all scenarios in turns, or a system of hosted programs, and remembers what it finds: failures are reported as
         new, known or fixed, over all sessions that share the file of --state. In a checkout of SimGraph it also explores Coyote
         schedules and stop plans.
         The same command continues a killed session. Exit codes as of `run`; with --change only new failures count.
@@ -37,7 +37,7 @@ internal static class SoakCommand
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        var arguments = new SoakArguments();
+        var arguments = new SoakArguments(terminal.Error);
         var fleetArguments = new FleetArguments();
         var files = new SoakReportFiles();
         var command = new Command(Name, Description);
@@ -56,9 +56,9 @@ internal static class SoakCommand
             using IDisposable ownAssemblies = AssemblyLoadContext.EnterContextualReflection(null);
             FleetOptions? fleet = fleetArguments.Of(parsed);
             SoakOptions options = arguments.Of(parsed, await RevisionAsync(terminal.Interrupted), isFleet: fleet is not null);
-            if (options.ComposeFiles is not [])
+            if (arguments.HostedOf(parsed) is { } hosted)
             {
-                options = options with { Compose = ComposeSystem.Build([.. options.ComposeFiles], terminal) };
+                options = options with { Compose = ComposeSystem.Build(hosted, terminal) };
                 wanted = [options.Compose.ToScenario(warm: null)];
             }
 
@@ -75,9 +75,9 @@ internal static class SoakCommand
                 SoakReport report = await RunAsync(wanted, database, options, fleet, terminal);
                 terminal.Out.Write($"\n{TextReport.Plain(report)}");
                 write(report);
-                return report.Reasons.Any() ? report.Reasons.Min(static failure => (int)failure.Class)
-                    : terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted
-                    : report.Shortcoming is null ? ExitCodes.Held : ExitCodes.Harness;
+                return CommandExit.CodeOf(
+                    report.Reasons.Select(static failure => failure.Class), terminal.Interrupted.IsCancellationRequested,
+                    isInconclusive: report.Shortcoming is not null);
             }
             catch (DbException exception)
             {
@@ -92,7 +92,8 @@ internal static class SoakCommand
         IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
     {
         IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
-        string work = $"{options.Revision} {string.Join(' ', names.Concat(options.ComposeFiles).Concat(options.Tests))}";
+        string work =
+            $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. options.HostOptions, .. options.Tests])}";
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
         if (options.IsChange)

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Nightly.Reports;
+using SimGraph.Soak.Results;
+using static SimGraph.Soak.Commands.ResultArguments;
 
 namespace SimGraph.Soak.Commands;
 
@@ -10,7 +12,8 @@ internal sealed class SoakReportFiles
     [
         (FileOption("--html", "Write a page with failures, their pictures, and trends."), HtmlReport.Write),
         (FileOption("--markdown", "Write a summary for a CI service, such as $GITHUB_STEP_SUMMARY."), TextReport.Markdown),
-        (FileOption("--junit", "Write JUnit XML."), JUnitReport.Write),
+        (FileOption("--junit", "Write JUnit XML."), static report => JUnitReport.Write(SoakRows.Of(report))),
+        (FileOption("--trx", "Write a TRX file."), static report => TrxOf(SoakRows.Of(report))),
     ];
 
     public void AddTo(Command command)
@@ -41,9 +44,5 @@ internal sealed class SoakReportFiles
         return write;
     }
 
-    private static Option<string?> FileOption(string name, string description) => new(name)
-    {
-        Description = description,
-        HelpName = "FILE",
-    };
+    private static string TrxOf(ResultRow[] rows) => TrxReport.Write(rows, rows.Max(static row => row.Elapsed), DateTimeOffset.UtcNow);
 }

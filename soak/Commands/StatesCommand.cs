@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Properties.Consensus.Search;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
 
@@ -72,14 +73,13 @@ internal static class StatesCommand
         if (result.Violation is null)
         {
             terminal.Out.WriteLine($"{SizeOf(result)}: no violation, {(result.IsComplete ? "and no state is" : "but states are")} left");
-            return result.IsComplete ? ExitCodes.Held
-                : terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Harness;
+            return CommandExit.CodeOf([], !result.IsComplete && terminal.Interrupted.IsCancellationRequested, !result.IsComplete);
         }
 
         string violation = result.Violation.Replace("\n", "\n# ", StringComparison.Ordinal);
         terminal.Out.WriteLine($"# Violation after {SizeOf(result)}: {violation}");
         terminal.Out.WriteLine("# Save this in tests/SimGraph.Tests/Cluster/scenarios. UPDATE_GOLDEN=1 fills in the results.");
         terminal.Out.Write(string.Join('\n', result.Script.Select(static command => $"{command}\n----\nok\n")));
-        return (int)ViolationClass.Safety;
+        return CommandExit.CodeOf([ViolationClass.Safety]);
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Hosting.Suites;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;

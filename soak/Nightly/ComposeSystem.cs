@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
@@ -7,18 +8,17 @@ using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Nightly;
 
-/// <summary>The system of a session's Compose files, read and built once. Worker processes receive it with their requests.</summary>
+/// <summary>The system of a session's Compose files or machines, built once. Worker processes receive it with their requests.</summary>
 /// <param name="Name">The name of its scenario.</param>
 /// <param name="Plan">Its <see cref="HostedPlan"/>, as text.</param>
 /// <param name="Assemblies">The built assembly of each of its programs.</param>
 internal sealed partial record ComposeSystem(string Name, string Plan, IReadOnlyDictionary<string, string> Assemblies)
 {
-    /// <exception cref="UsageException">A file is invalid, or a project does not build.</exception>
-    public static ComposeSystem Build(string[] files, Terminal terminal)
+    /// <exception cref="UsageException">A project does not build.</exception>
+    public static ComposeSystem Build(HostedScenario scenario, Terminal terminal)
     {
-        HostedPlan plan = HostedPrograms.Load(files, new HostedPlan(), terminal.Error);
-        HostedScenario scenario = HostedPrograms.Prepare(new HostedScenario(plan), terminal.Interrupted);
-        return new ComposeSystem(NameOf(plan.System!.Files[0]), PlanText.Write(plan), scenario.Programs.Built);
+        HostedPlan plan = HostedPrograms.Prepare(scenario, terminal.Interrupted).Plans[0];
+        return new ComposeSystem(NameOf(plan.System), PlanText.Write(plan), scenario.Programs.Built);
     }
 
     /// <param name="warm">Executes the runs; null for a scenario that only names its runs in reports.</param>
@@ -31,12 +31,14 @@ internal sealed partial record ComposeSystem(string Name, string Plan, IReadOnly
 
     /// <summary>
     /// Only the first file counts, so a system keeps its history when an override file is added or removed. The path is relative, because
-    /// each clone has another folder.
+    /// each clone has another folder. Without files, the names of the machines count.
     /// </summary>
-    private static string NameOf(string file)
+    private static string NameOf(HostedSystem system)
     {
-        string path = Path.ChangeExtension(Path.GetRelativePath(Environment.CurrentDirectory, file), extension: null);
-        IEnumerable<string> words = Word.Matches(path.ToLowerInvariant()).Select(static word => word.Value);
+        string name = system.Files is [var file, ..]
+            ? Path.ChangeExtension(Path.GetRelativePath(Environment.CurrentDirectory, file), extension: null)
+            : string.Join(' ', system.Services.Select(static service => service.Name));
+        IEnumerable<string> words = Word.Matches(name.ToLowerInvariant()).Select(static word => word.Value);
         return string.Join('-', words.Prepend(HostedScenario.ScenarioName));
     }
 

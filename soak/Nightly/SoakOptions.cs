@@ -41,10 +41,13 @@ internal sealed record SoakOptions
     /// <summary>The Compose files of the system to explore instead of scenarios, relative to the current folder.</summary>
     public IReadOnlyList<string> ComposeFiles { get; init; } = [];
 
+    /// <summary>The options of <c>simgraph host</c> that list the machines, or that apply to the Compose files.</summary>
+    public IReadOnlyList<string> HostOptions { get; init; } = [];
+
     /// <summary>The test projects or solutions to explore instead of scenarios, relative to the current folder.</summary>
     public IReadOnlyList<string> Tests { get; init; } = [];
 
-    /// <summary>The system of the Compose files; null if there are none.</summary>
+    /// <summary>The system of the Compose files or machines; null if there are none.</summary>
     public ComposeSystem? Compose { get; init; }
 
     /// <summary>Real time for one run.</summary>

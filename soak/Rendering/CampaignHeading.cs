@@ -6,9 +6,6 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>The title of a campaign, and its progress towards its limit.</summary>
 internal sealed class CampaignHeading(string scenario, ExplorerOptions options)
 {
-    /// <summary>False if the runs are in other processes, whose CPU time is not counted.</summary>
-    public bool KnowsCpuTime { get; init; } = true;
-
     /// <summary>False for a system other than the database.</summary>
     public bool CountsCommits { get; init; } = true;
 

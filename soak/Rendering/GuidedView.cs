@@ -1,6 +1,5 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration.Guidance;
-using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
@@ -20,7 +19,10 @@ internal static class GuidedView
             terminal, "seen", $"{Quantity.Count(report.Pairs)} pairs of events, {Quantity.Count(report.FreshPairs)} by fresh runs; "
                 + $"{Quantity.Count(report.Kept, "run")} kept; nothing new in the last {Quantity.Count(report.RunsSinceNew)}");
         WriteEstimate(report, terminal);
-        WriteVerdict(report, terminal);
+        if (report.IsFlat)
+        {
+            terminal.Out.WriteLine("Ended because runs showed nothing new.");
+        }
     }
 
     private static void WriteEstimate(GuidedReport report, Terminal terminal)
@@ -45,28 +47,5 @@ internal static class GuidedView
                     + $"runs violates anything that is checked, with 95 % confidence; that says nothing of what no run of this scenario "
                     + $"does"));
         }
-    }
-
-    private static void WriteVerdict(GuidedReport report, Terminal terminal)
-    {
-        terminal.Out.WriteLine();
-        if (report.Runs == 0)
-        {
-            terminal.Console.MarkupLine("[red bold]WARNING: no run was completed: this proves nothing.[/]");
-        }
-
-        if (report.Interrupted)
-        {
-            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
-        }
-
-        if (report.IsFlat)
-        {
-            terminal.Out.WriteLine("Ended because runs showed nothing new.");
-        }
-
-        terminal.Console.MarkupLine(report.Findings.Count == 0
-            ? "[bold]Violations[/]: [green bold]none[/]"
-            : $"[bold]Violations[/]: [red bold]{(report.Findings.Count == 1 ? "one kind" : $"{report.Findings.Count} kinds")}[/]");
     }
 }

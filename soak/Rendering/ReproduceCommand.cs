@@ -23,8 +23,10 @@ internal static class ReproduceCommand
 
     /// <summary>For a varied run of a soak session that has no recording.</summary>
     public static string ForVariant(IScenario scenario, string profile, ulong seed, string variant) =>
-        $"{Invocation()} run --from {seed} --seeds 1 --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)} "
-            + $"--variant \"{variant}\"";
+        (scenario is HostedScenario hosted
+            ? $"{Invocation()} host --from {seed} --seeds 1 --profile {profile} {hosted.ToOptions()}"
+            : $"{Invocation()} run --from {seed} --seeds 1 --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}")
+        + $" --variant {QuotePath(variant)}";
 
     /// <summary>For a batch of a test that a soak session has explored.</summary>
     public static string ForTest(string test, ulong seed) => $"{Invocation()} repro {seed} --scenario {test}";

@@ -24,27 +24,6 @@ internal static class StrategyView
 
         terminal.Console.Write(grid);
         terminal.Out.WriteLine($"  {Quantity.Count(report.Runs)} schedules in {Quantity.Time(report.WallTime)}");
-        WriteVerdict(report, terminal);
-    }
-
-    private static void WriteVerdict(StrategyCampaignReport report, Terminal terminal)
-    {
-        terminal.Out.WriteLine();
-        if (report.Runs == 0)
-        {
-            terminal.Console.MarkupLine("[red bold]WARNING: no run was completed: this proves nothing.[/]");
-        }
-
-        if (report.Interrupted)
-        {
-            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
-        }
-
-        int kinds = report.Strategies.SelectMany(strategy => strategy.Findings)
-            .Select(finding => (finding.First.Class, finding.First.Name)).Distinct().Count();
-        terminal.Console.MarkupLine(kinds == 0
-            ? "[bold]Violations[/]: [green bold]none[/]"
-            : $"[bold]Violations[/]: [red bold]{(kinds == 1 ? "one kind" : $"{kinds} kinds")}[/]");
     }
 
     private static string Ended(StrategyReport strategy) =>

@@ -19,7 +19,7 @@ internal static class SummaryView
         console.WriteLine();
         if (isVerbose)
         {
-            WriteNumbers(report, console, heading.KnowsCpuTime);
+            WriteNumbers(report, console);
             WriteFaults(report, console);
             ToleratedView.Write(report.Counters, terminal);
             WriteProbes(report, console);
@@ -35,7 +35,7 @@ internal static class SummaryView
         WriteVerdict(report, isVerbose, console);
     }
 
-    private static void WriteNumbers(CampaignReport report, IAnsiConsole console, bool knowsCpuTime)
+    private static void WriteNumbers(CampaignReport report, IAnsiConsole console)
     {
         Grid grid = new Grid()
             .AddColumn(new GridColumn().NoWrap().PadLeft(2).PadRight(2))
@@ -44,7 +44,6 @@ internal static class SummaryView
         double wallSeconds = Math.Max(0.001, report.WallTime.TotalSeconds);
         double cpuSeconds = Math.Max(0.001, report.CpuTime.TotalSeconds);
         double virtualSeconds = report.VirtualTime.TotalSeconds;
-        string OfCpu(string text) => knowsCpuTime ? text : string.Empty;
         grid.AddRow("runs", Quantity.Count(report.Runs), $"{Quantity.Count(report.RunsTwice)} run twice and compared{Unfinished(report)}");
         if (report.Sweeps > 0)
         {
@@ -53,12 +52,11 @@ internal static class SummaryView
 
         grid.AddRow(
             "steps", Quantity.Count(report.Steps + report.RepeatedSteps),
-            $"{Quantity.About(report.StepsPerWallSecond)}/s" + OfCpu($", {Quantity.About(report.StepsPerCpuSecond)} per CPU second"));
+            $"{Quantity.About(report.StepsPerWallSecond)}/s, {Quantity.About(report.StepsPerCpuSecond)} per CPU second");
         grid.AddRow(
             "virtual time", Quantity.Time(report.VirtualTime),
-            $"{Quantity.About(virtualSeconds / wallSeconds)} × real time"
-                + OfCpu($", {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time"));
-        grid.AddRow("real time", Quantity.Time(report.WallTime), OfCpu($"{Quantity.Time(report.CpuTime)} of CPU time"));
+            $"{Quantity.About(virtualSeconds / wallSeconds)} × real time, {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time");
+        grid.AddRow("real time", Quantity.Time(report.WallTime), $"{Quantity.Time(report.CpuTime)} of CPU time");
         foreach ((string name, long count) in report.Counters
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
             .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
@@ -120,7 +118,7 @@ internal static class SummaryView
         }
     }
 
-    private static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console)
+    public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console)
     {
         console.WriteLine();
         if (report.Shortcoming is { } shortcoming)
@@ -133,6 +131,12 @@ internal static class SummaryView
             console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
         }
 
+        if (report.Accepted.Count > 0)
+        {
+            console.MarkupLine("[bold]Accepted by the baseline[/]:");
+            WriteKinds(report.Accepted, console);
+        }
+
         if (report.Violations.Count == 0)
         {
             console.MarkupLine("[bold]Violations[/]: [green bold]none[/]");
@@ -140,17 +144,22 @@ internal static class SummaryView
         }
 
         long runs = report.Violations.Sum(group => group.Runs);
-        string kinds = report.Violations.Count == 1 ? "one kind" : $"{report.Violations.Count} kinds";
+        int count = report.Violations.DistinctBy(static group => (group.First.Class, ViolationSignature.Of(group.First))).Count();
+        string kinds = count == 1 ? "one kind" : $"{count} kinds";
         console.MarkupLine($"[bold]Violations[/]: [red bold]{kinds}, in {Quantity.Count(runs, "run")}[/]");
-        if (!isVerbose && report.Violations.Count == 1)
+        if (isVerbose || count > 1)
         {
-            return;
+            WriteKinds(report.Violations, console);
         }
+    }
 
-        foreach (IGrouping<ViolationClass, ViolationGroup> group in report.Violations.GroupBy(group => group.First.Class)
-            .OrderBy(group => group.Key))
+    /// <summary>Several strategies can each have a group of the same kind.</summary>
+    private static void WriteKinds(IEnumerable<ViolationGroup> groups, IAnsiConsole console)
+    {
+        foreach (IGrouping<ViolationClass, ViolationGroup> group in groups.GroupBy(group => group.First.Class).OrderBy(group => group.Key))
         {
-            IEnumerable<string> counts = group.Select(static item => $"{ViolationSignature.Of(item.First)} ({Quantity.Count(item.Runs)})");
+            IEnumerable<string> counts = group.GroupBy(static item => ViolationSignature.Of(item.First))
+                .Select(static kind => $"{kind.Key} ({Quantity.Count(kind.Sum(static item => item.Runs))})");
             Indent(console, $"{group.Key.ToString().ToLowerInvariant()}: {string.Join(", ", counts)}", "default");
         }
     }

@@ -45,7 +45,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
             [.. scenario.RequiredProbes.Where(name => !_probes.TryGetValue(name, out ProbeCount count) || count.Hits == 0)
                 .Order(StringComparer.Ordinal)],
         RunsForProbes = scenario.RunsForProbes,
-        Violations = [.. _groups.Values.OrderBy(group => group.FirstSeed).ThenBy(group => group.First.Name, StringComparer.Ordinal)],
+        Violations = GroupsOf(areAccepted: false),
+        Accepted = GroupsOf(areAccepted: true),
         Interrupted = interrupted,
         Hash = _hash,
     };
@@ -82,6 +83,12 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
             CountViolation(run, violation);
         }
     }
+
+    private ViolationGroup[] GroupsOf(bool areAccepted) =>
+    [
+        .. _groups.Values.Where(group => options.Accepts(group.First) == areAccepted)
+            .OrderBy(static group => group.FirstSeed).ThenBy(static group => group.First.Name, StringComparer.Ordinal),
+    ];
 
     private void CountResult(RunResult result)
     {
@@ -122,6 +129,6 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
                 Runs = 1,
                 CanRunAgain = run.Result is not null,
             };
-        Ended = !options.KeepGoing;
+        Ended = !options.KeepGoing && !options.Accepts(violation);
     }
 }

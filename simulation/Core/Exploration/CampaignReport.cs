@@ -68,6 +68,9 @@ public sealed record CampaignReport
     /// <summary>The number of sweeps. They are not part of <see cref="Runs"/>, but of all other counts.</summary>
     internal long Sweeps { get; init; }
 
+    /// <summary>The groups that <see cref="ExplorerOptions.Accepts"/> has kept out of <see cref="Violations"/>.</summary>
+    internal IReadOnlyList<ViolationGroup> Accepted { get; init; } = [];
+
     /// <summary>Steps per second of real time.</summary>
     public double StepsPerWallSecond => PerSecond(Steps + RepeatedSteps, WallTime);
 
@@ -85,6 +88,7 @@ public sealed record CampaignReport
     public string? Shortcoming => this switch
     {
         { Runs: 0 } => "no run was completed: this proves nothing",
+        _ when Accepted.Sum(static group => group.Runs) == Runs + Sweeps => "every run had an accepted violation: this proves nothing",
         _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
             "no history has a successful read: this proves nothing",
         _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)
@@ -100,6 +104,9 @@ public sealed record CampaignReport
     /// Without violations it is 130 for an interrupted campaign, 7 for a <see cref="Shortcoming"/>, and otherwise 0.
     /// </summary>
     public int ExitCode => CommandExit.CodeOf(Violations.Select(static group => group.First.Class), Interrupted, Shortcoming is not null);
+
+    /// <summary>For statistics, in which a run with an accepted violation has failed too.</summary>
+    internal CampaignReport WithAccepted() => this with { Violations = [.. Violations.Concat(Accepted).OrderBy(group => group.FirstSeed)] };
 
     private static double PerSecond(long count, TimeSpan time) => time > TimeSpan.Zero ? count / time.TotalSeconds : 0;
 }

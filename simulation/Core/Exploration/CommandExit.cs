@@ -28,6 +28,5 @@ internal static class CommandExit
     }
 
     /// <summary>The code of a single run.</summary>
-    public static int CodeOf(Violation? violation, bool isInterrupted = false) =>
-        CodeOf(violation is null ? [] : [violation.Class], isInterrupted);
+    public static int CodeOf(Violation? violation) => CodeOf(violation is null ? [] : [violation.Class]);
 }

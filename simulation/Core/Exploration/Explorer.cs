@@ -171,7 +171,7 @@ public sealed class Explorer
         }
 
         _runs += run.IsSweep ? 0 : 1;
-        _violations += run.Violation is null ? 0 : 1;
+        _violations += run.Violation is null || _options.Accepts(run.Violation) ? 0 : 1;
         if (run.Result is { } result)
         {
             _steps += result.Steps + Math.Max(0, run.RepeatedSteps);

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -46,6 +47,9 @@ public sealed record ExplorerOptions
 
     /// <summary>Whether the CPU time of the limit and of the report includes that of child processes.</summary>
     internal bool CountsChildProcesses { get; init; }
+
+    /// <summary>Selects known violations, which neither end nor fail the campaign. It may use only their class and signature.</summary>
+    internal Func<Violation, bool> Accepts { get; init; } = static _ => false;
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentException">A value is out of its range.</exception>

@@ -58,7 +58,8 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         string[] run = [RunCommand.Name, "--scenario", turn.Scenario];
         string[] program = options switch
         {
-            { ComposeFiles: not [] } => [self, HostCommand.Name, .. options.ComposeFiles.Select(static file => Path.Join(".", file))],
+            { Compose: not null } =>
+                [self, HostCommand.Name, .. options.ComposeFiles.Select(static file => Path.Join(".", file)), .. options.HostOptions],
             { Assembly: { } assembly } => [self, .. run, "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)],
             _ => [Path.Combine(Workspace.Built, "simgraph.dll"), .. run],
         };
@@ -109,7 +110,8 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         }
 
         await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", root, Workspace.Tree], cancellation);
-        return inputs is [] ? Workspace.Tree : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
+        return inputs is [] && options.Compose is null ? Workspace.Tree
+            : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
     }
 
     private async Task GitInCloneAsync(string[] arguments, CancellationToken cancellation) =>

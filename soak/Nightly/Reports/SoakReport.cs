@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Commands;
@@ -7,6 +6,7 @@ using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
@@ -66,12 +66,6 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
                 + $"{failure.FirstSeen:yyyy-MM-dd} with commit {failure.FirstRevision}. {since}{failure.Diagnosis?.Origin}").TrimEnd();
     }
 
-    /// <summary>Replaces what neither XML nor a terminal can take.</summary>
-    /// <remarks>Enumerating runes also replaces unpaired surrogates.</remarks>
-    public static string Printable(string text) => string.Concat(text.ReplaceLineEndings("\n").EnumerateRunes().Select(
-        static letter => (Rune.IsControl(letter) && letter.Value is not ('\n' or '\t')) || letter.Value is 0xFFFE or 0xFFFF
-            ? Rune.ReplacementChar : letter));
-
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)
     {
@@ -81,12 +75,12 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
         {
             // The report is that of the first failing run, whose files may be gone in a later session.
-            return Printable(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
+            return PrintableText.Of(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
         }
 
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
-        return Printable($"{failure.Class}: {Secrets.Hide(failure.Message)}\n\n{events}Repeat it: {command}{schedule}");
+        return PrintableText.Of($"{failure.Class}: {Secrets.Hide(failure.Message)}\n\n{events}Repeat it: {command}{schedule}");
     }
 
     private string SummaryOf(TestSuite suite)

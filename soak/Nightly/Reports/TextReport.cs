@@ -1,4 +1,5 @@
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
@@ -25,7 +26,7 @@ internal static class TextReport
             }
         }
 
-        return SoakReport.Printable($"{string.Join("\n\n", blocks)}\n");
+        return PrintableText.Of($"{string.Join("\n\n", blocks)}\n");
     }
 
     private static string Escape(string text) =>

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
@@ -31,6 +32,6 @@ internal static class SuiteRepro
             terminal.Out.WriteLine($"\nOnly the failing schedule: {ReproduceCommand.For(trace)}");
         }
 
-        return (int)violation.Class;
+        return CommandExit.CodeOf([violation.Class]);
     }
 }

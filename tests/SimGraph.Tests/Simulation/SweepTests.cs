@@ -1,6 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Trace;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
@@ -70,6 +71,18 @@ public sealed class SweepTests
         FailingCase failing = ReportedFailure.Of(found, _scenario, Profiles.Swarm).Found.Case!;
         ShrinkReport shrunk = new Shrinker(_scenario, failing, new ShrinkOptions { Jobs = 1 }).Run(TestContext.Current.CancellationToken)!;
         Assert.Equal(Crash, Assert.Single(((SweepScenario.SweptPlan)shrunk.Smallest.Plan).Triggers).Kind);
+    }
+
+    [Fact]
+    public void A_simulation_test_runs_sweeps_and_names_a_recording_that_repeats_the_failure()
+    {
+        var options = new SimulationTestOptions { ShrinkTime = TimeSpan.Zero, Jobs = 1 };
+        string report = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(_scenario, TimeSpan.FromMinutes(2), options))
+            .Message;
+        string path = report.Split(TestVariables.ReplayName)[1].Split(RunArtifact.Extension)[0].TrimStart('=', ' ', '\'', '"');
+        SimulationFailedException again = Assert.Throws<SimulationFailedException>(
+            () => new SeedTest(_scenario, options, "again").RunRecording(path + RunArtifact.Extension, breakAtStep: null));
+        Assert.Equal(SweepScenario.Check, again.Violation!.Name);
     }
 
     [Fact]

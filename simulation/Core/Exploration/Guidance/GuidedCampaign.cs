@@ -23,7 +23,10 @@ public sealed class GuidedCampaign
             ArtifactFolder = options.ArtifactFolder,
         };
         _source = new GuidedSource(scenario, options);
-        _explorer = new Explorer(scenario, limits, _source) { Watcher = () => Progress?.Invoke(_source.Runs, _source.Pairs, _source.Kept) };
+        _explorer = new Explorer(scenario, limits, _source)
+        {
+            Watcher = () => Progress?.Invoke(_source.Runs, _source.Pairs, _source.Kept),
+        };
     }
 
     /// <summary>Called on the calling thread at short intervals, with the numbers of runs, covered pairs and kept runs.</summary>

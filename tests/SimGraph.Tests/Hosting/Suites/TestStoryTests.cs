@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Suites;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -47,7 +48,8 @@ public sealed class TestStoryTests
 
         Assert.Equal([false, true, true, true, false], report.Findings.Select(static finding => File.Exists(finding.Page)));
         Assert.Equal(3, Directory.GetFiles(folder.Path).Length);
-        Assert.Contains("0.000 s  thread B writes `count` at Cart.cs:12\n", JUnitTestReport.Write(report), StringComparison.Ordinal);
+        Assert.Contains(
+            "0.000 s  thread B writes `count` at Cart.cs:12\n", JUnitReport.Write(TestOutcome.Of(report)), StringComparison.Ordinal);
     }
 
     [Fact]

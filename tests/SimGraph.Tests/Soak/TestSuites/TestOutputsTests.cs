@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using SimGraph.Hosting.Suites;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 
@@ -27,14 +28,14 @@ public sealed class TestOutputsTests : IDisposable
             Finding("Races", signature: text), Finding($"Late{text}", FindingRank.Warning), Finding("Old") with { IsAccepted = true });
         report = report with { Tests = [.. report.Tests, new("Shop", new("Cart", "Off"), TestVerdict.Skipped, 1, TimeSpan.FromTicks(1))] };
 
-        XElement suite = XElement.Parse(JUnitTestReport.Write(report)).Elements().Single();
+        XElement suite = XElement.Parse(JUnitReport.Write(TestOutcome.Of(report))).Elements().Single();
         Assert.Equal((4, 1, 1), ((int)suite.Attribute("tests")!, (int)suite.Attribute("failures")!, (int)suite.Attribute("skipped")!));
         Assert.Equal(["failure", "system-out", "system-out", "skipped"], suite.Elements().Elements().Select(one => one.Name.LocalName));
         Assert.EndsWith(
             "<a> & ]]> \uFFFD\uFFFD\uFFFD\uFFFD\U0001F600\nRepeat it: repeat Races", suite.Descendants("failure").Single().Value,
             StringComparison.Ordinal);
 
-        XElement run = XElement.Parse(TrxReport.Write(report, DateTimeOffset.UnixEpoch));
+        XElement run = XElement.Parse(TrxReport.Write(TestOutcome.Of(report), report.Elapsed, DateTimeOffset.UnixEpoch));
         string[] Values(string element, string attribute) =>
             [.. run.Descendants(run.Name.Namespace + element).Attributes(attribute).Select(static one => one.Value)];
         Assert.Equal(["Failed", "Passed", "Passed", "NotExecuted"], Values("UnitTestResult", "outcome"));

@@ -2,11 +2,10 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Xml.Linq;
-using SimGraph.Hosting.Suites;
 
-namespace SimGraph.Soak.TestSuites;
+namespace SimGraph.Soak.Results;
 
-/// <summary>The result format of Visual Studio and Azure Pipelines, with a result for each method.</summary>
+/// <summary>The result format of Visual Studio and Azure Pipelines, with a result for each row.</summary>
 internal static class TrxReport
 {
     // The format prescribes these identifiers for unit tests and for the default list.
@@ -15,10 +14,10 @@ internal static class TrxReport
 
     private static readonly XNamespace Trx = "http://microsoft.com/schemas/VisualStudio/TeamTest/2010";
 
-    public static string Write(SuiteReport report, DateTimeOffset finish)
+    public static string Write(IReadOnlyList<ResultRow> rows, TimeSpan elapsed, DateTimeOffset finish)
     {
-        (TestOutcome Test, Guid Execution)[] tests = [.. TestOutcome.Of(report).Select(static test => (test, Guid.NewGuid()))];
-        DateTimeOffset start = finish - report.Elapsed;
+        (ResultRow Test, Guid Execution)[] tests = [.. rows.Select(static test => (test, Guid.NewGuid()))];
+        DateTimeOffset start = finish - elapsed;
         int failed = tests.Count(static one => one.Test.HasFailed);
         int skipped = tests.Count(static one => one.Test.IsSkipped);
         return Element(
@@ -36,7 +35,7 @@ internal static class TrxReport
             ]))).ToString();
     }
 
-    private static XElement Result(TestOutcome test, Guid execution, DateTimeOffset start) => Element(
+    private static XElement Result(ResultRow test, Guid execution, DateTimeOffset start) => Element(
         "UnitTestResult",
         [
             ("executionId", execution), ("testId", IdOf(test)), ("testName", NameOf(test)), ("computerName", Environment.MachineName),
@@ -46,23 +45,27 @@ internal static class TrxReport
         ],
         Element(
             "Output", [], test.Notes is { Length: > 0 } notes ? Element("StdOut", [], notes) : null,
-            test.HasFailed ? Element("ErrorInfo", [], Element("Message", [], test.Failures)) : null));
+            test.HasFailed ? Element("ErrorInfo", [], Element("Message", [], DetailsOf(test))) : null));
 
-    private static XElement Definition(TestOutcome test, Guid execution) => Element(
-        "UnitTest", [("name", NameOf(test)), ("storage", $"{test.Assembly}.dll"), ("id", IdOf(test))],
+    private static XElement Definition(ResultRow test, Guid execution) => Element(
+        "UnitTest", [("name", NameOf(test)), ("storage", $"{test.Suite}.dll"), ("id", IdOf(test))],
         Element("Execution", [("id", execution)]),
         Element("TestMethod",
         [
-            ("codeBase", $"{test.Assembly}.dll"), ("adapterTypeName", "executor://simgraph"), ("className", test.Class),
-            ("name", test.Method),
+            ("codeBase", $"{test.Suite}.dll"), ("adapterTypeName", "executor://simgraph"), ("className", test.Class),
+            ("name", test.Name),
         ]));
 
-    private static string NameOf(TestOutcome test) => $"{test.Class}.{test.Method}";
+    private static string DetailsOf(ResultRow test) => string.Join("\n\n", test.Failures.Select(static failure => failure.Details));
+
+    private static string NameOf(ResultRow test) => $"{test.Class}.{test.Name}";
 
     // Services follow a test from one build to the next by this identifier.
-    private static Guid IdOf(TestOutcome test) =>
-        new(SHA256.HashData(Encoding.UTF8.GetBytes($"{test.Assembly}/{NameOf(test)}")).AsSpan(0, 16));
+    private static Guid IdOf(ResultRow test) =>
+        new(SHA256.HashData(Encoding.UTF8.GetBytes($"{test.Suite}/{NameOf(test)}")).AsSpan(0, 16));
 
     private static XElement Element(string name, (string Name, object Value)[] attributes, params object?[] content) =>
-        new(Trx + name, attributes.Select(static one => new XAttribute(one.Name, one.Value)), content);
+        new(Trx + name, attributes.Select(static one => new XAttribute(one.Name, Printable(one.Value)!)), content.Select(Printable));
+
+    private static object? Printable(object? value) => value is string text ? PrintableText.Of(text) : value;
 }

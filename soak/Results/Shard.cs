@@ -4,14 +4,20 @@ using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Hosting.Suites;
 
-namespace SimGraph.Soak.TestSuites;
+namespace SimGraph.Soak.Results;
 
 /// <summary>One machine's part of the work.</summary>
 /// <param name="Number">From 1 to <paramref name="Count"/>.</param>
 /// <param name="Count">The number of machines.</param>
 internal sealed record Shard(int Number, int Count)
 {
+    /// <summary>Each shard of a search over seeds has a range of 2^SeedBits seeds.</summary>
+    public const int SeedBits = 40;
+
     private const int CountMax = 10_000;
+
+    /// <summary>The distance of its seeds from those of the first shard.</summary>
+    public ulong SeedOffset => (ulong)(Number - 1) << SeedBits;
 
     /// <summary>Parses text such as <c>3/8</c>. Null means the only shard.</summary>
     /// <exception cref="UsageException">The text is malformed.</exception>

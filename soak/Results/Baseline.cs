@@ -1,9 +1,7 @@
 using System.Text;
 using SimGraph.Hosting.Suites;
-using SimGraph.Soak.Commands;
-using SimGraph.Soak.Nightly.Reports;
 
-namespace SimGraph.Soak.TestSuites;
+namespace SimGraph.Soak.Results;
 
 /// <summary>The findings that a team has accepted. docs/formats.md describes the file.</summary>
 internal sealed class Baseline
@@ -20,9 +18,6 @@ internal sealed class Baseline
     // Each entry has the comment lines above it, which move with it.
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
     private string _lastComments = string.Empty;
-
-    /// <exception cref="UsageException">The file cannot be read, or is malformed.</exception>
-    public static Baseline Read(string path) => Parse(Parsing.Read(path), path);
 
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
@@ -61,13 +56,13 @@ internal sealed class Baseline
     }
 
     /// <summary>An accepted error also covers the same failure as a warning. An accepted warning does not cover the error.</summary>
-    public bool Accepts(TestFinding finding) => Ranks.ContainsKey(finding.Rank)
-        && (_entries.ContainsKey(EntryOf(finding))
+    public bool Accepts(Entry finding) => Ranks.ContainsKey(finding.Rank)
+        && (_entries.ContainsKey(LineOf(finding))
             || (finding.Rank == FindingRank.Warning && Accepts(finding with { Rank = FindingRank.Error })));
 
     /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
-    public int Add(IEnumerable<TestFinding> findings) => findings.OrderBy(static finding => finding.Rank)
-        .Count(finding => Ranks.ContainsKey(finding.Rank) && !Accepts(finding) && _entries.TryAdd(EntryOf(finding), string.Empty));
+    public int Add(IEnumerable<Entry> findings) => findings.OrderBy(static finding => finding.Rank)
+        .Count(finding => Ranks.ContainsKey(finding.Rank) && !Accepts(finding) && _entries.TryAdd(LineOf(finding), string.Empty));
 
     public string ToText() => $"{Header}\n{string.Concat(_entries.Select(static entry => $"{entry.Value}{entry.Key}\n"))}{_lastComments}";
 
@@ -87,9 +82,11 @@ internal sealed class Baseline
         }
     }
 
-    private static string EntryOf(TestFinding finding) => string.Join(
-        '\t', Field(finding.Assembly), Field(TestOutcome.TestOf(finding)), Ranks[finding.Rank],
-        Field($"{finding.Result.Verdict} {finding.Result.Signature}"));
+    private static string LineOf(Entry finding) => string.Join(
+        '\t', Field(finding.Suite), Field(finding.Subject), Ranks[finding.Rank], Field(finding.Signature));
 
-    private static string Field(string text) => SoakReport.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
+    private static string Field(string text) => PrintableText.Of(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
+
+    /// <summary>Identifies a finding of a test or of a scenario.</summary>
+    internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature);
 }

@@ -1,0 +1,80 @@
+using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Results;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>What a command does around its campaigns, whatever their cases are: baseline, reports of failures, and result files.</summary>
+internal sealed class CampaignSession(ResultFiles files, string? summaryPath, ReportOptions reporting, Terminal terminal) : IDisposable
+{
+    private readonly FileStream? _summary = Parsing.Create("--summary", summaryPath);
+    private readonly List<ResultRow> _rows = [];
+    private TimeSpan _elapsed;
+    private CampaignReport? _decisive;
+
+    public bool IsVerbose => reporting.IsVerbose;
+
+    /// <summary>The exit code and the summary are those of the first campaign, unless only a later one has a violation.</summary>
+    public int ExitCode => _decisive!.ExitCode;
+
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="options">The limits.</param>
+    /// <param name="explore">Runs the campaign, and prints its figures.</param>
+    public CampaignReport Run(IScenario scenario, ExplorerOptions options, Func<ExplorerOptions, CampaignReport> explore)
+    {
+        Baseline.Entry EntryOf(Violation found) =>
+            new(ResultRow.Simulation, scenario.Name, FindingRank.Error, $"{found.Class} {ViolationSignature.Of(found)}");
+
+        // A failure of the harness says nothing about the system.
+        bool Accepts(Violation found) =>
+            found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(EntryOf(found)));
+
+        CampaignReport report = explore(options with { Accepts = Accepts });
+        files.Update(report.Accepted.Select(group => EntryOf(group.First)), terminal.Out);
+
+        // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.
+        if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
+        {
+            _decisive = report;
+            Summarize(report, options);
+        }
+
+        IReadOnlyList<ResultRow.Failure> failures =
+            new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }.Write(report);
+        _rows.Add(RowOf(report, failures));
+        _elapsed += report.WallTime;
+        files.Write(_rows, _elapsed);
+        return report;
+    }
+
+    public void Dispose() => _summary?.Dispose();
+
+    private ResultRow RowOf(CampaignReport report, IReadOnlyList<ResultRow.Failure> failures)
+    {
+        string? shortcoming = ReferenceEquals(report, _decisive) && !report.Interrupted ? report.Shortcoming : null;
+        return new ResultRow(ResultRow.Simulation, report.Scenario, report.Profile, report.WallTime)
+        {
+            Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)] : failures,
+            SkipReason = report.Interrupted ? "interrupted" : report.Shortcoming,
+            Notes = string.Join('\n', report.Accepted.Select(static group => $"Accepted: {ViolationSignature.Of(group.First)}")),
+        };
+    }
+
+    private void Summarize(CampaignReport report, ExplorerOptions options)
+    {
+        if (_summary is null)
+        {
+            return;
+        }
+
+        // A second summary replaces the first, except in a pipe.
+        if (_summary is { CanSeek: true, Position: > 0 })
+        {
+            _summary.SetLength(0);
+        }
+
+        RunSummary.Of(report, options).WriteTo(_summary);
+        _summary.Flush();
+    }
+}

@@ -1,0 +1,23 @@
+using SimGraph.Soak.Results;
+
+namespace SimGraph.Soak.Nightly.Reports;
+
+/// <summary>A row for each scenario and profile, and one for the validity of the session.</summary>
+internal static class SoakRows
+{
+    public static ResultRow[] Of(SoakReport report) =>
+    [
+        .. report.Totals.Select(total => new ResultRow(ResultRow.Simulation, total.Scenario, total.Profile, total.CpuTime)
+        {
+            Failures =
+            [
+                .. report.Reasons.Where(failure => failure.Scenario == total.Scenario && failure.Profile == total.Profile)
+                    .Select(failure => new ResultRow.Failure(failure.Name, SoakReport.TitleOf(failure), report.DetailsOf(failure))),
+            ],
+        }),
+        new ResultRow(ResultRow.Simulation, "session", "valid", TimeSpan.Zero)
+        {
+            Failures = report.Shortcoming is { } reason ? [new("session", reason, string.Join('\n', report.Summary))] : [],
+        },
+    ];
+}

@@ -1,0 +1,22 @@
+namespace SimGraph.Soak.Results;
+
+/// <summary>One test case of a JUnit or TRX file: a test method, or a scenario with a profile.</summary>
+internal sealed record ResultRow(string Suite, string Class, string Name, TimeSpan Elapsed)
+{
+    /// <summary>The suite of scenarios, where tests have the name of their assembly.</summary>
+    public const string Simulation = "simulation";
+
+    public IReadOnlyList<Failure> Failures { get; init; } = [];
+
+    /// <summary>Why the row has not passed, although it may have no failure; null if nothing prevents it from passing.</summary>
+    public string? SkipReason { get; init; }
+
+    /// <summary>Warnings and accepted findings.</summary>
+    public string Notes { get; init; } = string.Empty;
+
+    public bool HasFailed => Failures.Count > 0;
+
+    public bool IsSkipped => !HasFailed && SkipReason is not null;
+
+    internal sealed record Failure(string Type, string Summary, string Details);
+}
