@@ -24,6 +24,9 @@ internal sealed class SharedKernel(World world, Action healed)
     /// <summary>Resolves a name for a machine. Null if the only names are those of the machines.</summary>
     public Func<Machine, string, uint[]>? Names { get; set; }
 
+    /// <summary>Returns where a port of a machine's loopback address leads; null if it stays on that machine.</summary>
+    public Func<Machine, int, (Machine Server, int Port)?> PublishedPorts { get; set; } = static (_, _) => null;
+
     /// <summary>Whether a path of a machine's simulated disk is in a read-only volume.</summary>
     public Func<Machine, string, bool> IsReadOnly { get; set; } = static (_, _) => false;
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Suites;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -206,7 +207,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome>? repeat)
     {
         RunResult result = outcome.Result;
-        ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
+        ShownFailure? failure = result.Violation is null ? null : TestRecording.WithThreads(
+            FailureAnalysis.Present(_capture, outcome, _commands, path: null), (scenario as HostedScenario)?.Plans[0]);
         RecordedRun run = failure?.Run ?? _capture.ToRun(violation: null, _commands);
         if (options.Trace is not null && _capture.IsTooLong)
         {
@@ -216,7 +218,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         TraceFile.Write(options.Trace, run);
         if (options.Picture is { } picture)
         {
-            failure = repeat is null || options.Break ? failure : failure?.WithSimilar(repeat, terminal.Interrupted);
+            // The search for a similar run needs the events as the simulator has numbered them.
+            bool compares = !options.Break && TestResults.Of(result) is null;
+            failure = repeat is not null && compares ? failure?.WithSimilar(repeat, terminal.Interrupted) : failure;
             WriteFile("--picture", picture, RunPage.Write(run));
         }
 

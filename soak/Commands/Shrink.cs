@@ -1,9 +1,11 @@
 using System.Text;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;
 
@@ -16,6 +18,11 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
     {
         terminal.Out.WriteLine($"{RunCapture.TitleOf(target.Scenario, target.Profile, target.Case.Seed)}: "
             + $"for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time");
+        if (testFile is not null && target.Case.Plan is HostedPlan { Test: not null })
+        {
+            throw new UsageException("--test: this run is a test already; `simgraph test` checks its repair");
+        }
+
         if (testFile is not null && !RegressionTestFile.Supports(target.Case))
         {
             throw new UsageException("--test: the system of this run was read from no Compose file, so a test cannot load it");
@@ -45,7 +52,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
         test?.Write(
             Encoding.UTF8.GetBytes(RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile!)));
-        shown = shown.With("artifact", shown.Recording!);
+        shown = TestRecording.WithThreads(shown, report.Smallest.Plan as HostedPlan).With("artifact", shown.Recording!);
         ReportView.Write(testFile is null ? shown : shown.With("test", testFile), terminal);
         if (IsVerbose)
         {
@@ -72,7 +79,8 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         ShrinkReport report = analysis.Shrink(target.Case) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
-        string name = $"{RunFileName.Of(scenario.Name, target.Profile, report.Smallest.Seed)}-shrunk";
-        return (report, analysis.Record(report.Smallest, Path.Combine(folder, name)));
+        string name = TestResults.Of(report.Last.Result) is { Test: { } failing } ? TestPages.NameOf(failing, report.Smallest.Seed)
+            : RunFileName.Of(scenario.Name, target.Profile, report.Smallest.Seed);
+        return (report, analysis.Record(report.Smallest, Path.Combine(folder, $"{name}-shrunk")));
     }
 }

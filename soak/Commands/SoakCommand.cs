@@ -108,7 +108,7 @@ internal static class SoakCommand
             state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
             if (options.Tests is not [])
             {
-                await new TestSchedule(session, state, options, terminal).RunAsync();
+                await new TestAssemblySchedule(session, state, options, terminal).RunAsync();
             }
             else if (fleet is null)
             {

@@ -6,6 +6,8 @@ namespace SimGraph.Soak.Commands;
 /// <summary>The arguments of <c>simgraph test</c> that say which tests run, and how.</summary>
 internal sealed class TestArguments
 {
+    private const int RunTwicePercent = 1;
+
     private readonly Argument<string[]> _paths = new("PATH")
     {
         Description = "Test projects, solutions, folders or built test assemblies. Default: this folder.",
@@ -21,6 +23,19 @@ internal sealed class TestArguments
     private readonly Option<TimeSpan?> _time = Parsing.DurationOption(
         "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 1m, or no limit with --seeds. Every test runs at least once.");
 
+    private readonly Option<string[]> _compose = new("--compose")
+    {
+        Description = "Start the services of this Compose file in each run. Tests reach them by name, or by their ports on localhost. "
+            + "Repeat it for override files.",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<bool> _faults = new("--faults")
+    {
+        Description = "With --compose: lose the request and the answer of each distinct call to a service, and then inject random faults.",
+    };
+
+    private readonly Option<TimeSpan?> _cpuTime = CampaignArguments.CpuTime();
     private readonly Option<long?> _seeds = CampaignArguments.Seeds("At most this many seeds for each test.");
     private readonly Option<ulong> _from = CampaignArguments.From();
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
@@ -50,7 +65,8 @@ internal sealed class TestArguments
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
-        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace])
+        Option[] all = [_filters, _compose, _faults, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
+        foreach (Option option in all)
         {
             command.Options.Add(option);
         }
@@ -63,6 +79,8 @@ internal sealed class TestArguments
             throw new UsageException($"unrecognized option '{option}' (see simgraph test --help)"),
         var paths => paths,
     };
+
+    public string[] ComposeOf(ParseResult parsed) => parsed.GetValue(_compose) ?? [];
 
     /// <summary>Returns null unless a single run is requested.</summary>
     /// <exception cref="UsageException">The options contradict each other.</exception>
@@ -77,7 +95,7 @@ internal sealed class TestArguments
         }
 
         Parsing.RequireWritable((_picture.Name, parsed.GetValue(_picture)), (_trace.Name, parsed.GetValue(_trace)));
-        Option[] allowed = [_filters, _seed, _parallel, _break, _picture, _trace];
+        Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {
@@ -95,11 +113,19 @@ internal sealed class TestArguments
     public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
     {
         string[] filters = parsed.GetValue(_filters) ?? [];
+        if (parsed.GetValue(_faults) && ComposeOf(parsed) is [])
+        {
+            throw new UsageException("--faults needs --compose FILE with the services that the tests call");
+        }
+
         return new SuiteOptions
         {
             Selects = test => filters.Length == 0 || filters.Any(text => test.Name.Contains(text, StringComparison.OrdinalIgnoreCase)),
             Seeds = parsed.GetValue(_seeds),
-            Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null ? defaultTime : null),
+            Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null && parsed.GetValue(_cpuTime) is null ? defaultTime : null),
+            CpuTime = parsed.GetValue(_cpuTime),
+            InjectsFaults = parsed.GetValue(_faults),
+            RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             Comparisons = TestSuites.TestPages.PagesMax,

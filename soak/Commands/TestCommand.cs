@@ -1,5 +1,7 @@
 using System.CommandLine;
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
@@ -16,7 +18,7 @@ internal static class TestCommand
         Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
         (docs/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
         seeds, and tests that may share state run in other orders and in parallel.
-        Exit codes: 2 if there is an error, and 7 if no test can be simulated. Warnings and tests that always fail do not change the code.
+        Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed. Warnings do not change the code.
         """;
 
     private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
@@ -26,6 +28,7 @@ internal static class TestCommand
         new("simgraph test", "the project or solution in this folder, for about a minute"),
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
+        new("simgraph test --compose compose.yaml --faults", "tests that need servers, with a fault at each call"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
         new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
     ];
@@ -39,10 +42,11 @@ internal static class TestCommand
         outputs.Options.ToList().ForEach(command.Add);
         command.SetAction(parsed =>
         {
+            BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, arguments.ComposeOf(parsed));
             terminal.RequireHosting();
             if (arguments.ReplayOf(parsed) is { } replay)
             {
-                return new TestReplay(replay, terminal).Run(BuiltSuites.Of(arguments.PathsOf(parsed), terminal));
+                return new TestReplay(replay, terminal).Run(Build());
             }
 
             SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime);
@@ -57,7 +61,7 @@ internal static class TestCommand
                 return options.Selects(test) && shard.Includes(test);
             }
 
-            SuiteReport report = Explore(BuiltSuites.Of(arguments.PathsOf(parsed), terminal), options with { Selects = Selects }, terminal);
+            SuiteReport report = Explore(Build(), options with { Selects = Selects }, terminal);
             if (!hasMatch && !terminal.Interrupted.IsCancellationRequested)
             {
                 throw new UsageException(arguments.DescribeNoTests(parsed));
@@ -65,16 +69,22 @@ internal static class TestCommand
 
             report = publish(report);
             SuiteView.Write(report, terminal);
-            return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodeOf(report);
+            return ExitCodeOf(report, terminal.Interrupted.IsCancellationRequested);
         });
         return command;
     }
 
-    internal static int ExitCodeOf(SuiteReport report) =>
-        report.Findings.Any(static finding => finding is { Rank: FindingRank.Error, IsAccepted: false }) ? ExitCodes.FlakyTest
-        : report.Tests.Any(static test => test.Quiet == TestVerdict.NotSimulated)
-            && report.Tests.All(static test => test.Quiet is TestVerdict.NotSimulated or TestVerdict.Skipped) ? ExitCodes.Harness
-        : ExitCodes.Held;
+    internal static int ExitCodeOf(SuiteReport report, bool isInterrupted = false)
+    {
+        IEnumerable<ViolationClass> errors = report.Findings.Where(static one => one is { Rank: FindingRank.Error, IsAccepted: false })
+            .Select(static one => one.Result.Verdict == TestVerdict.NotRepeatable ? ViolationClass.Nondeterminism : ViolationClass.Safety);
+        int executed = report.Tests.Count(static test => test.Quiet != TestVerdict.Skipped);
+        int neverPassed = report.Tests.Count(static test => test.Quiet is TestVerdict.NotSimulated or TestVerdict.Excused)
+            + report.Findings.Count(static finding => finding.Rank == FindingRank.AlwaysFails);
+
+        // A shard may have no tests, or only skipped ones.
+        return CommandExit.CodeOf(errors, isInterrupted, isInconclusive: executed > 0 && neverPassed == executed);
+    }
 
     private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal) =>
         SuiteProgressView.Watch(terminal, progress => suites.Explore(options, progress, terminal.Interrupted));

@@ -11,15 +11,15 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
 {
     private const int NamesShown = 10;
 
-    private string? _source;
+    private BuiltSuites? _suites;
 
     /// <summary>Uses the first assembly that has all the tests.</summary>
     public int Run(BuiltSuites suites)
     {
+        _suites = suites;
         foreach (string path in suites.Assemblies)
         {
             using TestAssembly assembly = suites.Open(path, terminal.Interrupted);
-            _source = suites.SourceOf(path);
             if (Run(assembly) is { } exitCode)
             {
                 return exitCode;
@@ -47,18 +47,19 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result)
         {
-            Command = ReproduceCommand.ForTests(_source ?? assembly.Path, run),
+            Command = _suites?.CommandOf(assembly.Path, run) ?? ReproduceCommand.ForTests(assembly.Path, run),
         };
-        if (result.Verdict is TestVerdict.Passed or TestVerdict.Skipped)
+        if (result.Verdict is TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.Excused)
         {
-            terminal.Out.WriteLine($"{result.Verdict} with seed {options.Seed}.");
+            string verdict = result.Verdict == TestVerdict.Excused ? "Failed only by the error of a scripted fault" : $"{result.Verdict}";
+            terminal.Out.WriteLine($"{verdict} with seed {options.Seed}.");
             WritePage(assembly, finding);
             return ExitCodes.Held;
         }
 
         if (result.IsFailure)
         {
-            finding = FindingReview.Shrink(assembly, finding, TimeProvider.System, terminal.Interrupted);
+            finding = FindingReview.Shrink(assembly, finding, new SuiteOptions(), terminal.Interrupted);
         }
 
         SuiteView.WriteRun(finding, terminal);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.TestSuites;
@@ -29,6 +30,11 @@ internal static class FindingText
         if (others.Length > 0)
         {
             yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";
+        }
+
+        foreach (HostedFault fault in (finding.Smallest ?? finding.Run).Faults)
+        {
+            yield return $"the run has the fault {fault}";
         }
 
         if (finding.Field is not null)

@@ -15,11 +15,14 @@ internal static class ReproduceCommand
     /// <summary>An installed tool has this file in its program folder.</summary>
     private const string ToolSettings = "DotnetToolSettings.xml";
 
-    public static string For(IScenario scenario, string profile, ulong seed) =>
-        scenario is HostedScenario hosted
-            ? FormattableString.Invariant($"{Invocation()} host --seed {seed} --profile {profile} {hosted.ToOptions()}")
-            : FormattableString.Invariant(
-                $"{Invocation()} repro {seed} --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}");
+    public static string For(IScenario scenario, string profile, ulong seed) => scenario switch
+    {
+        HostedScenario { Plans: [{ Test: not null } plan] } =>
+            ForTests(TestPlan.AssemblyOf(plan)!, TestPlan.RunOf(plan), [.. plan.System.Files]),
+        HostedScenario hosted => FormattableString.Invariant($"{Invocation()} host --seed {seed} --profile {profile} {hosted.ToOptions()}"),
+        _ => FormattableString.Invariant(
+            $"{Invocation()} repro {seed} --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}"),
+    };
 
     /// <summary>For a varied run of a soak session that has no recording.</summary>
     public static string ForVariant(IScenario scenario, string profile, ulong seed, string variant) =>
@@ -39,12 +42,19 @@ internal static class ReproduceCommand
     public static string Shrink(string path, IScenario scenario) => $"{Invocation()} shrink {QuotePath(path)}{AssemblyOf(scenario)}";
 
     /// <summary>For a run of existing tests. The order of the filters is the order of the tests.</summary>
-    public static string ForTests(string project, TestRun run)
+    public static string ForTests(string project, TestRun run, params string[] compose)
     {
-        string relative = Path.GetRelativePath(Environment.CurrentDirectory, project);
-        return $"{Invocation()} test {Quote(relative is ['.', '.', ..] or ['-' or '@', ..] ? project : relative)} "
-            + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} "))
-            + FormattableString.Invariant($"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}");
+        static string Argument(string path) => Quote(Path.GetRelativePath(Environment.CurrentDirectory, path) switch
+        {
+            ['.', '.', ..] or ['-' or '@', ..] => Path.GetFullPath(path),
+            var relative => relative,
+        });
+
+        // Only a recording lists faults, so this is the shortest campaign that includes the run.
+        string selection = run.Faults.Count > 0 ? $"--faults --from {Math.Max(1, run.Seed)} --seeds 1"
+            : $"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}";
+        return $"{Invocation()} test {Argument(project)} " + string.Concat(compose.Select(static file => $"--compose {Argument(file)} "))
+            + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} ")) + selection;
     }
 
     private static string QuotePath(string path) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(path) : Quote(path);

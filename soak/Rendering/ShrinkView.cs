@@ -37,8 +37,13 @@ internal static class ShrinkView
             $"{Quantity.Count(report.Candidates, "run")} in {Quantity.Time(report.Elapsed)}, {Quantity.Count(report.Accepted)} kept; "
                 + $"{(report.IsFinished ? "nothing smaller is left to try" : "ended before everything was tried")}");
         terminal.Out.WriteLine();
-        terminal.Out.WriteLine(
-            report.Smallest.Plan is HostedPlan ? HostedTest.CaseOf(report.Smallest) : RegressionTest.PlanOf(report.Smallest));
+        terminal.Out.WriteLine(report.Smallest.Plan switch
+        {
+            HostedPlan { Test: { } run } tests =>
+                string.Join<object>('\n', [.. run.Tests.Select(static test => test.Name), .. tests.Faults, .. tests.Interruptions ?? []]),
+            HostedPlan => HostedTest.CaseOf(report.Smallest),
+            _ => RegressionTest.PlanOf(report.Smallest),
+        });
         terminal.Out.WriteLine();
     }
 

@@ -17,7 +17,8 @@ internal static class SuiteView
         {
             string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
                 : $"in {Quantity.Count(finding.Failures)} of "
-                    + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run");
+                    + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")
+                    + (finding.Run.Faults.Count > 0 ? " under faults" : null);
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
             if (finding.OtherTests.Count > 0)
             {
@@ -25,6 +26,11 @@ internal static class SuiteView
             }
 
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
+            if (finding is { Recording: { } recording, Run.Faults: [] })
+            {
+                terminal.Out.WriteLine($"  Recording: {TestText.Line(recording)}");
+            }
+
             if (finding.Page is { } page)
             {
                 terminal.Out.WriteLine($"  Page: {TestText.Line(page)}");
@@ -33,26 +39,47 @@ internal static class SuiteView
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
         WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
+        WriteSummary(report, ranks, terminal);
+    }
+
+    /// <summary>Prints the failure of a single run, with its whole message.</summary>
+    public static void WriteRun(TestFinding finding, Terminal terminal) =>
+        WriteFinding(finding, $"with seed {finding.Run.Seed}", int.MaxValue, terminal);
+
+    private static void WriteSummary(SuiteReport report, ILookup<FindingRank, TestFinding> ranks, Terminal terminal)
+    {
         (long Count, string Text)[] extras =
         [
             (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
             (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
+            (report.Tests.Count(static test => test.Quiet == TestVerdict.Excused), "ended by a scripted fault"),
             (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
         ];
         string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
-        long runs = report.Tests.Sum(static test => (long)test.Runs) + report.CombinedRuns;
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
+        WriteFaults(report.Tests, terminal.Out);
         terminal.Out.WriteLine(
             $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
             + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
     }
 
-    /// <summary>Prints the failure of a single run, with its whole message.</summary>
-    public static void WriteRun(TestFinding finding, Terminal terminal) =>
-        WriteFinding(finding, $"with seed {finding.Run.Seed}", int.MaxValue, terminal);
+    private static void WriteFaults(IReadOnlyList<TestTotals> tests, TextWriter output)
+    {
+        FaultTotals[] listed = [.. tests.Select(static test => test.Faults).Where(static faults => faults.Runs > 0)];
+        if (listed.Length == 0)
+        {
+            return;
+        }
+
+        int tried = listed.Sum(static faults => faults.Tried), aimed = listed.Sum(static faults => faults.Aimed);
+        int drawn = listed.Sum(static faults => faults.Runs) - listed.Length - tried;
+        output.WriteLine($"Faults in {listed.Count(static faults => faults.Aimed > 0)} of {Quantity.Count(tests.Count, "test")}: "
+            + $"{tried} of {aimed} lost requests and answers were tried, and random faults in {Quantity.Count(drawn, "run")}.");
+    }
 
     private static void WriteFinding(TestFinding finding, string frequency, int linesMax, Terminal terminal)
     {
@@ -114,6 +141,7 @@ internal static class SuiteView
         TestVerdict.UnobservedException => "ignores a failed task",
         TestVerdict.Leak => "leaks a resource",
         TestVerdict.NotSimulated => "cannot be simulated",
+        TestVerdict.NotRepeatable => "runs differently",
         _ => "fails",
     };
 }

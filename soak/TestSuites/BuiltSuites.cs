@@ -6,16 +6,17 @@ using SimGraph.Soak.Rendering;
 namespace SimGraph.Soak.TestSuites;
 
 /// <summary>The test assemblies of a command, built and ready to run.</summary>
-internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)> built, PrivateRuntime runtime)
+internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)> built, PrivateRuntime runtime, string[] compose)
 {
     public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
 
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
-    public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal) => Checked(
+    public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, params string[] compose) => Checked(
         () => new BuiltSuites(
             new TestProjects(terminal.Error.WriteLine).Build(paths, terminal.Interrupted),
-            PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted)),
+            PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted),
+            compose),
         terminal.Interrupted);
 
     /// <summary>Reports bad input as a usage error.</summary>
@@ -34,13 +35,14 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     }
 
     /// <summary>One instance for each assembly.</summary>
-    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime));
+    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime, compose));
 
-    /// <summary>The project, or else the assembly, that a command names to run an assembly.</summary>
-    public string SourceOf(string assembly) => built.First(suite => suite.Assembly == assembly).Source;
+    /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
+    public string CommandOf(string assembly, TestRun run) =>
+        ReproduceCommand.ForTests(built.First(suite => suite.Assembly == assembly).Source, run, compose);
 
     public TestAssembly Open(string path, CancellationToken cancellation) =>
-        Checked(() => new TestAssembly(path, runtime, cancellation), cancellation);
+        Checked(() => new TestAssembly(path, runtime, cancellation, compose), cancellation);
 
     /// <summary>
     /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has
@@ -50,7 +52,7 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero);
-        foreach ((int index, (string source, string path)) in built.Index())
+        foreach ((int index, string path) in Assemblies.Index())
         {
             TimeSpan? left = (options.Time - all.Elapsed) / (built.Count - index), least = options.Time / built.Count;
             string name = Path.GetFileNameWithoutExtension(path);
@@ -58,11 +60,10 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
             {
                 cancellation.ThrowIfCancellationRequested();
                 using TestAssembly assembly = Open(path, cancellation);
-                SuiteOptions part = options with { Time = left > least ? left : least };
+                SuiteOptions part = options with { Time = left > least ? left : least, CpuTime = options.CpuTime / built.Count };
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                TestFinding[] findings =
-                    [.. one.Findings.Select(found => found with { Command = ReproduceCommand.ForTests(source, found.Run) })];
+                TestFinding[] findings = [.. one.Findings.Select(found => found with { Command = CommandOf(path, found.Run) })];
                 all = new SuiteReport([.. all.Tests, .. one.Tests], [.. all.Findings, .. findings], all.Elapsed + one.Elapsed)
                 {
                     CombinedRuns = all.CombinedRuns + one.CombinedRuns,

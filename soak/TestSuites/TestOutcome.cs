@@ -45,5 +45,6 @@ internal static class TestOutcome
     private static string Describe(IEnumerable<TestFinding> some) => string.Join("\n\n", some.Select(static finding =>
         $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} runs: {Describe(finding)}"
         + $"\nRepeat it: {finding.Command}"
+        + (finding.Recording is { } recording ? $"\nRecording: {recording}" : null)
         + (finding.Page is { } page ? $"\nPage: {page}" : null)));
 }

@@ -1,45 +1,62 @@
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Writes the pages of the first errors of a campaign.</summary>
+/// <summary>Writes the recordings of a campaign's findings, and the pages of its first errors.</summary>
 internal static class TestPages
 {
     public const int PagesMax = 3;
 
     private const int NameLengthMax = 120;
 
-    /// <summary>Returns the report with the paths of the pages. A folder that cannot be written costs only the pages.</summary>
+    /// <summary>Returns the report with the paths of the files. A folder that cannot be written costs only the files.</summary>
     public static SuiteReport Write(SuiteReport report, string folder, TextWriter output)
     {
         TestFinding[] findings = [.. report.Findings];
-        IEnumerable<int> first = Enumerable.Range(0, findings.Length)
-            .Where(index => TestOutcome.Fails(findings[index]) && findings[index].Result.Timeline.Count > 0).Take(PagesMax);
+        HashSet<string> names = [];
+        int pages = 0;
         try
         {
-            foreach (int index in first)
+            foreach ((int index, TestFinding finding) in report.Findings.Index().Where(static one => !one.Item.IsAccepted))
             {
-                string name = NameOf(findings[index]), path = Path.Join(folder, $"{name}.html");
-                path = Array.Exists(findings, other => other.Page == path) ? Path.Join(folder, $"{name}-{index + 1}.html") : path;
-                Directory.CreateDirectory(folder);
-                File.WriteAllText(path, RunPage.Write(TestRecording.Of(findings[index])));
-                findings[index] = findings[index] with { Page = path };
+                string name = NameOf(finding.Result.Test ?? finding.Assembly, finding.Run.Seed);
+                string path = Path.Join(folder, names.Add(name) ? name : $"{name}-{index + 1}");
+                findings[index] = WithRecording(finding, path);
+                if (finding is { Rank: FindingRank.Error, Result.Timeline.Count: > 0 } && pages++ < PagesMax)
+                {
+                    Directory.CreateDirectory(folder);
+                    File.WriteAllText($"{path}.html", RunPage.Write(TestRecording.Of(findings[index])));
+                    findings[index] = findings[index] with { Page = $"{path}.html" };
+                }
             }
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException or ArtifactException)
         {
-            output.WriteLine($"--artifacts: no page was written: {TestText.Line(exception.Message)}");
+            output.WriteLine($"--artifacts: no page was written, and no recording: {TestText.Line(exception.Message)}");
         }
 
         return report with { Findings = findings };
     }
 
-    private static string NameOf(TestFinding finding)
+    /// <summary>The file name of a failure, without an extension.</summary>
+    public static string NameOf(string test, ulong seed)
     {
-        IEnumerable<char> name = TestOutcome.TestOf(finding).TakeLast(NameLengthMax)
-            .Select(static letter => char.IsAsciiLetterOrDigit(letter) || letter == '.' ? letter : '_');
-        return FormattableString.Invariant($"test-{string.Concat(name)}-{finding.Run.Seed}");
+        IEnumerable<char> name = test.TakeLast(NameLengthMax)
+            .Select(static one => char.IsAsciiLetterOrDigit(one) || one == '.' ? one : '_');
+        return FormattableString.Invariant($"test-{string.Concat(name)}-{seed}");
+    }
+
+    private static TestFinding WithRecording(TestFinding finding, string path)
+    {
+        if (finding.Artifact?.SaveAs(path + RunArtifact.Extension) is not { } saved)
+        {
+            return finding;
+        }
+
+        // A seed alone does not repeat a run with faults.
+        return finding with { Recording = saved, Command = finding.Run.Faults.Count > 0 ? ReproduceCommand.For(saved) : finding.Command };
     }
 }

@@ -38,6 +38,9 @@ public sealed record RunResult
     /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
 
+    /// <summary>What the workload of a hosted run has reported, such as the results of tests.</summary>
+    internal object? Workload { get; init; }
+
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
 }

@@ -14,15 +14,18 @@ internal sealed class SystemReader
     private readonly ComposeNode _settings;
     private readonly ServiceSelection _selection;
     private readonly ProgramReader _programs;
+    private readonly HostedService? _tests;
 
-    private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables)
+    private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests)
     {
+        _tests = tests;
         _files = ComposeFiles.Find(paths);
         var project = new ComposeProject(_input, Path.GetDirectoryName(_files[0])!, variables);
         _project = project.Read(_files);
         _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
         string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
-        _selection = new ServiceSelection(_project, _settings["omit"]?.AsList() ?? [], profiles);
+        ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
+        _selection = new ServiceSelection(_project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles);
         _programs = new ProgramReader(_input, project.Variables, _selection.Defined);
     }
 
@@ -30,9 +33,10 @@ internal sealed class SystemReader
 
     /// <param name="paths">Files or folders.</param>
     /// <param name="variables">The environment variables of the process.</param>
+    /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
     /// <exception cref="FormatException">The message has the file and the line.</exception>
-    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables) =>
-        new SystemReader(paths, variables).Read();
+    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null) =>
+        new SystemReader(paths, variables, tests).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {
@@ -51,8 +55,8 @@ internal sealed class SystemReader
 
     private HostedSystem Read()
     {
-        string? workload = _settings["workload"] is { } name ? Use(name) : null;
-        string? check = _settings["check"] is { } checker ? Use(checker) : null;
+        string? workload = _tests?.Name ?? (_settings["workload"] is { } name ? Use(name) : null);
+        string? check = _tests is null && _settings["check"] is { } checker ? Use(checker) : null;
         string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(item => _selection.Find(item.AsText(), item).Key) ?? []];
         foreach (ComposeNode entry in ((string[])["replace", "upgrade"]).SelectMany(key => _settings[key]?.AsMapping() ?? []))
         {
@@ -66,8 +70,24 @@ internal sealed class SystemReader
             $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n"
             + Advice([], hasWorkload: false)));
         system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+        system = _tests is null ? system : WithTests(system, _tests);
         SystemProblems.Check(system, _project, steps.Places);
         return system;
+    }
+
+    // The history and the fault time describe the workload that the tests replace.
+    private HostedSystem WithTests(HostedSystem system, HostedService tests)
+    {
+        HashSet<int> taken = [];
+        HostedService Published(HostedService service, ComposeNode node)
+        {
+            PublishedPort[] ports = PortReader.Read(node);
+            return Array.Find(ports, one => !taken.Add(one.Port)) is { } twice
+                ? throw node["ports"]!.Error($"the port {twice.Port} is published twice") : service with { Ports = ports };
+        }
+
+        HostedService[] services = [.. system.Services.Zip(_selection.Enabled, Published), tests];
+        return system with { Services = services, HistoryModel = null, FaultTime = null };
     }
 
     private string Use(ComposeNode name) => _selection.Use(name.AsText(), name).Key;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting;
 
 /// <summary>A service of a <see cref="HostedSystem"/>.</summary>
@@ -67,4 +69,8 @@ public sealed partial record HostedService(string Name, HostedProgram Program)
 
     /// <summary>Whether the leak check leaves out this service.</summary>
     public bool MayLeak { get; init; }
+
+    /// <summary>The ports through which tests reach its first replica.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<PublishedPort> Ports { get; init; } = [];
 }

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Suites;
 
 namespace SimGraph.Hosting.Programs;
 
@@ -51,6 +52,12 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     {
         lock (_gate)
         {
+            // A test assembly needs no Main.
+            if (TestPlan.AssemblyOf(plan) is { } tests && !_assemblies.ContainsKey(tests))
+            {
+                _assemblies[tests] = File.Exists(tests) ? tests : throw new FormatException($"{tests} does not exist");
+            }
+
             return PlanPaths.Replace(plan, path => AssemblyOf(Path.GetFullPath(path), cancellation), Path.GetFullPath);
         }
     }

@@ -27,6 +27,11 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     private long _warmRuns;
     private bool _hasDiverged;
 
+    /// <summary>False if no run is compared, because the caller confirms its findings in new processes.</summary>
+    public bool IsChecked { get; private init; } = true;
+
+    public static WarmPool Unchecked() => new(static _ => { }) { IsChecked = false };
+
     /// <summary>
     /// The pool of a campaign by default, or null if the campaign is too short to gain from one. Its first runs get new processes, so
     /// that a program that fails at once is reported without delay.
@@ -37,6 +42,11 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     public RunResult Run(
         HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run, CancellationToken abort)
     {
+        if (!IsChecked)
+        {
+            return RunWarm(request, launcher, run);
+        }
+
         var context = new Context(launcher, run, abort);
         RunResult? previous = _previous.Value;
         RunResult result = Volatile.Read(ref _hasDiverged) ? launcher.RunOnce(request, run)

@@ -85,8 +85,12 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonInclude]
     internal HostedSystem System { get; init => field = value ?? field; } = MachineList.ToSystem([]);
 
-    /// <summary>The tests that run in place of the <c>Main</c> of the workload, or null. Recordings and listings omit it.</summary>
+    /// <summary>The tests that run in place of the <c>Main</c> of the workload, or null. Listings omit it.</summary>
+    [JsonInclude]
     internal Suites.TestRun? Test { get; init; }
+
+    /// <summary>Where the threads of <see cref="Test"/> are interrupted; null if its seed decides.</summary>
+    public IReadOnlyList<Suites.Interruption>? Interruptions { get; init; }
 
     // Older recordings of machines imply their recurring faults.
     void IJsonOnDeserialized.OnDeserialized() =>

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Presets;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Suites;
 using SimGraph.Hosting.Threads;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Choices;
@@ -26,6 +27,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     : PlannedScenario<HostedPlan>, IShrinkingScenario, IProtocolSource
 {
     public const string ScenarioName = "host";
+
+    private static readonly string TestRunner =
+        Path.Join(Path.GetDirectoryName(typeof(HostedScenario).Assembly.Location), "SimGraph.TestRunner.dll");
 
     private readonly Lock _gate = new();
     private readonly PresetServices _presets = new(Console.Error.WriteLine);
@@ -110,7 +114,16 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
     }
 
-    public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
+    public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan) => Run(request, plan, Warm, Print);
+
+    /// <summary>Runs a plan with other values for <see cref="Warm"/> and <see cref="Print"/>.</summary>
+    public ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    {
+        ScenarioOutcome Executed(ScenarioRequest view, HostedPlan given) => Execute(view, given, warm, print);
+        return plan.Test is null ? Executed(request, plan) : TestResults.Collect(request, plan, Executed);
+    }
+
+    private ScenarioOutcome Execute(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
     {
         var printed = new LastLines(plan);
         RunHistory? events = null;
@@ -120,6 +133,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
         var wanted = new HostedRequest(request.Seed, built)
         {
+            TestRunner = plan.Test is null ? null : TestRunner,
             StopAtStep = request.StopAtStep,
             BreakAtStep = request.BreakAtStep,
             Variation = request.Variation,
@@ -127,11 +141,11 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             CapturesStacks = request.TraceListener is not null && request.CaptureStacks,
             AsksForChoices = ForwardsChoices && request.Choices is not null,
         };
-        bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
+        bool isOfCampaign = print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
-        WarmPool? pool = isOfCampaign || isVariant ? Warm : null;
+        WarmPool? pool = isOfCampaign || isVariant || warm is { IsChecked: false } ? warm : null;
         if (pool is not null || plan.System.Rules.HasContainers)
         {
             launcher.Precompile(request.Abort);
@@ -140,7 +154,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
-            string message = Print is null ? OutputTail.Append(violation.Message, printed.Lines) : violation.Message;
+            string message = print is null ? OutputTail.Append(violation.Message, printed.Lines) : violation.Message;
             result = result with { Violation = violation with { Message = message, Detail = FailureDetail.Of(violation, plan) } };
         }
 
@@ -163,7 +177,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
         void Keep(string line)
         {
-            (request.Variation is null ? Print : null)?.Invoke(line);
+            (request.Variation is null ? print : null)?.Invoke(line);
             printed.Add(line);
         }
     }
@@ -175,7 +189,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         Warm = ofCampaign ?? own;
         try
         {
-            return loop.Run(new HostedPasses(), cancellation);
+            return loop.Run(HostedPasses.PlanOf(loop).Test is null ? new HostedPasses() : new TestPasses(), cancellation);
         }
         finally
         {

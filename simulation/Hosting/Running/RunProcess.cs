@@ -33,12 +33,6 @@ internal sealed class RunProcess : IDisposable
 
     public bool AcceptsMore { get; private set; }
 
-    /// <summary>What the latest run has reported about its tests, if anything.</summary>
-    public Suites.TestRunResult? TestResult { get; private set; }
-
-    /// <summary>The name of the test that began last in the latest run, if that had several.</summary>
-    public string? LatestTest { get; private set; }
-
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
     /// <param name="caller">
@@ -48,7 +42,9 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
     {
         AcceptsMore = false;
-        (TestResult, LatestTest) = (null, null);
+
+        // The result of the tests; until that arrives, the name of the test that began last.
+        object? tests = null;
         Violation? stuck = null;
         using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
@@ -58,7 +54,7 @@ internal sealed class RunProcess : IDisposable
             {
                 case [ParentChannel.Mark, ParentChannel.Result or ParentChannel.LastResult, .. var content, ParentChannel.Mark]:
                     AcceptsMore = line[1] == ParentChannel.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
-                    return RecordCodec.Decode<RunResult>(content);
+                    return RecordCodec.Decode<RunResult>(content) with { Workload = tests };
                 case [ParentChannel.Mark, ParentChannel.Event, .. var content, ParentChannel.Mark]:
                     caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
                     break;
@@ -69,10 +65,10 @@ internal sealed class RunProcess : IDisposable
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
                 case [ParentChannel.Mark, ParentChannel.Tests, .. var content, ParentChannel.Mark]:
-                    TestResult = RecordCodec.Decode<Suites.TestRunResult>(content);
+                    tests = RecordCodec.Decode<Suites.TestRunResult>(content);
                     break;
                 case [ParentChannel.Mark, ParentChannel.TestBegan, .. var content, ParentChannel.Mark]:
-                    LatestTest = content;
+                    tests = content;
                     break;
                 case not [ParentChannel.Mark, ..]:
                     print(line);
@@ -84,7 +80,7 @@ internal sealed class RunProcess : IDisposable
         _process.WaitForExit();
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
         Violation failure = stuck ?? new Violation(ViolationClass.Harness, EndedWithoutResult, ended, 0, TimeSpan.Zero);
-        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
+        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure) with { Workload = tests };
     }
 
     public void Dispose()

@@ -1,3 +1,6 @@
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Exploration;
+
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>Executes runs of the tests of one assembly. Several threads may call it at once.</summary>
@@ -5,6 +8,12 @@ internal interface ITestAssembly
 {
     /// <summary>The full path of the assembly.</summary>
     string Path { get; }
+
+    /// <summary>Executes the plans of runs in warm processes.</summary>
+    IPlannedScenario Scenario { get; }
+
+    /// <summary>The plan from which <see cref="TestPlan.CaseOf"/> derives those of the runs.</summary>
+    HostedPlan Plan { get; }
 
     /// <summary>Executes a run in a warm process.</summary>
     TestRunResult Run(TestRun run, CancellationToken cancellation);

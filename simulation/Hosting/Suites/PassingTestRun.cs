@@ -15,6 +15,11 @@ internal sealed record PassingTestRun(TestRunResult Result, string Difference)
 
     private static IEnumerable<(TestRun Run, string Difference)> Candidates(TestRun run, string? test)
     {
+        if (run.Faults is [_, ..] faults)
+        {
+            yield return (run with { Faults = [.. faults.SkipLast(1)] }, faults.Count > 1 ? "without the last fault" : "without the fault");
+        }
+
         if (run.Interruptions is [.., var last] all)
         {
             string kind = last.Stall > TimeSpan.Zero ? "stall" : "thread switch";

@@ -11,8 +11,16 @@ internal static class SuiteFindings
         ILookup<TestMethod, PrerequisiteTrial> prerequisites = combined.OfType<PrerequisiteTrial>().ToLookup(static trial => trial.Test);
         IEnumerable<TestFinding> alone = tests.Where(static test => test.Quiet is not null)
             .SelectMany(test => Alone(assembly, test, prerequisites[test.Test].FirstOrDefault()?.Prerequisites));
-        return [.. alone.Concat(Together(assembly, tests, combined, fields)).OrderBy(static finding => finding.Rank)];
+        IEnumerable<TestFinding> together = Together(assembly, tests, [.. combined.OfType<CombinedTrial>()], fields);
+        return [.. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).OrderBy(static finding => finding.Rank)];
     }
+
+    private static IEnumerable<TestFinding> UnderFaults(string assembly, SoloTrial[] tests, Trial[] trials) =>
+        from trial in trials.OfType<FaultTrial>()
+        join solo in tests on trial.Test equals solo.Test
+        from failure in trial.Failures
+        where !solo.Failures.Any(alone => alone.IsSameAs(failure) && (alone.IsError || !failure.IsError))
+        select Finding(assembly, failure, trial.Runs);
 
     private static IEnumerable<TestFinding> Alone(string assembly, SoloTrial test, IReadOnlyList<TestMethod>? prerequisites)
     {

@@ -12,6 +12,24 @@ internal sealed record SuiteOptions
     /// <summary>For how long runs are started. The quiet runs always complete, and the others get at least half of this time.</summary>
     public TimeSpan? Time { get; init; }
 
+    /// <summary>Like <see cref="Time"/>, for the CPU time of all processes.</summary>
+    public TimeSpan? CpuTime { get; init; }
+
+    /// <summary>About how long runs are started; null if only the seeds limit that.</summary>
+    public TimeSpan? Limit => Time ?? CpuTime / Jobs;
+
+    /// <summary>Whether the tests that call services also run under faults.</summary>
+    public bool InjectsFaults { get; init; }
+
+    /// <summary>The share of the passing runs that are repeated to check determinism.</summary>
+    public int RunTwicePercent { get; init; }
+
+    /// <summary>Limits the shrinking of a finding whose runs are slow.</summary>
+    public TimeSpan ShrinkTime { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The most runs that shrink one finding.</summary>
+    public int ShrinkRuns { get; init; } = 60;
+
     public ulong FromSeed { get; init; } = 1;
 
     public int Jobs { get; init; } = 1;
@@ -23,6 +41,6 @@ internal sealed record SuiteOptions
     public int Comparisons { get; init; }
 
     /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
-    public SuiteOptions Validated() => (Seeds is null && Time is null) || Seeds < 0 || Time < TimeSpan.Zero || Jobs < 1
+    public SuiteOptions Validated() => Jobs < 1 || (Seeds is null && Limit is null) || Seeds < 0 || Limit < TimeSpan.Zero
         ? throw new ArgumentException("A campaign needs a number of seeds or a time, and at least one job.") : this;
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites;
 
@@ -56,11 +55,11 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
         int Pick(string option, params int[] values) => values[choices.Draw($"test.{option}", values.Length)];
     }
 
-    /// <summary>Returns the plan of the run on this machine, at a date on which the certificates of the tests are valid.</summary>
-    public HostedPlan ApplyTo(HostedPlan plan, CertificateValidity certificates) => plan with
+    /// <summary>Returns the plan of a run on this machine, and not before the plan's first day.</summary>
+    public HostedPlan ApplyTo(HostedPlan plan) => plan with
     {
         Scheduling = Scheduling,
-        Calendar = Calendar with { FirstDay = Math.Max(QuietDay, (int)Math.Ceiling((certificates.From - World.Epoch).TotalDays)) },
+        Calendar = Calendar with { FirstDay = Math.Max(QuietDay, plan.Calendar.FirstDay) },
     };
 
     /// <summary>Says how one choice differs from that of a quiet run.</summary>

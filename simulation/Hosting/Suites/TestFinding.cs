@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Exploration;
+
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>One way in which a test fails.</summary>
@@ -15,6 +17,12 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>The path of its page; null if none was written.</summary>
     public string? Page { get; init; }
+
+    /// <summary>The recording of the run that <see cref="Result"/> describes, for an error or a warning.</summary>
+    public RunArtifact? Artifact { get; init; }
+
+    /// <summary>The path of <see cref="Artifact"/>; null if it was not written.</summary>
+    public string? Recording { get; init; }
 
     public int Failures { get; init; }
 

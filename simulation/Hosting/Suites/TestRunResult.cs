@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Suites;
@@ -50,5 +51,8 @@ internal sealed record TestRunResult
     /// <summary>The trace of a described run. The parent process collects it.</summary>
     public IReadOnlyList<TraceRecord> Events { get; init; } = [];
 
-    public bool IsFailure => Verdict is not (TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.NotSimulated);
+    /// <summary>The result of the whole run. The parent process adds it.</summary>
+    public RunResult? World { get; init; }
+
+    public bool IsFailure => Verdict is not (TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.NotSimulated or TestVerdict.Excused);
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Presets;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
@@ -67,7 +68,8 @@ internal sealed class TestStory
         StoryLine[] lines = [.. chosen.Select(one => new StoryLine(one.Number, one.At, TextOf(one)))];
         TraceRecord? deciding = Array.FindLast(chosen, static one => one.Kind == TraceKind.Fault)
             ?? Array.Find(chosen, static one => one.Kind == TraceKind.Violation);
-        return new RecordedRun(string.Empty, others, violation) { OwnLines = lines }.Story with { DecidingEvent = deciding?.Number ?? 0 };
+        var run = new RecordedRun(string.Empty, others, violation) { OwnLines = lines, Protocols = Preset.Protocols };
+        return run.Story with { DecidingEvent = deciding?.Number ?? 0 };
     }
 
     private TraceRecord[] Choose(int count)
@@ -106,6 +108,9 @@ internal sealed class TestStory
         null => Weight.None,
         { } one when one.IsNamed || IsInterruption(one) => Weight.Essential,
         { Kind: ThreadEventKind.Begin } => _finding.Result.Rows <= 2 ? Weight.Essential : Weight.Related,
+
+        // Under faults, the messages explain the failure.
+        _ when (_finding.Smallest ?? _finding.Run).Faults.Count > 0 => Weight.None,
         { Kind: ThreadEventKind.End or ThreadEventKind.Resume or ThreadEventKind.Call } => Weight.Related,
         { Kind: ThreadEventKind.Start } one => _interrupted.Contains(one.Target) ? Weight.Related : Weight.Context,
         { } one => _contested.Contains(one.Target) || IsSharedField(one.Target!) ? Weight.Related : Weight.Context,

@@ -6,4 +6,8 @@ namespace SimGraph.Hosting.Suites;
 /// <param name="Quiet">The verdict of its quiet run.</param>
 /// <param name="Runs">The number of its runs.</param>
 /// <param name="Elapsed">The real time of those runs.</param>
-internal sealed record TestTotals(string Assembly, TestMethod Test, TestVerdict Quiet, int Runs, TimeSpan Elapsed);
+internal sealed record TestTotals(string Assembly, TestMethod Test, TestVerdict Quiet, int Runs, TimeSpan Elapsed)
+{
+    /// <summary>Its runs under faults, which <see cref="Runs"/> does not count.</summary>
+    public FaultTotals Faults { get; init; }
+}

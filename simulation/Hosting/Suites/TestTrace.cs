@@ -45,7 +45,7 @@ internal sealed class TestTrace
 
         if (result.IsFailure && _events is [.., var last] && !_events.Exists(static one => one.Kind == TraceKind.Violation))
         {
-            _events.Add(new(last.Number + 1, 0, last.At, last.Step, TestAssembly.MachineName, null, TraceKind.Violation, 0, 0, Of(result)));
+            _events.Add(new(last.Number + 1, 0, last.At, last.Step, TestPlan.MachineName, null, TraceKind.Violation, 0, 0, Of(result)));
         }
     }
 

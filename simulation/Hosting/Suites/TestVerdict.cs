@@ -20,4 +20,10 @@ internal enum TestVerdict
 
     /// <summary>The test needs something that the simulator does not have, such as a container or an outside host.</summary>
     NotSimulated,
+
+    /// <summary>The test has failed with the error of an injected fault, which shows no defect.</summary>
+    Excused,
+
+    /// <summary>Two runs with the same seed differ, even in new processes.</summary>
+    NotRepeatable,
 }

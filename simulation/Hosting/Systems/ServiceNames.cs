@@ -6,6 +6,20 @@ namespace SimGraph.Hosting.Systems;
 /// <summary>Resolves the names of a system as Docker's DNS does: to the addresses of the running replicas, in a varying order.</summary>
 internal sealed class ServiceNames(SystemMachines machines)
 {
+    /// <summary>Returns null unless the client is the workload, and a service publishes the port.</summary>
+    public (Machine Server, int Port)? FindPublished(Machine client, int port)
+    {
+        foreach (HostedService service in client.Name == machines.System.Workload ? machines.System.Services : [])
+        {
+            if (service.Ports.FirstOrDefault(one => one.Port == port) is { } published)
+            {
+                return (machines.Of(service.Name)[0], published.Target);
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Returns no address if the name is unknown, or none of its machines is running.</summary>
     public uint[] Resolve(Machine client, string name)
     {

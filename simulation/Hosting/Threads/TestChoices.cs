@@ -20,15 +20,19 @@ internal sealed class TestChoices : IChoiceSource
 
     private readonly TestRun _run;
     private readonly SeededChoices _seeded;
+    private readonly IChoiceSource _values;
     private readonly SeededChoices _quiet = new(TestRun.QuietSeed);
     private readonly RandomWalk _fair;
     private ScheduleStrategy? _strategy;
     private ReadyList? _ready;
     private int _overtaken;
 
-    public TestChoices(TestRun run)
+    /// <param name="run">The run.</param>
+    /// <param name="values">Answers the choices that are neither quiet nor picks of ready work; null for the seed.</param>
+    public TestChoices(TestRun run, IChoiceSource? values)
     {
         (_run, _seeded) = (run, new SeededChoices(run.Seed));
+        _values = values ?? _seeded;
         _fair = new RandomWalk(_seeded);
 
         // Which of two parallel tests begins first is a choice as well.
@@ -68,7 +72,7 @@ internal sealed class TestChoices : IChoiceSource
         "schedule.due" when _strategy is null => 1,
         "random.hosted" when _run.IsQuiet(TestChoice.Randomness) => _quiet.Next(site, machine, ordinal, bound),
         "hosted.hash-codes" when _run.IsQuiet(TestChoice.HashOrder) => _quiet.Next(site, machine, ordinal, bound),
-        _ => _seeded.Next(site, machine, ordinal, bound),
+        _ => _values.Next(site, machine, ordinal, bound),
     };
 
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)

@@ -72,6 +72,11 @@ internal sealed partial class TcpSocket
                 $"no simulated machine has the address {host >> 24}.{(byte)(host >> 16)}.{(byte)(host >> 8)}.{(byte)host}");
         }
 
+        if (MachineAddresses.IsLoopback(host) && Process.Shared.PublishedPorts(Process.Machine, port) is { } published)
+        {
+            target = new NetworkAddress(published.Server.Name, published.Port);
+        }
+
         Autobind();
         (LocalAddress, RemoteAddress, RemotePort) = (SourceFor(host), host, port);
         (IsConnecting, _isReset, _owesConnectResult) = (true, false, true);
@@ -177,8 +182,13 @@ internal sealed partial class TcpSocket
         using var spared = new SparedFaults(this);
         Machine machine = Process.Machine;
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
-        _turns = new ConnectionTurns(machine, machine.World.Machines.First(server => server.Name == target.Host));
-        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
+        Machine server = machine.World.Machines.First(one => one.Name == target.Host);
+        _turns = new ConnectionTurns(machine, server);
+
+        // The server of a published port sees a client on another machine.
+        attempt.Route = server != machine && MachineAddresses.IsLoopback(RemoteAddress)
+            ? new TcpRoute(machine, MachineAddresses.Of(machine), MachineAddresses.Of(server), _turns)
+            : new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
         return attempt;
     }
 

@@ -24,7 +24,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
 
     public static RunSummaryViolation ViolationOf(TestFinding finding) => new()
     {
-        Class = TestRecording.ClassOf(finding.Result.Verdict),
+        Class = TestResults.ClassOf(finding.Result.Verdict),
         Name = NameOf(finding),
         Message = TestOutcome.Describe(finding),
         Seed = finding.Run.Seed,

@@ -1,5 +1,7 @@
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using Xunit;
 
@@ -38,6 +40,10 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Matches(
             @"(?s)Changes_a_static begins.* writes `Currency` at SharedStatic\.cs:\d+.* reads `Currency`.*Reads_the_static fails",
             string.Join('\n', TestRecording.Of(shared).Story.Lines.Select(static line => line.Text)));
+
+        // A recording from a warm process repeats in a new one.
+        ReplayReport replay = Replay.Run(HostedScenario.Of(shared.Artifact!.Plan!, fixture.Runtime), shared.Artifact, new() { Seed = 0 });
+        Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
 
         IEnumerable<string> NamesOf(Func<FindingRank, bool> selects) => report.Findings.Where(finding => selects(finding.Rank))
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);

@@ -21,6 +21,7 @@ public sealed class TestCommandTests
     [InlineData("--picture run.html", "need --seed")]
     [InlineData("--filter A --seed 1 --seeds 5", "cannot be combined with --seeds")]
     [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
+    [InlineData("--faults", "--faults needs --compose")]
     [InlineData("--sedes 5", "unrecognized option '--sedes'")]
     [InlineData("Missing.csproj", "there is no file or folder 'Missing.csproj'")]
     public void Wrong_usage_is_explained(string arguments, string problem) =>
@@ -57,6 +58,21 @@ public sealed class TestCommandTests
         Assert.Equal(2, TestCommand.ExitCodeOf(report));
         Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { IsAccepted = true }] }));
         Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { Rank = FindingRank.Warning }] }));
+    }
+
+    [Theory]
+    [InlineData(nameof(TestVerdict.Failed), 7)]
+    [InlineData(nameof(TestVerdict.Skipped), 7)]
+    [InlineData(nameof(TestVerdict.NotSimulated), 7)]
+    [InlineData(nameof(TestVerdict.Leak), 0)]
+    [InlineData(nameof(TestVerdict.Passed), 0)]
+    public void Beside_a_test_that_always_fails_another_one_must_pass(string other, int exitCode)
+    {
+        var suite = new ScriptedSuite(
+            [Adds, AddsTwice],
+            run => run.Tests.Contains(Adds) ? Failed(Adds) : Failed(AddsTwice) with { Verdict = Enum.Parse<TestVerdict>(other) });
+
+        Assert.Equal(exitCode, TestCommand.ExitCodeOf(suite.Explore(new SuiteOptions { Seeds = 2 })));
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-// The simulated network has only the machine of the test, so all these attempts fail inside the simulator. They are recorded because a
+// The simulated network has only the machines of the run, so all these attempts fail inside the simulator. They are recorded because a
 // test that fails after one needs a service that the run does not have.
 
 using SimGraph.Hosting.Linux;
@@ -7,7 +7,8 @@ using SimGraph.Hosting.Linux.Sockets;
 namespace SimGraph.Hosting.Suites.Observations;
 
 /// <summary>Explains the failure of a test by what it has tried to reach outside the run.</summary>
-internal sealed class OutsideCalls
+/// <param name="isPublished">Whether a port of <c>localhost</c> leads to a service.</param>
+internal sealed class OutsideCalls(Func<int, bool> isPublished)
 {
     private const int PortsMax = 1000;
 
@@ -31,7 +32,8 @@ internal sealed class OutsideCalls
                 : $"{address >> 24}.{(byte)(address >> 16)}.{(byte)(address >> 8)}.{(byte)address}";
             _first ??= ("host", $"it connects to {host}, port {port}");
         }
-        else if (_connected.Count < PortsMax && !_bound.Contains(port) && !_connected.Contains(port))
+        else if (MachineAddresses.IsLoopback(address) && !isPublished(port)
+            && _connected.Count < PortsMax && !_bound.Contains(port) && !_connected.Contains(port))
         {
             _connected.Add(port);
         }

@@ -14,15 +14,18 @@ internal sealed class TestObserver
     private readonly StaticFields _fields = new();
     private readonly FailedTasks _failures;
     private readonly TestLeaks _leaks;
+    private readonly InjectedErrors _errors = new();
+    private readonly Func<bool> _hasFaults;
 
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
     private readonly AsyncLocal<object?> _singleton = new();
     private TestUsage _usage;
     private bool _hasBegun;
 
-    public TestObserver(TestSession session, ThreadControl threads)
+    public TestObserver(TestSession session, ThreadControl threads, Func<bool> hasFaults)
     {
-        _session = session;
+        (_session, _hasFaults) = (session, hasFaults);
+        Outside = new OutsideCalls(port => session.Process.Shared.PublishedPorts(session.Process.Machine, port) is not null);
         var own = new OwnCode(session.Process.Command.Program);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
@@ -47,7 +50,7 @@ internal sealed class TestObserver
         session.Contribute(Complete);
     }
 
-    public OutsideCalls Outside { get; } = new();
+    public OutsideCalls Outside { get; }
 
     private bool IsWorkOfTest => _session.IsInTest && ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
 
@@ -84,6 +87,9 @@ internal sealed class TestObserver
                 break;
             case ThreadCall.EndInitializer when self.Initializers == 1 && _singleton.Value == self:
                 _singleton.Value = null;
+                break;
+            case ThreadCall.Rethrow when _hasFaults():
+                _errors.OnRethrow((Exception)subject!);
                 break;
             case ThreadCall.InspectTask when subject is Task { IsFaulted: true } inspected:
                 _failures.OnInspected(inspected);
@@ -145,7 +151,7 @@ internal sealed class TestObserver
             result = _failures.Judge(result) ?? _leaks.Judge(result) ?? result;
         }
 
-        return Outside.Judge(result) with
+        return (_hasFaults() ? _errors.Judge(result) : Outside.Judge(result)) with
         {
             Usage = result.Usage | _usage,
             ReadFields = _fields.Read(),

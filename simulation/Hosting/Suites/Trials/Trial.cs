@@ -19,7 +19,7 @@ internal abstract class Trial(long runsMax)
     /// <summary>The distinct failures, in the order in which they first appeared.</summary>
     public IReadOnlyList<FailureTally> Failures => _failures;
 
-    public bool HasMore => _started < runsMax && !IsDecided;
+    public bool HasMore => _started < RunsMax && !IsDecided;
 
     /// <summary>The trial with the highest priority runs next, so each gets time in proportion to its promise.</summary>
     public double Priority
@@ -31,6 +31,8 @@ internal abstract class Trial(long runsMax)
             return Promise / ((milliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
         }
     }
+
+    protected long RunsMax { get; set; } = runsMax;
 
     /// <summary>How much a further run is likely to show. A typical value is 1.</summary>
     protected abstract double Promise { get; }

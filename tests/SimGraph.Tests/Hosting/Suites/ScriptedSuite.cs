@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Tests.Hosting.Suites;
 
@@ -11,6 +13,10 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
     public static TestRunResult Passed { get; } = new() { Usage = TestUsage.Threads };
 
     public string Path => "/suite/Shop.Tests.dll";
+
+    public IPlannedScenario Scenario => new ScriptedScenario(Execute);
+
+    public HostedPlan Plan { get; } = new();
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -27,15 +33,17 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
 
     public override long GetTimestamp() => Interlocked.Read(ref _ticks);
 
-    /// <summary>Timers never fire, so no result depends on the speed of the machine.</summary>
-    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-        base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-
     public int RunsOf(TestMethod test) => Runs.Count(run => run.Tests is [var only] && only == test);
 
-    public SuiteReport Explore(SuiteOptions options) => new SuiteCampaign(this, options, this).Run(CancellationToken.None);
+    public SuiteReport Explore(SuiteOptions options) =>
+        new SuiteCampaign(this, options with { ShrinkTime = TimeSpan.MaxValue }, this).Run(CancellationToken.None);
 
-    public TestRunResult Run(TestRun run, CancellationToken cancellation)
+    public TestRunResult Run(TestRun run, CancellationToken cancellation) => TestResults.Of(ScriptedScenario.WorldOf(run, Execute(run)))!;
+
+    public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
+        TestResults.Of(ScriptedScenario.WorldOf(run, (InNewProcess ?? script)(run)))!;
+
+    private TestRunResult Execute(TestRun run)
     {
         if (run.Tests.Count == 0)
         {
@@ -46,7 +54,4 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
         Interlocked.Add(ref _ticks, run.Tests.Sum(Milliseconds) * TimeSpan.TicksPerMillisecond);
         return script(run);
     }
-
-    public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
-        (InNewProcess ?? script)(run);
 }

@@ -168,6 +168,27 @@ public sealed class SuiteCampaignTests
         Assert.False(Assert.Single(suite.Explore(Seeds).Findings).Repeats);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_seed_that_runs_differently_is_reported_only_if_new_processes_differ_too(bool differs)
+    {
+        ulong runs = 0;
+        var suite = new ScriptedSuite([A], _ => Passed with { Hash = ++runs }) { InNewProcess = differs ? null : static _ => Passed };
+
+        SuiteReport report = suite.Explore(Seeds with { RunTwicePercent = 10 });
+
+        Assert.Equal(differs ? [TestVerdict.NotRepeatable] : [], report.Findings.Select(static finding => finding.Result.Verdict));
+    }
+
+    [Fact]
+    public void A_limit_of_CPU_time_ends_a_campaign_but_not_its_first_pass()
+    {
+        var suite = new ScriptedSuite([A, B, C], static _ => Passed);
+
+        Assert.Equal([1, 1, 1], suite.Explore(Seeds with { CpuTime = TimeSpan.Zero }).Tests.Select(static test => test.Runs));
+    }
+
     [Fact]
     public void An_interrupted_campaign_keeps_its_findings_and_ignores_the_run_that_was_killed()
     {

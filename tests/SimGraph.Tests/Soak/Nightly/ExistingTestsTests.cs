@@ -2,6 +2,7 @@ using SimGraph.Hosting.Suites;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Tests.Hosting.Suites;
 using SimGraph.Tests.Soak.TestSuites;
 using Xunit;
 
@@ -41,7 +42,7 @@ public sealed class ExistingTestsTests
         using var database = SoakDatabase.OpenFile(":memory:");
         SoakFailure failure = Session(database, TestOutputsTests.Report(Race)).Failures().Single();
         TurnResult result = StoredTestRun.Of(failure)!.Repeat(
-            failure, failure.ToTurn() with { Seeds = 5 }, new FailsWithSeedNine(method, signature), CancellationToken.None);
+            failure, failure.ToTurn() with { Seeds = 5 }, FailsWithSeedNine(method, signature), CancellationToken.None);
         Assert.Equal((runs, violations), ((int)result.Runs, result.Violations.Count));
     }
 
@@ -53,14 +54,6 @@ public sealed class ExistingTestsTests
         return state.History;
     }
 
-    private sealed class FailsWithSeedNine(string method, string signature) : ITestAssembly
-    {
-        public string Path => "Shop.dll";
-
-        public TestRunResult Run(TestRun run, CancellationToken cancellation) => run.Seed == 9
-            ? Race.Result with { Signature = signature } : new TestRunResult { Found = [new TestMethod("Cart", method)] };
-
-        public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
-            throw new NotSupportedException();
-    }
+    private static ScriptedSuite FailsWithSeedNine(string method, string signature) =>
+        new([new TestMethod("Cart", method)], run => run.Seed == 9 ? Race.Result with { Signature = signature } : new TestRunResult());
 }

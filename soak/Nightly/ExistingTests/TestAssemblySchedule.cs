@@ -8,7 +8,7 @@ using SimGraph.Soak.TestSuites;
 namespace SimGraph.Soak.Nightly.ExistingTests;
 
 /// <summary>A session of <c>--tests</c>: known failures, and then campaigns of each assembly in turn, each with new seeds.</summary>
-internal sealed class TestSchedule(SoakSession session, SoakState state, SoakOptions options, Terminal terminal)
+internal sealed class TestAssemblySchedule(SoakSession session, SoakState state, SoakOptions options, Terminal terminal)
 {
     /// <summary>A killed session loses at most this much. Each campaign begins with a quiet run of all tests, so it must be long.</summary>
     private static readonly TimeSpan CampaignMax = TimeSpan.FromMinutes(10);

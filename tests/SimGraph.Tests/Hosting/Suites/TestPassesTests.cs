@@ -4,7 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting.Suites;
 
 /// <summary>The search of the shrinker, on an assembly that decides by a rule which runs fail.</summary>
-public sealed class TestShrinkerTests
+public sealed class TestPassesTests
 {
     private static readonly Interruption[] Drawn =
         [.. Enumerable.Range(0, 40).Select(static point => new Interruption(point, TimeSpan.FromMilliseconds(point % 16 == 9 ? 100 : 0)))];
@@ -12,7 +12,7 @@ public sealed class TestShrinkerTests
     [Fact]
     public void Only_the_switches_that_a_failure_needs_are_kept()
     {
-        TestFinding finding = Shrink(new RuledAssembly(static run => Has(run, 3) && Has(run, 31)));
+        TestFinding finding = Shrink(Failing(static run => Has(run, 3) && Has(run, 31)));
 
         Assert.Equal([3, 31], finding.Result.Interruptions.Select(static one => one.Point));
         Assert.Equal(FindingRank.Error, finding.Rank);
@@ -23,7 +23,7 @@ public sealed class TestShrinkerTests
     [Fact]
     public void A_stall_that_a_switch_can_replace_is_an_error()
     {
-        TestFinding finding = Shrink(new RuledAssembly(static run => Has(run, 9)));
+        TestFinding finding = Shrink(Failing(static run => Has(run, 9)));
 
         Assert.Equal(new Interruption(9, TimeSpan.Zero), Assert.Single(finding.Result.Interruptions));
         Assert.Equal(FindingRank.Error, finding.Rank);
@@ -36,7 +36,7 @@ public sealed class TestShrinkerTests
     [InlineData(100)]
     public void A_needed_stall_is_a_warning_with_its_margin(int milliseconds)
     {
-        TestFinding finding = Shrink(new RuledAssembly(run => Has(run, 25, milliseconds) && Has(run, 9)));
+        TestFinding finding = Shrink(Failing(run => Has(run, 25, milliseconds) && Has(run, 9)));
 
         Assert.Equal(FindingRank.Warning, finding.Rank);
         Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), finding.Margin);
@@ -46,7 +46,7 @@ public sealed class TestShrinkerTests
     [Fact]
     public void Another_failure_does_not_count_as_the_same()
     {
-        TestFinding finding = Shrink(new RuledAssembly(static run => Has(run, 7)) { Otherwise = TestVerdict.Hung });
+        TestFinding finding = Shrink(Failing(static run => Has(run, 7), TestVerdict.Hung));
 
         Assert.Equal(TestVerdict.Failed, finding.Result.Verdict);
         Assert.Equal(7, Assert.Single(finding.Result.Interruptions).Point);
@@ -57,7 +57,7 @@ public sealed class TestShrinkerTests
     {
         ulong seed = Enumerable.Range(1, 100).Select(static one => (ulong)one).First(static one => IsAtBoundary(new TestRun([], one)));
 
-        TestFinding finding = Shrink(new RuledAssembly(IsAtBoundary), seed);
+        TestFinding finding = Shrink(Failing(IsAtBoundary), seed);
 
         Assert.Empty(finding.Result.Interruptions);
         Assert.StartsWith("the test began at 23:59:59.", Assert.Single(finding.Result.Explanation.Skip(1)), StringComparison.Ordinal);
@@ -68,7 +68,7 @@ public sealed class TestShrinkerTests
     [Fact]
     public void A_failure_of_the_quiet_run_names_the_choice_that_avoids_it()
     {
-        TestFinding finding = Shrink(new RuledAssembly(static run => run.IsQuiet(TestChoice.HashOrder)), TestRun.QuietSeed);
+        TestFinding finding = Shrink(Failing(static run => run.IsQuiet(TestChoice.HashOrder)), TestRun.QuietSeed);
 
         Assert.Contains("hash codes", Assert.Single(finding.Result.Explanation.Skip(1)), StringComparison.Ordinal);
     }
@@ -76,7 +76,7 @@ public sealed class TestShrinkerTests
     [Fact]
     public void A_failing_order_is_replaced_with_switches()
     {
-        TestFinding finding = Shrink(new RuledAssembly(static run => !run.IsQuiet(TestChoice.Order) || Has(run, 5)));
+        TestFinding finding = Shrink(Failing(static run => !run.IsQuiet(TestChoice.Order) || Has(run, 5)));
 
         Assert.Equal(5, Assert.Single(finding.Result.Interruptions).Point);
     }
@@ -86,12 +86,12 @@ public sealed class TestShrinkerTests
     [InlineData(5)]
     public void The_limit_of_runs_is_kept(int runsMax)
     {
-        var assembly = new RuledAssembly(static run => Has(run, 25, milliseconds: 19) && Has(run, 3));
+        ScriptedSuite assembly = Failing(static run => Has(run, 25, milliseconds: 19) && Has(run, 3));
 
         TestFinding finding = Shrink(assembly, runsMax: runsMax);
 
         // The original run and the described one come in addition.
-        Assert.Equal(runsMax + 2, assembly.Runs);
+        Assert.Equal(runsMax + 2, assembly.Runs.Count);
         Assert.Equal(TestVerdict.Failed, finding.Result.Verdict);
         Assert.Equal(FindingRank.Warning, finding.Rank);
     }
@@ -99,34 +99,18 @@ public sealed class TestShrinkerTests
     private static bool Has(TestRun run, long point, int milliseconds = 0) =>
         (run.Interruptions ?? Drawn).Any(one => one.Point == point && one.Stall.TotalMilliseconds >= milliseconds);
 
-    private static TestFinding Shrink(RuledAssembly assembly, ulong seed = 1, int runsMax = 60)
+    private static TestFinding Shrink(ScriptedSuite assembly, ulong seed = 1, int runsMax = 60)
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         var run = new TestRun([new TestMethod("Cart", "Adds")], seed);
         var finding = new TestFinding(FindingRank.Warning, "Shop.Tests", run, assembly.Run(run, cancellation));
-        return TestShrinker.Shrink(assembly, finding, runsMax, cancellation);
+        return FindingReview.Shrink(assembly, finding, new() { ShrinkRuns = runsMax, ShrinkTime = TimeSpan.MaxValue }, cancellation);
     }
 
-    private sealed class RuledAssembly(Func<TestRun, bool> fails) : ITestAssembly
+    private static ScriptedSuite Failing(Func<TestRun, bool> fails, TestVerdict otherwise = default) => new([], run => new TestRunResult
     {
-        public string Path => "Shop.Tests.dll";
-
-        public TestVerdict Otherwise { get; init; }
-
-        public int Runs { get; private set; }
-
-        public TestRunResult Run(TestRun run, CancellationToken cancellation)
-        {
-            Runs++;
-            return new TestRunResult
-            {
-                Verdict = fails(run) ? TestVerdict.Failed : Otherwise,
-                Interruptions = run.Interruptions ?? (run.Seed == TestRun.QuietSeed ? [] : Drawn),
-                Explanation = run.IsDescribed ? ["described"] : [],
-            };
-        }
-
-        public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
-            throw new NotSupportedException();
-    }
+        Verdict = fails(run) ? TestVerdict.Failed : otherwise,
+        Interruptions = run.Interruptions ?? (run.Seed == TestRun.QuietSeed ? [] : Drawn),
+        Explanation = run.IsDescribed ? ["described"] : [],
+    });
 }

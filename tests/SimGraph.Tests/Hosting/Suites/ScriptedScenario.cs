@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+/// <summary>Stands in for the hosted scenario of a <see cref="ScriptedSuite"/>.</summary>
+internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : PlannedScenario<HostedPlan>
+{
+    public override string Name => HostedScenario.ScenarioName;
+
+    public override string Description => "scripted tests";
+
+    public override IReadOnlyList<string> RequiredProbes => [];
+
+    public static RunResult WorldOf(TestRun run, TestRunResult tests) => TestResults.Judge(
+        new RunResult
+        {
+            Seed = run.Seed,
+            Hash = tests.Hash,
+            Steps = 1,
+            EventsFired = 0,
+            VirtualTime = TimeSpan.Zero,
+            Violation = null,
+            Stopped = false,
+            Faults = new Dictionary<string, long>(),
+            Probes = new Dictionary<string, ProbeCount>(),
+            Counters = new Dictionary<string, long>(),
+            Checkpoints = [],
+        },
+        tests);
+
+    public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan) =>
+        new(WorldOf(plan.Test!, script(TestPlan.RunOf(plan))), []);
+
+    protected override HostedPlan Draw(PlanChoices choices, string profile) => new();
+}
