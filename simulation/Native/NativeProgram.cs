@@ -127,7 +127,7 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
     /// <summary>Ends the run because a call is not simulated. Returns the result for the handler.</summary>
     public long Refuse(SystemCall call, string? detail = null)
     {
-        Machine.World.Fail(
+        Machine.Fail(
             ViolationClass.Harness, UnsupportedCall,
             $"{Path.GetFileName(call.Process.Executable)} on {Machine.Name} makes the system call {CallNames.Of(call.Number)}"
                 + $"{(detail is null ? null : $" ({detail})")}, which is not simulated");
@@ -135,7 +135,7 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
     }
 
     public void Fail(TracingException exception) =>
-        Machine.World.Fail(ViolationClass.Harness, CannotTrace, $"{Machine.Name} cannot run: {exception.Message}");
+        Machine.Fail(ViolationClass.Harness, CannotTrace, $"{Machine.Name} cannot run: {exception.Message}");
 
     /// <summary>Kills the real processes and frees the real resources, when the machine stops or the run has ended.</summary>
     public void Release()

@@ -21,7 +21,7 @@ internal sealed record RunSummaryViolation
 
     public string? Artifact { get; init; }
 
-    /// <summary>For hosted programs: the service, exception type and method that distinguish it from other failures of its check.</summary>
+    /// <summary>What distinguishes it from other failures of its check, such as the task, or the service and method.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Detail { get; init; }
 
@@ -29,14 +29,14 @@ internal sealed record RunSummaryViolation
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Sweep { get; init; }
 
-    public string ToSignature() => ViolationSignature.Of(new Violation(Class, Name, Message, 0, TimeSpan.Zero) { Detail = Detail });
+    public string ToSignature() => ViolationSignature.Join(Name, Detail);
 
     public static RunSummaryViolation Of(ViolationGroup group) => new()
     {
         Class = group.First.Class,
         Name = group.First.Name,
         Message = group.First.Message,
-        Detail = group.First.Detail,
+        Detail = ViolationSignature.DetailOf(group.First),
         Seed = group.FirstSeed,
         Sweep = Variant.OfSweep(group.Case)?.ToString(),
         Runs = group.Runs,

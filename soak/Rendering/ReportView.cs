@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using Spectre.Console;
@@ -30,8 +31,10 @@ internal static class ReportView
     }
 
     /// <summary>Prints the last output of the programs, which replaces the story of a run without events.</summary>
-    public static void WriteOutput(ShownFailure shown, Terminal terminal) =>
-        WriteText(OutputTail.Of(shown.Run.Violation!.Message), terminal);
+    public static void WriteOutput(ShownFailure shown, Terminal terminal) => WriteText(
+        shown.Run.Violation!.Sections.Where(static section => section.Kind == SectionKind.Output)
+            .SelectMany(static section => section.ToString().TrimStart().Split('\n')),
+        terminal);
 
     private static void WriteText(IEnumerable<string> lines, Terminal terminal)
     {

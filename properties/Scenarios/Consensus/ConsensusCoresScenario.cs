@@ -75,9 +75,9 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
             world.Trace.Emit(TraceKind.Phase, machine: null, (long)cluster.Checker.CommittedIndex, cluster.Checker.ReadsConfirmed, "heal");
             cluster.RunUntilHealed(HealingRoundsMax);
         }
-        catch (ProtocolViolationException violation)
+        catch (ProtocolViolationException broken)
         {
-            world.Fail(violation.Class, violation.Name, violation.Message);
+            world.Fail(broken.Violation);
         }
 
         world.Count("cluster.commits", (long)cluster.Checker.CommittedIndex);

@@ -66,7 +66,8 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
                 {
                     Fail(
                         "a new leader lacks a committed entry",
-                        $"n{node.Id} is elected without {DescribeCommitted(i)}\nRule: a leader needs a majority of the voters, and a voter "
+                        $"n{node.Id} is elected without {DescribeCommitted(i)}",
+                        "a leader needs a majority of the voters, and a voter "
                             + "refuses a candidate whose log ends in an older term than its own, or in the same term at a lower index.");
                 }
             }
@@ -177,7 +178,8 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
             if (ready.Reads[i].Index < required)
             {
                 Fail("a stale read", $"n{node.Id} confirms a read at entry {ready.Reads[i].Index}, which began after "
-                    + $"{DescribeCommitted(required)}\nRule: a leader confirms a read only after it has committed an entry of its own "
+                    + $"{DescribeCommitted(required)}",
+                    "a leader confirms a read only after it has committed an entry of its own "
                     + "term, and a majority has answered a heartbeat that was sent after the read began.");
             }
 
@@ -276,7 +278,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
             {
                 Fail(
                     "an entry is committed that no quorum of the voters holds durably",
-                    RaftText.NoQuorum(leader.Id, new LogPosition(index, entry!.Term), TermsAt(leader, entry)));
+                    RaftText.NoQuorum(leader.Id, new LogPosition(index, entry!.Term), TermsAt(leader, entry)), RaftText.QuorumRule);
             }
 
             RequireOneStep(leader, entry!);
@@ -311,7 +313,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
         {
             Fail(
                 "two nodes could be elected in one term",
-                $"{winners}\nRule: the quorums of any two memberships that can decide at the same time share a voter.");
+                winners, "the quorums of any two memberships that can decide at the same time share a voter.");
         }
     }
 
@@ -364,14 +366,13 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
         {
             Fail(
                 what, $"n{node.Id} sends \"{RaftText.Of(message)}\" to n{message.To}, while its disk has only "
-                    + $"{RaftText.Of(node.DurableHard)}, and a log up to entry {node.DurableLastIndex}"
-                    + "\nRule: a node writes its term, its vote and its entries to disk before it sends a message that depends on them.");
+                    + $"{RaftText.Of(node.DurableHard)}, and a log up to entry {node.DurableLastIndex}",
+                "a node writes its term, its vote and its entries to disk before it sends a message that depends on them.");
         }
     }
 
-    private void Fail(string what, string detail) => throw new ProtocolViolationException(
-        ViolationClass.Safety, what,
-        detail + ViolationSections.State(RaftText.Grouped(nodes.Select(static node => (node.Id, node.Describe())))));
+    private void Fail(string what, string detail, string? rule = null) => throw new ProtocolViolationException(
+        ViolationClass.Safety, what, detail, rule, RaftText.Grouped(nodes.Select(static node => (node.Id, node.Describe()))));
 
     private string DescribeCommitted(ulong index) => $"{RaftText.Of([Committed(index)])}, "
         + $"which n{_leaders.GetValueOrDefault(_commitTerms[(int)index - 1])} has committed in term {_commitTerms[(int)index - 1]}";

@@ -3,11 +3,14 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Consensus;
 
 /// <summary>A cluster of cores violated a guarantee of the protocol.</summary>
-internal sealed class ProtocolViolationException(ViolationClass violationClass, string what, string details)
-    : Exception($"{what}: {details}")
+internal sealed class ProtocolViolationException(
+    ViolationClass violationClass, string what, string details, string? rule = null, IEnumerable<string>? state = null) : Exception
 {
-    public ViolationClass Class => violationClass;
+    public Violation Violation { get; } =
+        new Violation(violationClass, CheckOf(what), $"{what}: {details}").WithRule(rule).With(SectionKind.State, state ?? []);
 
-    /// <summary>The name of the check.</summary>
-    public string Name { get; } = $"consensus.{string.Join('-', what.Split([' ', ',', '\''], StringSplitOptions.RemoveEmptyEntries))}";
+    public override string Message => Violation.Message;
+
+    private static string CheckOf(string what) =>
+        $"consensus.{string.Join('-', what.Split([' ', ',', '\''], StringSplitOptions.RemoveEmptyEntries))}";
 }

@@ -41,8 +41,8 @@ internal sealed class FanoutChecker(World world)
         {
             world.Fail(
                 ViolationClass.Safety, "fanout.applied-before-members",
-                $"after {how}, {machine} is at entry {index}, but the members have applied only up to entry {Newest}"
-                    + "\nRule: a member publishes only entries that are committed and applied.");
+                $"after {how}, {machine} is at entry {index}, but the members have applied only up to entry {Newest}",
+                "a member publishes only entries that are committed and applied.");
             return;
         }
 

@@ -148,7 +148,8 @@ internal sealed class FanoutFollower(
 
     private void Fail(ulong index) => world.Fail(
         ViolationClass.Safety, "fanout.not-in-order",
-        $"{machine.Name} applied entry {index} after entry {AppliedIndex}\nRule: " + (index > AppliedIndex
+        $"{machine.Name} applied entry {index} after entry {AppliedIndex}",
+        index > AppliedIndex
             ? "a read replica that sees a gap fetches the missing entries before it applies a later one."
-            : "a read replica ignores an entry that it has already applied."));
+            : "a read replica ignores an entry that it has already applied.");
 }

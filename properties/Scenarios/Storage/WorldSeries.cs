@@ -171,9 +171,8 @@ internal sealed class WorldSeries(
         LastFaults = result.Faults.Values.Sum();
         if (result.Violation is { } violation)
         {
-            Violation = violation with
+            Violation = StorageMessage.Of(violation, context()) with
             {
-                Message = StorageMessage.Of(violation, context()),
                 Step = _steps + violation.Step,
                 At = _virtualTime + violation.At,
             };

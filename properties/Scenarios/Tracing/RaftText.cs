@@ -8,6 +8,9 @@ namespace SimGraph.Properties.Tracing;
 /// <summary>Describes roles, log entries and the messages between members.</summary>
 internal static class RaftText
 {
+    public const string QuorumRule = "a leader commits after a majority of the voters has acknowledged the entry, "
+        + "and a voter acknowledges only what it has written to disk.";
+
     public static string Of(ConsensusRole role, ulong term) => role switch
     {
         ConsensusRole.Leader => Invariant($"leader, term {term}"),
@@ -56,9 +59,7 @@ internal static class RaftText
         return Invariant($"n{leader} commits {Of(entry)}, which only {holders.Length} of {voters.Count} voters have on disk")
             + (holders is [] ? string.Empty : holders is [var only] && only == leader ? ": the leader alone, and no follower"
                 : $": {string.Join(' ', holders.Select(static holder => $"n{holder}"))}")
-            + string.Concat(others.Select(static line => $"\n{line}"))
-            + Invariant($"\nRule: a leader commits after {(voters.Count / 2) + 1} voters have acknowledged the entry, ")
-            + "and a voter acknowledges only what it has written to disk.";
+            + string.Concat(others.Select(static line => $"\n{line}"));
     }
 
     public static string ContentOf(LogEntry entry)

@@ -8,6 +8,8 @@
 // priorities stays version 1. Version 3, also scheduled by priorities, appends the run's plan and its fixed choice sites after the choices.
 //
 // Version 4 follows the choices with the number of omitted choices, a flag for a plan, and, if it is set, the rest of version 3.
+//
+// Version 5, for a run with a violation, has the number of one of these layouts, a body in that layout, and the data of the violation.
 
 using System.Buffers.Binary;
 using System.Collections.Immutable;
@@ -21,7 +23,8 @@ namespace SimGraph.Simulation.Exploration;
 
 internal static class ArtifactCodec
 {
-    public const uint Version = 4;
+    public const uint Version = 5;
+    private const uint OmissionVersion = 4;
     private const uint PlanVersion = 3;
     private const uint PicksVersion = 2;
     private const uint PrioritiesVersion = 1;
@@ -44,10 +47,20 @@ internal static class ArtifactCodec
         using var stream = new MemoryStream();
         stream.Write(Mark);
         Span<byte> version = stackalloc byte[4];
-        BinaryPrimitives.WriteUInt32LittleEndian(version, VersionOf(artifact));
+        BinaryPrimitives.WriteUInt32LittleEndian(version, artifact.Violation is null ? LayoutOf(artifact) : Version);
         stream.Write(version);
         var writer = new ArtifactWriter(stream);
-        WriteBody(writer, artifact);
+        if (artifact.Violation is { } violation)
+        {
+            writer.Number(LayoutOf(artifact));
+            WriteBody(writer, artifact with { Violation = violation with { Sections = [] } });
+            ViolationCodec.Write(writer, violation);
+        }
+        else
+        {
+            WriteBody(writer, artifact);
+        }
+
         byte[] body = stream.ToArray();
         return [.. body, .. XxHash128.Hash(body)];
     }
@@ -74,13 +87,14 @@ internal static class ArtifactCodec
         }
 
         var reader = new ArtifactReader(bytes.AsMemory(HeadBytes, covered.Length - HeadBytes));
-        RunArtifact artifact = ReadBody(reader, picks: version == PicksVersion);
-        if (version == Version)
+        ulong layout = version == Version ? reader.Number() : version;
+        RunArtifact artifact = ReadBody(reader, picks: layout == PicksVersion);
+        if (layout == OmissionVersion)
         {
             artifact.Choices.Omitted = reader.Signed();
         }
 
-        if (version == PlanVersion || (version == Version && reader.Number() == 1))
+        if (layout == PlanVersion || (layout == OmissionVersion && reader.Number() == 1))
         {
             artifact = artifact with
             {
@@ -90,12 +104,18 @@ internal static class ArtifactCodec
             };
         }
 
+        if (artifact.Violation is { } stored)
+        {
+            Violation violation = version == Version ? ViolationCodec.Read(reader, stored) : ViolationMigration.Upgrade(stored);
+            artifact = artifact with { Violation = violation };
+        }
+
         return reader.AtEnd ? artifact : throw new FormatException("damaged: there are bytes after its end");
     }
 
-    private static uint VersionOf(RunArtifact artifact) => artifact switch
+    private static uint LayoutOf(RunArtifact artifact) => artifact switch
     {
-        { Choices.Omitted: > 0 } => Version,
+        { Choices.Omitted: > 0 } => OmissionVersion,
         { Plan: not null } => PlanVersion,
         _ => artifact.Choices.Picks ? PicksVersion : PrioritiesVersion,
     };

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -59,7 +60,7 @@ public static class RunRecorder
         Seed = request.Seed,
         Options = outcome.Options,
         Build = scenario.Build,
-        Violation = outcome.Result.Violation is { } violation ? violation with { Message = violation.Message + Cut(choices) } : null,
+        Violation = outcome.Result.Violation?.With(SectionKind.Context, Cut(choices)),
         Hash = outcome.Result.Hash,
         Steps = outcome.Result.Steps,
         Checkpoints = outcome.Result.Checkpoints,
@@ -68,6 +69,6 @@ public static class RunRecorder
 
     private static string Cut(ChoiceRecording choices) => choices.Omitted == 0
         ? string.Empty
-        : $" (The artifact holds the first {choices.Count} of {choices.Count + choices.Omitted} choices; "
-            + "a replay takes the others from the seed.)";
+        : $"The artifact holds the first {choices.Count} of {choices.Count + choices.Omitted} choices; "
+            + "a replay takes the others from the seed.";
 }

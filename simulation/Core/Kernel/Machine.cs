@@ -262,6 +262,10 @@ public sealed class Machine
         return _ordinals[site.Index]++;
     }
 
+    /// <summary>Reports a violation by this machine, and ends the run.</summary>
+    internal void Fail(ViolationClass violationClass, string name, string message) =>
+        World.Fail(new Violation(violationClass, name, message) { Machine = Name });
+
     /// <summary>Exits the process when its main task has ended.</summary>
     internal void MainEnded(Incarnation process, Exception? failure)
     {
@@ -271,7 +275,7 @@ public sealed class Machine
             if (process.Ledger.Count > 0)
             {
                 ViolationClass violationClass = this == World.Harness ? ViolationClass.Harness : ViolationClass.Leak;
-                World.Fail(violationClass, "leak.outlived-stop", $"{Name} stopped, but still alive: {Describe(process.Ledger)}");
+                Fail(violationClass, "leak.outlived-stop", $"{Name} stopped, but still alive: {Describe(process.Ledger)}");
             }
 
             EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit);
@@ -285,7 +289,7 @@ public sealed class Machine
 
         if (!ExpectsFailure(failure))
         {
-            World.Fail(ViolationClass.Unhandled, $"unhandled.{failure.GetType().Name}", $"the program of {Name} failed: {failure}");
+            World.Fail(Violation.OfUnhandled(failure, Name, "failed").WithSubject($"the program of {Name}"));
         }
 
         EndProcess(new ProcessExit(ProcessExitKind.Failed, failure), TraceKind.Abort);

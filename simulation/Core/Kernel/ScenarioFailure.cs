@@ -10,9 +10,10 @@ namespace SimGraph.Simulation.Kernel;
 /// </summary>
 internal static class ScenarioFailure
 {
-    public static Violation Of(Exception exception, long step, TimeSpan at) => IsOfSimulator(exception)
+    public static Violation Of(Exception exception, long step, TimeSpan at) => (IsOfSimulator(exception)
         ? new Violation(ViolationClass.Harness, $"harness.{exception.GetType().Name}", $"the simulator failed: {exception}", step, at)
-        : new Violation(ViolationClass.Safety, $"scenario.{exception.GetType().Name}", WithoutType(exception), step, at);
+        : new Violation(ViolationClass.Safety, $"scenario.{exception.GetType().Name}", WithoutType(exception), step, at))
+        .WithException(exception);
 
     /// <summary>Returns the message and stack. The violation's name already contains the type.</summary>
     private static string WithoutType(Exception exception)

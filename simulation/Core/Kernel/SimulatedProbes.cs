@@ -20,7 +20,7 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         machine.World.Probes.Count(name, ProbeKind.Always, hit: true);
         if (!condition)
         {
-            machine.World.Fail(ViolationClass.Safety, name, $"'{name}' must always hold, and does not on {machine.Name}");
+            machine.Fail(ViolationClass.Safety, name, $"'{name}' must always hold, and does not on {machine.Name}");
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
     }
 
     public void Unreachable(string name) =>
-        machine.World.Fail(ViolationClass.Safety, name, $"'{name}' must never be reached, and was on {machine.Name}");
+        machine.Fail(ViolationClass.Safety, name, $"'{name}' must never be reached, and was on {machine.Name}");
 
     public bool Buggify(string site)
     {

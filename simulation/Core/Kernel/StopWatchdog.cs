@@ -38,11 +38,10 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         }
         else
         {
-            _world.Fail(
-                ViolationClass.Leak,
-                "leak.stop-too-slow",
-                $"{_process.Machine.Name} did not stop within {_timeout.TotalSeconds:0.###} virtual seconds; alive: "
-                    + $"{Machine.Describe(_process.Ledger)}");
+            string machine = _process.Machine.Name;
+            string statement = $"did not stop within {_timeout.TotalSeconds:0.###} virtual seconds";
+            _world.Fail(new Violation(ViolationClass.Leak, "leak.stop-too-slow", statement) { Machine = machine }
+                .WithSubject(machine).With(SectionKind.Tasks, $"alive: {Machine.Describe(_process.Ledger)}"));
         }
     }
 }

@@ -1,4 +1,4 @@
-using SimGraph.Simulation.Reports;
+using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -10,9 +10,73 @@ namespace SimGraph.Simulation.Kernel;
 /// <param name="At">Virtual time.</param>
 public sealed record Violation(ViolationClass Class, string Name, string Message, long Step, TimeSpan At)
 {
-    /// <summary>What distinguishes this defect from others that fail the same check, if the scenario knows. It is not recorded.</summary>
+    /// <summary>Creates a violation for <see cref="World.Fail(Violation)"/>, which adds the step and the time.</summary>
+    internal Violation(ViolationClass violationClass, string name, string message)
+        : this(violationClass, name, message, 0, TimeSpan.Zero)
+    {
+    }
+
+    /// <summary>The details of the failure.</summary>
+    public string Message
+    {
+        get => string.Concat(Sections);
+        init => Sections = [new(SectionKind.Statement, value)];
+    }
+
+    /// <summary>The parts of the message, from which each kind of report selects.</summary>
+    internal IReadOnlyList<ViolationSection> Sections { get; init; } = [new(SectionKind.Statement, Message)];
+
+    /// <summary>The name of the machine that failed the check.</summary>
+    internal string? Machine { get; init; }
+
+    /// <summary>The path of the task that failed the check.</summary>
+    internal string? Task { get; init; }
+
+    /// <summary>The exit code, if the violation is the exit of the machine's program.</summary>
+    internal int? ExitCode { get; init; }
+
+    /// <summary>The full name of the exception's type.</summary>
+    internal string? ExceptionType { get; init; }
+
+    /// <summary>The stack of the exception or of the offending call, innermost frame first.</summary>
+    internal IReadOnlyList<CodeFrame> Frames { get; init; } = [];
+
+    /// <summary>What distinguishes this defect from others that fail the same check. See <see cref="ViolationSignature"/>.</summary>
     internal string? Detail { get; init; }
 
     /// <summary>The conflicting operations of a history that is not linearizable, if the run had a trace listener.</summary>
     internal HistoryConflict? Conflict { get; init; }
+
+    /// <summary>Compares the class, name, message, step and time.</summary>
+    public bool Equals(Violation? other) =>
+        other is not null && (Class, Name, Message, Step, At) == (other.Class, other.Name, other.Message, other.Step, other.At);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => (Class, Step, At).GetHashCode();
+
+    /// <summary>Creates a violation whose statement continues "the program of MACHINE".</summary>
+    internal static Violation OfProgram(ViolationClass violationClass, string name, string machine, string statement) =>
+        new Violation(violationClass, name, statement) { Machine = machine }.WithSubject($"the program of {machine}");
+
+    internal static Violation OfUnhandled(Exception exception, string machine, string statement) =>
+        new Violation(ViolationClass.Unhandled, $"unhandled.{exception.GetType().Name}", $"{statement}: {exception}")
+        {
+            Machine = machine,
+            Detail = exception is InvariantViolationException ? ViolationSignature.DetailOfInvariant(exception.Message) : null,
+        }.WithException(exception);
+
+    internal Violation WithSubject(string subject) => this with { Sections = [new(SectionKind.Subject, subject), .. Sections] };
+
+    /// <summary>Appends a section to the message, unless it has no text.</summary>
+    internal Violation With(SectionKind kind, params IEnumerable<string?> lines) =>
+        string.Join('\n', lines) is [_, ..] text ? this with { Sections = [.. Sections, new(kind, text)] } : this;
+
+    internal Violation Without(params SectionKind[] kinds) =>
+        this with { Sections = [.. Sections.Where(section => !kinds.Contains(section.Kind))] };
+
+    internal Violation WithException(Exception exception) => WithException(exception.GetType().ToString(), exception.ToString());
+
+    /// <summary>Sets the exception's type, and the frames from a stack as .NET prints it. The message stays unchanged.</summary>
+    internal Violation WithException(string? type, string? stack) =>
+        this with { ExceptionType = type, Frames = ExceptionText.FramesIn(stack) };
 }

@@ -1,4 +1,4 @@
-using SimGraph.Simulation.Reports;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
@@ -9,22 +9,93 @@ public sealed partial class World
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
 
     /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
-    public void Fail(ViolationClass violationClass, string name, string message) => Fail(violationClass, name, message, conflict: null);
+    public void Fail(ViolationClass violationClass, string name, string message) => Fail(new Violation(violationClass, name, message));
 
-    internal void Fail(ViolationClass violationClass, string name, string message, HistoryConflict? conflict)
+    /// <summary>Reports a violation at the current step and time.</summary>
+    internal void Fail(Violation violation)
     {
         if (Violation is null && !_ended)
         {
-            // The text of an exception has the platform's line ends, and reports split messages at line feeds.
-            message = OperatingSystem.IsWindows() ? message.Replace("\r\n", "\n", StringComparison.Ordinal) : message;
+            violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
 
             // The message of a hang has its own account of the state, and a leak does not depend on it.
-            message += violationClass is ViolationClass.Liveness or ViolationClass.Leak ? null
-                : ViolationSections.State(DescribeState?.Invoke() ?? []);
-            Violation = new Violation(violationClass, name, message, Scheduler.Steps, Now) { Conflict = conflict };
-            Trace.Emit(TraceKind.Violation, null, (long)violationClass, 0, Trace.IsRecording ? $"{name}: {message}" : null);
+            Violation = violation.Class is ViolationClass.Liveness or ViolationClass.Leak ? violation
+                : violation.With(SectionKind.State, DescribeState?.Invoke() ?? []);
+            string? text = Trace.IsRecording
+                ? $"{violation.Name}: {violation.Without(SectionKind.Context, SectionKind.State).Message}" : null;
+            Trace.Emit(TraceKind.Violation, null, (long)violation.Class, 0, text);
         }
 
         Scheduler.Halt();
+    }
+
+    internal void ReportOrphan(SimulatedTask task) => Fail(
+        task, ViolationClass.Leak, "leak.orphan",
+        $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that was never awaited outlived it");
+
+    internal void ReportMissingStopToken(SimulatedTask task, string call) => Fail(
+        task, ViolationClass.Liveness, "liveness.stop-unheard",
+        $"{NameOf(task)} begins to {call} with a token that "
+            + $"{(task.Stopping.IsCancellationRequested ? "ignores its stop request" : "can never be cancelled")}");
+
+    internal void ReportChangeNotAwaited(Machine machine, string changed, string what) => Fail(
+        new(ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is in progress when {what}")
+        {
+            Machine = machine.Name,
+        });
+
+    internal void ReportNotAwaited(SimulatedTask task, string call) =>
+        Fail(task, ViolationClass.Leak, "leak.not-awaited", $"{NameOf(task)} {call} and does not await the call");
+
+    internal void ReportUnowned(string what) =>
+        Fail(ViolationClass.Leak, "leak.unowned", $"{what} has no task that owns it");
+
+    internal void ReportStepFailure(SimulatedTask task, Exception exception)
+    {
+        Machine machine = task.Incarnation.Machine;
+        if (machine == Harness)
+        {
+            ReportScenarioFailure(exception);
+            return;
+        }
+
+        // A callback has thrown, not the task itself, so the task is not part of the signature.
+        Fail(Violation.OfUnhandled(exception, machine.Name, $"{task.Path} on {machine.Name} threw"));
+    }
+
+    internal void ReportHarnessFailure(Exception exception) => Fail(
+        new Violation(ViolationClass.Harness, $"harness.{exception.GetType().Name}", $"an event failed: {exception}")
+            .WithException(exception));
+
+    internal void ReportTaskFailure(Incarnation process, ScopedTask task, Exception exception)
+    {
+        Machine machine = process.Machine;
+        if (machine == Harness)
+        {
+            ReportScenarioFailure(exception);
+        }
+        else if (!machine.ExpectsTaskFailure(exception))
+        {
+            Fail(Violation.OfUnhandled(exception, machine.Name, $"task {task} on {machine.Name} failed") with { Task = task.Path });
+        }
+        else if (Trace.IsRecording)
+        {
+            Trace.Note(machine, "task failed", $"{task}: {exception.Message}");
+        }
+    }
+
+    private static string NameOf(SimulatedTask task) => $"task {task.Path} on {task.Incarnation.Machine.Name}";
+
+    // The text of an exception has the platform's line ends, and reports split messages at line feeds.
+    private static ViolationSection WithLineFeeds(ViolationSection section) =>
+        OperatingSystem.IsWindows() ? section with { Text = section.Text.Replace("\r\n", "\n", StringComparison.Ordinal) } : section;
+
+    private void Fail(SimulatedTask task, ViolationClass violationClass, string name, string message) =>
+        Fail(new Violation(violationClass, name, message) { Machine = task.Incarnation.Machine.Name, Task = task.Path });
+
+    private void ReportNoEnd(string name, string? subject, string statement)
+    {
+        Violation violation = new Violation(ViolationClass.Liveness, name, statement).With(SectionKind.Tasks, DescribeAlive());
+        Fail(subject is null ? violation : violation.WithSubject(subject));
     }
 }

@@ -7,7 +7,6 @@ using System.Diagnostics;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
-using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
@@ -248,61 +247,6 @@ public sealed partial class World
         return message;
     }
 
-    internal void ReportOrphan(SimulatedTask task) => Fail(
-        ViolationClass.Leak,
-        "leak.orphan",
-        $"a continuation of task {task.Path} on {task.Incarnation.Machine.Name} is queued after the task has ended: an async call that was "
-            + "never awaited outlived it");
-
-    internal void ReportMissingStopToken(SimulatedTask task, string call) => Fail(
-        ViolationClass.Liveness,
-        "liveness.stop-unheard",
-        $"task {task.Path} on {task.Incarnation.Machine.Name} begins to {call} with a token that "
-            + $"{(task.Stopping.IsCancellationRequested ? "ignores its stop request" : "can never be cancelled")}");
-
-    internal void ReportChangeNotAwaited(Machine machine, string changed, string what) => Fail(
-        ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is in progress when {what}");
-
-    internal void ReportNotAwaited(SimulatedTask task, string call) => Fail(
-        ViolationClass.Leak, "leak.not-awaited", $"task {task.Path} on {task.Incarnation.Machine.Name} {call} and does not await the call");
-
-    internal void ReportUnowned(string what) =>
-        Fail(ViolationClass.Leak, "leak.unowned", $"{what} has no task that owns it");
-
-    internal void ReportStepFailure(SimulatedTask task, Exception exception)
-    {
-        if (task.Incarnation.Machine == Harness)
-        {
-            ReportScenarioFailure(exception);
-            return;
-        }
-
-        Fail(
-            ViolationClass.Unhandled, $"unhandled.{exception.GetType().Name}",
-            $"{task.Path} on {task.Incarnation.Machine.Name} threw: {exception}");
-    }
-
-    internal void ReportHarnessFailure(Exception exception) =>
-        Fail(ViolationClass.Harness, $"harness.{exception.GetType().Name}", $"an event failed: {exception}");
-
-    internal void ReportTaskFailure(Incarnation process, ScopedTask task, Exception exception)
-    {
-        if (process.Machine == Harness)
-        {
-            ReportScenarioFailure(exception);
-        }
-        else if (!process.Machine.ExpectsTaskFailure(exception))
-        {
-            Fail(
-                ViolationClass.Unhandled, $"unhandled.{exception.GetType().Name}",
-                $"task {task} on {process.Machine.Name} failed: {exception}");
-        }
-        else if (Trace.IsRecording)
-        {
-            Trace.Note(process.Machine, "task failed", $"{task}: {exception.Message}");
-        }
-    }
-
     internal IEnumerable<MachineDevice> DevicesOf(Machine machine) => [Network, machine.Disk];
 
     internal INetwork OpenNetwork(Incarnation process) => Network.Open(process);
@@ -331,8 +275,7 @@ public sealed partial class World
 
     private bool ReportScenarioFailure(Exception exception)
     {
-        Violation failure = ScenarioFailure.Of(exception, Scheduler.Steps, Now);
-        Fail(failure.Class, failure.Name, failure.Message);
+        Fail(ScenarioFailure.Of(exception, Scheduler.Steps, Now));
         return true;
     }
 
@@ -358,17 +301,13 @@ public sealed partial class World
         switch (end)
         {
             case SchedulerEnd.Idle:
-                Fail(
-                    ViolationClass.Liveness, "liveness.deadlock",
-                    $"nothing is ready and no timer is set, but the scenario has not ended; {DescribeAlive()}");
+                ReportNoEnd("liveness.deadlock", subject: null, "nothing is ready and no timer is set, but the scenario has not ended");
                 break;
             case SchedulerEnd.TimeLimit:
-                Fail(
-                    ViolationClass.Liveness, "liveness.time-limit",
-                    $"the run exceeded {Options.VirtualTimeMax} of virtual time; {DescribeAlive()}");
+                ReportNoEnd("liveness.time-limit", "the run", $"exceeded {Options.VirtualTimeMax} of virtual time");
                 break;
             case SchedulerEnd.StepLimit when Options.StopAtStep > Options.StepsMax:
-                Fail(ViolationClass.Liveness, "liveness.step-limit", $"the run exceeded {Options.StepsMax} steps; {DescribeAlive()}");
+                ReportNoEnd("liveness.step-limit", "the run", $"exceeded {Options.StepsMax} steps");
                 break;
         }
 

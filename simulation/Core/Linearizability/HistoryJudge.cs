@@ -27,9 +27,10 @@ internal static class HistoryJudge
         world.Count("history.unknown", verdict.Verdict == Verdict.Unknown ? 1 : 0);
         if (verdict.Broken?.Explanation is { } explanation)
         {
-            world.Fail(
-                ViolationClass.Safety, "history.not-linearizable", $"{ExplanationText.Write(explanation, model, unit)}{hint}",
-                times.Place(ExplanationText.CoreOf(explanation, model)));
+            world.Fail(new(ViolationClass.Safety, "history.not-linearizable", $"{ExplanationText.Write(explanation, model, unit)}{hint}")
+            {
+                Conflict = times.Place(ExplanationText.CoreOf(explanation, model)),
+            });
         }
     }
 }

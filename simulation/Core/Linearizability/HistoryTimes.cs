@@ -1,6 +1,5 @@
 using System.Globalization;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Linearizability;
 

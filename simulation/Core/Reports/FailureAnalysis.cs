@@ -128,7 +128,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 
     // A soak session stores the signature in place of the name.
     private static bool IsSame(Violation? again, Violation found) =>
-        again?.Class == found.Class && (again.Name == found.Name || found.Name.StartsWith($"{again.Name} (", StringComparison.Ordinal));
+        again?.Class == found.Class && ViolationSignature.IsOfCheck(found.Name, again.Name);
 
     private static T? Attempt<T>(Func<T?> work)
         where T : class

@@ -44,14 +44,16 @@ internal static class ProgramChecks
             string values = string.IsNullOrEmpty(details) ? string.Empty : $": {details}";
             End(
                 process, ViolationClass.Safety, name,
-                string.Create(CultureInfo.InvariantCulture, $"'{name}' does not hold on {machine}{values}\n   in {file}:line {line}"));
+                string.Create(CultureInfo.InvariantCulture, $"'{name}' does not hold on {machine}{values}\n   in {file}:line {line}"),
+                details);
         }
     }
 
     // The thread never continues, so the program can neither catch the failure nor act on its broken state.
-    private static void End(HostedProcess process, ViolationClass kind, string name, string message)
+    private static void End(HostedProcess process, ViolationClass kind, string name, string message, string? details = null)
     {
-        process.Machine.World.Fail(kind, name, message);
+        process.Machine.World.Fail(
+            new Violation(kind, name, message) { Machine = process.Machine.Name }.WithException(ExceptionText.TypeIn(details), details));
         process.WaitUntil(static () => false, "the run to end");
     }
 }

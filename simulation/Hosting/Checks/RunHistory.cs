@@ -5,7 +5,6 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Simulation.Linearizability.Json;
-using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Checks;

@@ -93,7 +93,7 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
 
             if (!(step.ExitCode is { } expected ? code == expected : code == 0 || isTolerated))
             {
-                Fail(step, machine, ViolationClass.Safety, HostedChecks.ExitCode, $"ended with exit code {code}");
+                Fail(step, machine, ViolationClass.Safety, HostedChecks.ExitCode, $"ended with exit code {code}", code);
             }
 
             return;
@@ -109,16 +109,18 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
         return await machines.RunAsync(machine, step.Program, CancellationToken.None);
     }
 
-    private void Fail(HostedStep step, Machine machine, ViolationClass violationClass, string name, FormattableString outcome)
+    private void Fail(
+        HostedStep step, Machine machine, ViolationClass violationClass, string name, FormattableString outcome, int? exitCode = null)
     {
         string arguments = string.Join(' ', (step.Program ?? machines.ServiceOf(machine).Program).Arguments);
-        string message = $"the program of {machine.Name} {outcome.ToString(CultureInfo.InvariantCulture)}";
+        string message = outcome.ToString(CultureInfo.InvariantCulture);
         if (step.ExitCode is { } code and not 0)
         {
             (violationClass, name) = (ViolationClass.Safety, NotRefused);
             message += string.Create(CultureInfo.InvariantCulture, $", but should have refused to work with exit code {code}");
         }
 
-        world.Fail(violationClass, name, $"{message}\nA script has run it with the arguments: {arguments}");
+        Violation violation = Violation.OfProgram(violationClass, name, machine.Name, message) with { ExitCode = exitCode };
+        world.Fail(violation.With(SectionKind.Note, $"A script has run it with the arguments: {arguments}"));
     }
 }

@@ -56,10 +56,12 @@ internal sealed class RunningServer(Preset preset, Machine machine) : IProgramOu
     }
 
     /// <summary>Ends the run with a violation that does not blame the user's services.</summary>
-    public void Fail(ViolationClass violationClass, string problem) => machine.World.Fail(
-        violationClass, Failure,
-        string.Join('\n', [
-            $"the {preset.Title} server on {machine.Name} {problem}",
+    public void Fail(ViolationClass violationClass, string problem, int? exitCode = null) => machine.World.Fail(
+        new Violation(violationClass, Failure, $"the {preset.Title} server on {machine.Name} {problem}")
+        {
+            Machine = machine.Name,
+            ExitCode = exitCode,
+        }.With(SectionKind.Note, [
             "This is a failure of that server or its configuration, not of the services that use it. Its last log lines:",
             .. _lines.Select(static line => $"  {line}"),
         ]));

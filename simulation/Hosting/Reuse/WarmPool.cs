@@ -20,6 +20,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     private const int WarmUpRuns = 4;
 
     private readonly IdleProcesses _idle = new();
+    private readonly ConfirmedStacks _stacks = new();
     private readonly ThreadLocal<RunResult?> _previous = new();
     private readonly ConcurrentQueue<(HostedRequest Request, RunResult Result)> _coldResults = new();
     private readonly ConcurrentDictionary<string, ulong> _firstFailures = new(StringComparer.Ordinal);
@@ -105,12 +106,13 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
         }
 
         RunResult warm = RunWarm(request, context.Launcher, context.Run);
-        if (warm.Stopped || (!IsFirstFailure(warm) && !isSample))
+        if ((warm.Stopped || (!IsFirstFailure(warm) && !isSample)) && _stacks.Restore(warm) is { } known)
         {
-            return warm;
+            return known;
         }
 
         RunResult fresh = context.Launcher.RunOnce(request, context.Run);
+        _stacks.Add(warm, fresh);
         if (!Agree(warm, fresh))
         {
             Diverge(request, warm, context);

@@ -16,7 +16,6 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Running;
@@ -154,8 +153,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
-            string message = print is null ? OutputTail.Append(violation.Message, printed.Lines) : violation.Message;
-            result = result with { Violation = violation with { Message = message, Detail = FailureDetail.Of(violation, plan) } };
+            violation = violation.With(SectionKind.Output, print is null ? printed.Lines : []);
+            result = result with { Violation = violation with { Detail = FailureDetail.Of(violation, plan) } };
         }
 
         foreach (string line in events!.Lines)

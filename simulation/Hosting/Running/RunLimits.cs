@@ -12,6 +12,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
 {
     public const string Stuck = "hosted.stuck";
     public const string EndlessRun = "hosted.endless-run";
+    public const string Hint = "`--run-limit` raises the limit";
     public static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private const int BlockedFactor = 5;
@@ -39,7 +40,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
 
     /// <summary>Says why the whole run must be ended; null while it may continue.</summary>
     public string? Overrun => (IsShort ? Total / ShortFactor > limit : Total > TotalMin && Total / TotalFactor > limit)
-        ? $"the run still makes progress, but has not ended after {Seconds(Total)} of CPU time (`--run-limit` raises the limit)"
+        ? $"still makes progress, but has not ended after {Seconds(Total)} of CPU time"
         : null;
 
     private TimeSpan Total => _cpu - _start;

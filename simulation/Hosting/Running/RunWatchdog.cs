@@ -87,12 +87,7 @@ internal static partial class RunWatchdog
                 return true;
             }
 
-            string subject = threads.Current is { } process ? $"the program of {process.Machine.Name}"
-                : natives.Running is { } native ? $"{NativeMachines.NameOf(native)} on {native.Process.Program.Machine.Name}"
-                : "the simulator";
-            var stuck = new Violation(
-                ViolationClass.Liveness, RunLimits.Stuck, $"{subject} {reason} (`--run-limit` raises the limit)",
-                world.Scheduler.Steps, world.Now);
+            Violation stuck = Stuck(reason).With(SectionKind.Hint, RunLimits.Hint) with { Step = world.Scheduler.Steps, At = world.Now };
             ParentChannel.SendStuck(stuck);
             _ = KillAfter(StackSeconds);
             if (threads.RunningThread is { } thread)
@@ -104,6 +99,24 @@ internal static partial class RunWatchdog
             return false;
         }
 
+        private Violation Stuck(string reason)
+        {
+            if (threads.Current is { } process)
+            {
+                return Violation.OfProgram(ViolationClass.Liveness, RunLimits.Stuck, process.Machine.Name, reason);
+            }
+
+            if (natives.Running is not { Process.Program.Machine.Name: var machine } native)
+            {
+                return new(ViolationClass.Liveness, RunLimits.Stuck, $"the simulator {reason}");
+            }
+
+            return new(ViolationClass.Liveness, RunLimits.Stuck, $"{NativeMachines.NameOf(native)} on {machine} {reason}")
+            {
+                Machine = machine,
+            };
+        }
+
         // The runtime has no call that reads the stack of another thread. But it can abort one, which raises an exception on that stack.
         private static void ReportStack(Thread thread, Violation stuck)
         {
@@ -113,7 +126,7 @@ internal static partial class RunWatchdog
                 {
                     string stack = Caller.Unsimulated(StackText.OfCaller);
                     string[] frames = StackText.OwnFrames(stack) is [_, ..] own ? own : [stack];
-                    ParentChannel.SendStuck(stuck with { Message = string.Join('\n', frames.Prepend(stuck.Message)) });
+                    ParentChannel.SendStuck(stuck.With(SectionKind.Note, frames) with { Frames = ExceptionText.FramesIn(stack) });
                     Exit(1);
                 }
             };

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Threads;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Kernel;
 
@@ -9,8 +8,6 @@ internal static class TestFailureText
 {
     private const int FramesMax = 12;
     private const int MessageLengthMax = 4000;
-    private const string Deadlock = "liveness.deadlock";
-    private const string HintOfHost = " (`--run-limit` raises the limit)";
 
     private static readonly string[] Libraries =
     [
@@ -38,10 +35,10 @@ internal static class TestFailureText
     }
 
     /// <summary>Reduces the stacks in the message of a violation to the user's frames, and omits the waits of the framework.</summary>
-    public static string Of(Violation violation)
+    public static string WithUserFrames(string message)
     {
         List<List<string>> blocks = [];
-        foreach (string line in violation.Message.Replace(HintOfHost, string.Empty, StringComparison.Ordinal).Split('\n'))
+        foreach (string line in message.Split('\n'))
         {
             if (blocks is [] || !IsFrame(line))
             {
@@ -49,11 +46,6 @@ internal static class TestFailureText
             }
 
             blocks[^1].Add(line);
-        }
-
-        if (violation.Name == Deadlock)
-        {
-            blocks[0][0] = "The test never ends: all threads and tasks wait, and no timer is set.";
         }
 
         bool showsUser = blocks.Exists(HasUserFrame);
@@ -85,7 +77,7 @@ internal static class TestFailureText
     // The user's own code may be in a namespace such as Microsoft.Extensions. It has a source file, and that of a package is elsewhere.
     private static bool IsUserFrame(string line) => line.StartsWith("at ", StringComparison.Ordinal)
         && (!Array.Exists(Libraries, library => line.AsSpan(3).StartsWith(library, StringComparison.Ordinal))
-            || (StackText.IsFramework(line[3..]) && line.Contains(":line ", StringComparison.Ordinal)
+            || (line.Split('.')[0] is "at System" or "at Microsoft" && line.Contains(":line ", StringComparison.Ordinal)
                 && !line.Contains(" in /_/", StringComparison.Ordinal)));
 
     // The compiler numbers lambdas and closures by their position in the class.

@@ -1,30 +1,46 @@
-using System.Text.RegularExpressions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites;
 
-/// <summary>Rewrites a violation for a test report, without machine names or the options of <c>simgraph host</c>.</summary>
-internal static partial class ViolationText
+/// <summary>
+/// Writes a violation for a test report: with the user's frames only, and without the test's machine or the options of <c>host</c>.
+/// </summary>
+internal static class ViolationText
 {
+    private const string TestMachine = "test";
+
     public static string Of(Violation violation)
     {
-        string text = Machine().Replace(Hint().Replace(TestFailureText.Of(violation), string.Empty), "The test ")
-            .Replace("\nOn test, ", "\n- ", StringComparison.Ordinal);
-        if (violation.Name == Running.RunLimits.EndlessRun)
+        IEnumerable<ViolationSection> sections = violation.Without(SectionKind.Hint, SectionKind.Tasks).Sections;
+        if (StatementFor(violation) is { } statement)
         {
-            // The waits of a stress test's many threads explain nothing.
-            return text.Split('\n')[0];
+            sections = sections.SkipWhile(IsOfStatement).Prepend(new(SectionKind.Statement, statement));
         }
 
-        return violation.Class == ViolationClass.Harness
-            && violation.Message.Contains(" System.Diagnostics.Process.Start", StringComparison.Ordinal)
-            ? string.Join('\n', text.Split('\n').Skip(1).Prepend("The test starts a child process, which is not simulated:"))
-            : text;
+        // The waits of a stress test's many threads explain nothing.
+        if (violation.Name == Running.RunLimits.EndlessRun)
+        {
+            sections = sections.TakeWhile(IsOfStatement);
+        }
+
+        return TestFailureText.WithUserFrames(string.Concat(sections.Select(section => section switch
+        {
+            { Kind: SectionKind.Subject } when violation.Machine is null or TestMachine => "The test ",
+            { Kind: SectionKind.Wait, Machine: TestMachine } => $"\n- {section.Text}",
+            _ => section.ToString(),
+        })));
     }
 
-    [GeneratedRegex(@" \(`--(allow|ignore|run-limit)\b[^)]*\)", RegexOptions.ExplicitCapture)]
-    private static partial Regex Hint();
+    private static bool IsOfStatement(ViolationSection section) => section.Kind is SectionKind.Subject or SectionKind.Statement;
 
-    [GeneratedRegex("^(the program of test|test|the run) ", RegexOptions.ExplicitCapture)]
-    private static partial Regex Machine();
+    private static string? StatementFor(Violation violation) => violation switch
+    {
+        { Name: "liveness.deadlock" } => "The test never ends: all threads and tasks wait, and no timer is set.",
+        { Class: ViolationClass.Harness } when violation.Frames.Any(StartsProcess) =>
+            "The test starts a child process, which is not simulated",
+        _ => null,
+    };
+
+    private static bool StartsProcess(CodeFrame frame) =>
+        frame.Method.StartsWith("System.Diagnostics.Process.Start", StringComparison.Ordinal);
 }

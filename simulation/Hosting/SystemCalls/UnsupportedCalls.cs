@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -16,19 +15,21 @@ internal static class UnsupportedCalls
         if (Caller.Process is { AllowedCalls: var allowed } && entryPoint.Split('!')[0] is var library
             && !allowed.Contains(entryPoint) && !allowed.Contains(library))
         {
-            EndRun(entryPoint, $" (`--allow {library}` passes it to the real system, at your own risk)");
+            EndRun(entryPoint, hint: $"`--allow {library}` passes it to the real system, at your own risk");
         }
     }
 
-    public static void EndRun(string call, string hint = "")
+    public static void EndRun(string call, string circumstances = "", string? hint = null)
     {
         if (Caller.Process is { } process)
         {
-            process.Machine.World.Fail(
-                ViolationClass.Harness,
-                "hosted.unsupported-call",
-                $"{process.Machine.Name} makes the system call {call}, which is not simulated{hint}:{Environment.NewLine}"
-                    + StackText.OfProgram(new StackTrace(fNeedFileInfo: true)));
+            string stack = StackText.OfCaller();
+            string statement = $"makes the system call {call}, which is not simulated{circumstances}";
+            process.Machine.World.Fail(new Violation(ViolationClass.Harness, "hosted.unsupported-call", statement)
+            {
+                Machine = process.Machine.Name,
+                Frames = ExceptionText.FramesIn(stack),
+            }.WithSubject(process.Machine.Name).With(SectionKind.Hint, hint).With(SectionKind.Evidence, stack));
             Caller.Threads.Wait(static () => false, Timeout.Infinite, "the run to end");
         }
     }

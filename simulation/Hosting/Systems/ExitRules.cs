@@ -42,7 +42,8 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
             string context = !verdicts.HasFaults ? ", although there has been no fault"
                 : replica.Service.Restart == RestartPolicy.Never && FitsFault(replica, process, exit)
                     ? " after a fault, and has no restart policy" : " after a fault";
-            server.Fail(ViolationClass.Safety, string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}"));
+            string problem = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}");
+            server.Fail(ViolationClass.Safety, problem, exit.Code);
         }
 
         return true;

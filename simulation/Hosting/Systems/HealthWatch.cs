@@ -64,7 +64,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
         }
         else
         {
-            World.Fail(ViolationClass.Liveness, Unhealthy, $"{replica.Machine.Name} {problem}");
+            replica.Machine.Fail(ViolationClass.Liveness, Unhealthy, $"{replica.Machine.Name} {problem}");
         }
     }
 

@@ -11,7 +11,10 @@ internal sealed class OutputCheck(World world, IReadOnlyList<string> forbidden, 
         next.Write(time, machine, isError, text);
         if (forbidden.Any(word => text.Contains(word, StringComparison.Ordinal)))
         {
-            world.Fail(ViolationClass.Safety, "hosted.forbidden-output", $"{machine} reports a defect: {text}");
+            world.Fail(new Violation(ViolationClass.Safety, "hosted.forbidden-output", $"{machine} reports a defect: {text}")
+            {
+                Machine = machine,
+            }.WithException(ExceptionText.TypeIn(text), text));
         }
     }
 }

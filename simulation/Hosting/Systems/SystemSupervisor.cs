@@ -87,10 +87,8 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     /// <summary>Adds the phase to the message of a violation.</summary>
     public RunResult Explain(RunResult result) => !ShowsPhases || result.Violation is not { } violation ? result : result with
     {
-        Violation = violation with
-        {
-            Message = $"{violation.Message}\nThe run was in its {NameOf(Machines.Phase)} phase, since {FaultLog.Seconds(_phaseBegan)}.",
-        },
+        Violation = violation.With(
+            SectionKind.Context, $"The run was in its {NameOf(Machines.Phase)} phase, since {FaultLog.Seconds(_phaseBegan)}."),
     };
 
     public ValueTask DisposeAsync()
@@ -153,7 +151,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
             }
             else if (!await Machines.WaitUntilAsync(() => replica.HasCompleted, HangWatch.HangTime))
             {
-                _world.Fail(
+                machine.Fail(
                     ViolationClass.Liveness, Incomplete,
                     $"other services wait for {machine.Name} to end with exit code 0, "
                         + $"but it has not within {HangWatch.HangTime.TotalMinutes:0} virtual minutes");
@@ -201,19 +199,20 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     private async Task RunCheckAsync(HostedService check)
     {
+        Machine machine = Machines.Of(check.Name)[0];
         string limit = string.Create(CultureInfo.InvariantCulture, $"{_system.CheckTimeout.TotalSeconds:0.###} virtual seconds");
         ServiceDependency[] dependencies = [.. check.DependsOn.Where(dependency => dependency.Service != _system.Workload)];
         if (!await Machines.WaitUntilAsync(() => dependencies.All(IsMet), _system.CheckTimeout))
         {
             string missing = dependencies.First(dependency => !IsMet(dependency)).Service;
-            _world.Fail(ViolationClass.Liveness, Incomplete, $"the check {check.Name} has been waiting for {missing} for {limit}");
+            machine.Fail(ViolationClass.Liveness, Incomplete, $"the check {check.Name} has been waiting for {missing} for {limit}");
             return;
         }
 
         StartReplicas(check.Name);
         if (!await Machines.WaitUntilAsync(() => HasEnded(check.Name), _system.CheckTimeout))
         {
-            _world.Fail(ViolationClass.Liveness, CheckTimeout, $"the check {check.Name} has not ended within {limit}");
+            machine.Fail(ViolationClass.Liveness, CheckTimeout, $"the check {check.Name} has not ended within {limit}");
         }
     }
 

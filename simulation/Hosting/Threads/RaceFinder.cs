@@ -90,11 +90,14 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         // Reported by the thread that was switched out, because only a thread itself can capture its stack.
         if (access.Conflict is { } conflict)
         {
-            process.Machine.World.Fail(
-                ViolationClass.Safety,
-                HostedChecks.CollectionRace,
-                $"two threads of {process.Machine.Name} use a {access.Collection.GetType().Name.Split('`')[0]} without synchronization:"
-                    + $"{Environment.NewLine}{Describe(access.Thread, access.Writes)}{Environment.NewLine}{conflict}");
+            string machine = process.Machine.Name;
+            string stacks = $"{Describe(access.Thread, access.Writes)}\n{conflict}";
+            string statement = $"two threads of {machine} use a {access.Collection.GetType().Name.Split('`')[0]} without synchronization";
+            process.Machine.World.Fail(new Violation(ViolationClass.Safety, HostedChecks.CollectionRace, statement)
+            {
+                Machine = machine,
+                Frames = ExceptionText.FramesIn(stacks),
+            }.With(SectionKind.Evidence, stacks));
         }
     }
 

@@ -8,13 +8,14 @@ internal static class NativeWaitReport
 {
     private const int ThreadsMax = 12;
 
-    public static IEnumerable<string> Lines(NativeProgram program)
+    public static IEnumerable<string> Lines(NativeProgram program) => Waits(program).Select(wait => $"On {program.Machine.Name}, {wait}");
+
+    public static IEnumerable<string> Waits(NativeProgram program)
     {
         List<NativeThread> threads = [.. program.Processes.SelectMany(static process => process.Threads)];
         IEnumerable<string> lines = threads.Take(ThreadsMax).Select(static thread => $"{NativeMachines.NameOf(thread)} "
             + (thread.WaitsFor is null ? $"is in {CallNames.Of(thread.LastCall)}"
                 : $"waits for {thread.WaitsFor} in {CallNames.Of(thread.LastCall)} since {FaultLog.Seconds(thread.WaitingSince)}"));
-        return (threads.Count > ThreadsMax ? lines.Append($"there are {threads.Count - ThreadsMax} more threads.") : lines)
-            .Select(line => $"On {program.Machine.Name}, {line}");
+        return threads.Count > ThreadsMax ? lines.Append($"there are {threads.Count - ThreadsMax} more threads.") : lines;
     }
 }

@@ -71,25 +71,20 @@ internal sealed class RunVerdicts
         int stoppedCode = process is NativeProgram native ? 128 + native.Command.StopSignal : TerminationSignal.ExitCode;
         if (exit.Failure is { } failure && !(wasToldToStop && IsCancellation(failure)) && IsOn(HostedChecks.Unhandled))
         {
-            _world.Fail(
-                ViolationClass.Unhandled, $"{HostedChecks.Unhandled}.{failure.GetType().Name}",
-                $"the program of {name} failed: {StackText.Of(failure)}");
+            string text = StackText.Of(failure);
+            string check = $"{HostedChecks.Unhandled}.{failure.GetType().Name}";
+            _world.Fail(Violation.OfProgram(ViolationClass.Unhandled, check, name, $"failed: {text}")
+                .WithException(failure.GetType().ToString(), text));
         }
         else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == stoppedCode)
             && IsOn(HostedChecks.ExitCode))
         {
-            _world.Fail(
-                ViolationClass.Safety, HostedChecks.ExitCode,
-                string.Create(CultureInfo.InvariantCulture, $"the program of {name} ended with exit code {exit.Code}"));
+            string statement = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}");
+            _world.Fail(Violation.OfProgram(ViolationClass.Safety, HostedChecks.ExitCode, name, statement) with { ExitCode = exit.Code });
         }
         else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.IsServer)
         {
-            string cause = process is HostedProcess { Activity.BackgroundFailure: { } escaped }
-                ? $"\nBefore that, {escaped.Source} threw {StackText.Of(escaped.Exception)}" : string.Empty;
-            _world.Fail(
-                ViolationClass.Safety, HostedChecks.ServerExit,
-                string.Create(CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {exit.Code}")
-                    + $" without being told to stop {HowToIgnore(HostedChecks.ServerExit)}{cause}");
+            _world.Fail(ServerExit(process, exit.Code));
         }
     }
 
@@ -98,9 +93,9 @@ internal sealed class RunVerdicts
         string name = process.Machine.Name;
         if (IsOn(HostedChecks.Leak) && exit.Leftovers.Where(leak => !_plan.AllowedLeaks.Any(leak.Matches)).ToList() is [_, ..] leaks)
         {
-            _world.Fail(
-                ViolationClass.Leak, HostedChecks.Leak,
-                string.Join('\n', [$"the program of {name} has returned, and leaves:", .. leaks.Select(static one => one.Text)]));
+            string list = string.Join('\n', leaks.Select(static leak => leak.Text));
+            Violation violation = Violation.OfProgram(ViolationClass.Leak, HostedChecks.Leak, name, "has returned, and leaves");
+            _world.Fail(violation.With(SectionKind.Evidence, list) with { Frames = ExceptionText.FramesIn(list) });
         }
     }
 
@@ -119,15 +114,14 @@ internal sealed class RunVerdicts
             return result;
         }
 
-        // After the semicolon, the kernel lists its own tasks, which mean nothing to the author of a hosted program.
-        Violation violation = result.Violation;
-        IEnumerable<string> waits = _processes.Where(static process => process.IsAlive)
+        // The kernel's own tasks mean nothing to the author of a hosted program.
+        Violation violation = result.Violation.Without(SectionKind.Tasks);
+        IEnumerable<ViolationSection> waits = _processes.Where(static process => process.IsAlive)
             .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
-            .SelectMany(program => program is HostedProcess process ? new WaitReport(process, _threads, _faults).Lines()
-                : NativeWaitReport.Lines((NativeProgram)program));
+            .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
         return result with
         {
-            Violation = violation with { Message = string.Join('\n', waits.Prepend(violation.Message.Split("; ")[0])) },
+            Violation = violation with { Sections = [.. violation.Sections, .. waits] },
 
             // Where the limit strikes depends on the real machine, so the hash would never repeat.
             Hash = violation.Name == RunLimits.EndlessRun ? 0 : result.Hash,
@@ -137,7 +131,27 @@ internal sealed class RunVerdicts
     private static bool IsCancellation(Exception exception) =>
         exception is OperationCanceledException || (exception is AggregateException several && several.InnerExceptions.All(IsCancellation));
 
-    private static string HowToIgnore(string check) => $"(`--ignore {check}` allows that)";
+    private static string HowToIgnore(string check) => $"`--ignore {check}` allows that";
+
+    private static Violation ServerExit(MachineProgram server, int code)
+    {
+        string name = server.Machine.Name;
+        string statement = string.Create(
+            CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {code} without being told to stop");
+        Violation violation = new Violation(ViolationClass.Safety, HostedChecks.ServerExit, statement) { Machine = name, ExitCode = code }
+            .With(SectionKind.Hint, HowToIgnore(HostedChecks.ServerExit));
+        if (server is not HostedProcess { Activity.BackgroundFailure: { } escaped })
+        {
+            return violation;
+        }
+
+        string text = StackText.Of(escaped.Exception);
+        return violation.With(SectionKind.Note, $"Before that, {escaped.Source} threw {text}")
+            .WithException(escaped.Exception.GetType().ToString(), text);
+    }
+
+    private IEnumerable<string> WaitsOf(MachineProgram program) => program is HostedProcess process
+        ? new WaitReport(process, _threads, _faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
 
     private bool IsOn(string check) => !_plan.IgnoredChecks.Contains(check);
 
@@ -170,14 +184,14 @@ internal sealed class RunVerdicts
 
         if (_hangs.IsHung)
         {
-            _world.Fail(
-                ViolationClass.Liveness, HostedChecks.Hang,
-                $"the program of {_hangs.Subject} has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, "
-                    + $"and has no timer {HowToIgnore(HostedChecks.Hang)}");
+            string statement = $"has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, and has no timer";
+            _world.Fail(Violation.OfProgram(ViolationClass.Liveness, HostedChecks.Hang, _hangs.Subject, statement)
+                .With(SectionKind.Hint, HowToIgnore(HostedChecks.Hang)));
         }
         else if (_limits.Overrun is { } overrun)
         {
-            _world.Fail(ViolationClass.Liveness, RunLimits.EndlessRun, overrun);
+            _world.Fail(new Violation(ViolationClass.Liveness, RunLimits.EndlessRun, overrun)
+                .WithSubject("the run").With(SectionKind.Hint, RunLimits.Hint));
         }
     }
 
@@ -206,10 +220,11 @@ internal sealed class RunVerdicts
             : IsOn(escaped.Check) ? null : "ignored";
         if (reason is null)
         {
-            _world.Fail(
-                ViolationClass.Unhandled, escaped.Check,
-                $"on {process.Machine.Name}, {escaped.Source} threw an exception that no fault explains {HowToIgnore(escaped.Check)}:\n"
-                    + StackText.Of(escaped.Exception));
+            string text = StackText.Of(escaped.Exception);
+            string statement = $"on {process.Machine.Name}, {escaped.Source} threw an exception that no fault explains";
+            _world.Fail(new Violation(ViolationClass.Unhandled, escaped.Check, statement) { Machine = process.Machine.Name }
+                .With(SectionKind.Hint, HowToIgnore(escaped.Check)).With(SectionKind.Evidence, text)
+                .WithException(escaped.Exception.GetType().ToString(), text));
             return;
         }
 

@@ -10,7 +10,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
     private const int ChainsMax = 8;
     private const int FramesMax = 12;
 
-    public IReadOnlyList<string> Lines()
+    public IReadOnlyList<string> Waits()
     {
         using var source = new AwaitLines(process.Command.Program);
         var groups = AwaitChains.Of(process.Activity).Select(chain => Describe(chain, source)).OfType<Wait>()
@@ -18,11 +18,10 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
             .GroupBy(static wait => (wait.Subject, wait.Operation, wait.Frames)).ToList();
         return
         [
-            .. groups.Take(ChainsMax).SelectMany(group => LinesOf(group.First(), group.Count())),
-            .. groups.Count > ChainsMax ? [$"On {process.Machine.Name}, {groups.Count - ChainsMax} more tasks wait."]
-                : Array.Empty<string>(),
-            .. process.Waiting.SelectMany(LinesOf),
-            .. process.Pool.DescribeShortage().Select(text => $"On {process.Machine.Name}, {text}"),
+            .. groups.Take(ChainsMax).Select(group => string.Join('\n', LinesOf(group.First(), group.Count()))),
+            .. groups.Count > ChainsMax ? [$"{groups.Count - ChainsMax} more tasks wait."] : Array.Empty<string>(),
+            .. process.Waiting.Select(thread => string.Join('\n', LinesOf(thread))).Where(static wait => wait.Length > 0),
+            .. process.Pool.DescribeShortage(),
         ];
     }
 
@@ -51,7 +50,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
     {
         string others = count > 1 ? $", and so do {count - 1} more" : string.Empty;
         string since = FaultLog.Seconds(wait.Since);
-        yield return $"On {process.Machine.Name}, {wait.Subject} waits for {wait.Operation.Text} since {since}{others}";
+        yield return $"{wait.Subject} waits for {wait.Operation.Text} since {since}{others}";
         if (wait.Frames.Length > 0)
         {
             yield return wait.Frames;
@@ -74,7 +73,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
         string[] frames = StackText.OwnFrames(stack);
         string what = StackText.IsTaskWait(stack) ? "a task" : thread.WaitsFor;
         return frames.Where(StackText.IsOwnFrame).All(static frame => frame.Contains(".<Main>(", StringComparison.Ordinal)) ? []
-            : [$"On {process.Machine.Name}, {thread.Name} waits for {what} since {FaultLog.Seconds(thread.WaitingSince)}", .. frames];
+            : [$"{thread.Name} waits for {what} since {FaultLog.Seconds(thread.WaitingSince)}", .. frames];
     }
 
     private sealed record Wait(int Rank, string Subject, AwaitedOperation Operation, string Frames, TimeSpan Since);

@@ -20,7 +20,7 @@ internal sealed class DiskWriters
         }
         else if (_writers.FindLast(other => other.Machine.Disk == machine.Disk) is { } latest && latest != writer)
         {
-            machine.World.Fail(
+            machine.Fail(
                 ViolationClass.Safety,
                 "hosted.two-writers",
                 $"{machine.Name} writes /{path} after {latest.Machine.Name}, another start of its command, has written to the same disk");

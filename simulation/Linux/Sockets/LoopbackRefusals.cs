@@ -37,6 +37,6 @@ internal sealed class LoopbackRefusals
     }
 
     public RunResult Explain(RunResult result) => result.Violation is { } violation && _hints.Count > 0
-        ? result with { Violation = violation with { Message = string.Join(Environment.NewLine, [violation.Message, .. _hints]) } }
+        ? result with { Violation = violation.With(SectionKind.Note, _hints) }
         : result;
 }

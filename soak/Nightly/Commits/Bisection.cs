@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
@@ -77,7 +78,8 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
                 return null;
             }
 
-            if (violations.Any(violation => violation.Class == failure.Class && violation.ToSignature() == failure.Name))
+            if (violations.Any(violation => violation.Class == failure.Class
+                && ViolationMigration.UpgradeSignature(violation.ToSignature(), violation.Message) == failure.Name))
             {
                 return true;
             }

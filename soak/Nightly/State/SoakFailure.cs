@@ -34,6 +34,9 @@ internal sealed record SoakFailure
     /// <summary>Its <see cref="ViolationSignature"/>.</summary>
     public required string Name { get; init; }
 
+    /// <summary>The signature as its session has stored it, which may have been an older version.</summary>
+    public string StoredName { get; init; } = string.Empty;
+
     /// <summary>Of its latest run.</summary>
     public required string Message { get; init; }
 

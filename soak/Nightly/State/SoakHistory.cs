@@ -106,7 +106,8 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         [
             .. failures.Select(row => (Session: sessions[(string)row[8]], Failure: OccurrenceOf(row, sessions[(string)row[8]])))
                 .GroupBy(static one => one.Failure.Signature)
-                .Select(occurrences => WithDiagnosis(verdicts.Of(occurrences))),
+                .Select(occurrences =>
+                    WithDiagnosis(verdicts.Of(occurrences), occurrences.MinBy(static one => one.Session.Started).Failure)),
         ];
     }
 
@@ -116,7 +117,8 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         Class = (ViolationClass)(long)row[1],
 
         // Older files have only the name of the check, here and in their diagnoses.
-        Name = ViolationSignature.Of((string)row[2], (string)row[3]),
+        Name = ViolationMigration.UpgradeSignature((string)row[2], (string)row[3]),
+        StoredName = (string)row[2],
         Message = (string)row[3],
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
@@ -129,13 +131,13 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         Status = FailureStatus.Unseen,
     };
 
-    private SoakFailure WithDiagnosis(SoakFailure failure) => database.Query(
+    private SoakFailure WithDiagnosis(SoakFailure failure, SoakFailure first) => database.Query(
         """
         SELECT s.started, d.events, d.picture, d.origin FROM diagnosis d JOIN session s ON s.id = d.session
         WHERE d.scenario = @p0 AND d.class = @p1 AND (d.name = @p2 OR d.name = @p3 AND d.session <> @p4)
         ORDER BY d.name = @p2 DESC, s.started DESC LIMIT 1
         """,
-        failure.Scenario, (long)failure.Class, failure.Name, failure.Name.Split(" (")[0], session)
+        failure.Scenario, (long)failure.Class, failure.Name, first.StoredName, session)
         is [[var started, string events, string picture, string origin]] && TimeOf(started) >= failure.FirstSeen
             ? failure with { Diagnosis = new Diagnosis(events, picture, origin) } : failure;
 

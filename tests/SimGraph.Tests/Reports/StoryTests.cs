@@ -165,9 +165,8 @@ public sealed class StoryTests
                at Shop.Cart.Add() in /src/Cart.cs:line 7
             --- End of stack trace from previous location ---
                at SimGraph.Simulation.Kernel.World.Run() in /src/World.cs:line 9
-            The programs printed, at the end:
-              1.0000 web | listening
             """);
+        run = new RecordedRun("a run", run.Events, run.Violation!.With(SectionKind.Output, "1.0 web | listening")) { Repeat = run.Repeat };
         Assert.Equal(
             ["SAFETY a.check", "  it failed", "     at Shop.Cart.Add() in /src/Cart.cs:line 7", "  reproduce  simgraph repro 1"],
             new FailureReport(run).Lines());
@@ -178,7 +177,9 @@ public sealed class StoryTests
     {
         _trace.Add("me", TraceKind.Output, text: "\e[31mLOST: 1 after the acknowledged 11\e[0m");
         _trace.Add("web", TraceKind.Output, text: "error: cannot open Host=db;Password=hunter2\a");
-        string report = new FailureReport(_trace.Fail("the program of me ended with exit code 1")).ToString();
+        RecordedRun run = _trace.Fail("it has exit code 1");
+        Violation exit = run.Violation! with { Machine = "me", ExitCode = 1 };
+        string report = new FailureReport(new RecordedRun("a run", run.Events, exit)).ToString();
         Assert.Contains("exit code 1\n  me printed: LOST: 1 after the acknowledged 11\n", report, StringComparison.Ordinal);
         Assert.Contains("web prints: error: cannot open Host=db", report, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", report, StringComparison.Ordinal);

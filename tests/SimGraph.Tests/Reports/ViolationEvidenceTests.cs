@@ -64,17 +64,18 @@ public sealed class ViolationEvidenceTests
             history.GaveUp(operation);
         }
 
-        Assert.Contains(expected, history.RepeatsOf(string.Empty).Split('\n')[1], StringComparison.Ordinal);
+        string message = history.WithRepeats("check", "twice", subject: string.Empty).Message;
+        Assert.Contains(expected, message.Split('\n')[1], StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_storage_report_shows_the_operations_of_the_plan_without_its_options()
     {
         var violation = new Violation(ViolationClass.Safety, "wal.other", "broken", 1, TimeSpan.Zero);
-        string message = StorageMessage.Of(violation, "after power loss; survivor: chosen 4\nlog with segments of 64: append 1x0");
+        violation = StorageMessage.Of(violation, "after power loss; survivor: chosen 4\nlog with segments of 64: append 1x0");
         Assert.Equal(
             ["broken", "after power loss", "The workload: append 1x0"],
-            ViolationLines.Of(new RecordedRun("run", [], violation with { Message = message })));
-        Assert.Contains("segments of 64", message, StringComparison.Ordinal);
+            ViolationLines.Of(new RecordedRun("run", [], violation)));
+        Assert.Contains("segments of 64", violation.Message, StringComparison.Ordinal);
     }
 }

@@ -89,6 +89,20 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
+    public void An_artifact_keeps_the_data_of_its_violation()
+    {
+        Violation violation = Violation.OfProgram(ViolationClass.Safety, "check", "web", "failed").With(SectionKind.Hint, "a hint")
+            .WithException("A.BException", "   at A.B() in /a.cs:line 1\n   at C.D()") with { Task = "a/b", ExitCode = -1, Detail = "d" };
+        RunArtifact artifact = Record(ExplorationScenario.Failing(ViolationClass.Safety)) with { Violation = violation };
+
+        Violation read = RunArtifact.Decode(ArtifactBytes(artifact), "it").Violation!;
+
+        Assert.Equal(("web", "a/b", -1, "A.BException", "d"), (read.Machine, read.Task, read.ExitCode, read.ExceptionType, read.Detail));
+        Assert.Equal([new("A.B", "/a.cs:line 1"), new("C.D", null)], read.Frames);
+        Assert.Equal(violation.Sections, read.Sections);
+    }
+
+    [Fact]
     public void The_artifact_of_an_endless_loop_is_small_and_its_replay_is_the_same_run()
     {
         var scenario = new EndlessLoop();

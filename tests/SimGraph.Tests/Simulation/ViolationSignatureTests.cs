@@ -33,6 +33,16 @@ public sealed class ViolationSignatureTests
         Assert.All(report.Violations, static group => Assert.Equal(2, group.Runs));
     }
 
+    [Theory]
+    [InlineData("unhandled.IOException (shop, A.B)", "task x on y", "unhandled.IOException (shop, A.B)")]
+    [InlineData("unhandled.IOException", "task n1/send-2 (started at A.cs:3) on n1 failed", "unhandled.IOException (task send-N)")]
+    [InlineData("leak.orphan", "a continuation of task main/flush on n1 is queued", "leak.orphan (task flush)")]
+    [InlineData("own.check", "task x on y", "own.check")]
+    [InlineData("thrown (api, lambda_method7)", "x\n   at lambda_method7(Closure)", "thrown (api)")]
+    [InlineData("thrown (api, lambda_method7)", "x\n   at lambda_method7(Closure)\n   at Polly.Run()", "thrown (api, Polly.Run)")]
+    public void A_stored_signature_becomes_that_of_today(string stored, string message, string expected) =>
+        Assert.Equal(expected, ViolationMigration.UpgradeSignature(stored, message));
+
     private static async Task FailAsync(ulong seed)
     {
         await Task.Yield();

@@ -93,8 +93,8 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
                 ViolationClass.Safety,
                 "commit.changed",
                 $"n{node} commits entry {entry.Index} of term {entry.Term}, but n{first.By} has already committed entry {entry.Index} "
-                    + $"of term {first.Term}{(first.Term == entry.Term ? " with other content" : string.Empty)}"
-                    + "\nRule: every later leader holds all committed entries, and a follower commits only what matches its leader's log.");
+                    + $"of term {first.Term}{(first.Term == entry.Term ? " with other content" : string.Empty)}",
+                "every later leader holds all committed entries, and a follower commits only what matches its leader's log.");
         }
     }
 
@@ -193,7 +193,8 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
             && !memberships.All.Any(followed => IsHeldByQuorum(followed.Membership, position)))
         {
             world.Fail(
-                ViolationClass.Safety, "commit.not-on-a-quorum-of-disks", RaftText.NoQuorum(node, position, TermsAt(node, position)));
+                ViolationClass.Safety, "commit.not-on-a-quorum-of-disks", RaftText.NoQuorum(node, position, TermsAt(node, position)),
+                RaftText.QuorumRule);
         }
     }
 

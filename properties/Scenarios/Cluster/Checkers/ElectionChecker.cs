@@ -35,8 +35,8 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
             world.Fail(
                 ViolationClass.Safety,
                 "election.vote-forgotten",
-                $"n{node} voted for itself and led term {led}, but after its restart its disk holds {RaftText.Of(hard)}"
-                    + "\nRule: a node writes its term and its vote to disk before it sends a message that depends on them.");
+                $"n{node} voted for itself and led term {led}, but after its restart its disk holds {RaftText.Of(hard)}",
+                "a node writes its term and its vote to disk before it sends a message that depends on them.");
         }
 
         _terms[node] = hard.Term;
@@ -93,8 +93,8 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
             {
                 world.Fail(
                     ViolationClass.Safety, "election.two-leaders",
-                    $"term {term} has two leaders: n{first} and n{node}\nRule: a leader needs the votes of a majority of the voters, "
-                        + "and each voter votes once in a term, even if it restarts.");
+                    $"term {term} has two leaders: n{first} and n{node}",
+                    "a leader needs the votes of a majority of the voters, and each voter votes once in a term, even if it restarts.");
             }
 
             return;

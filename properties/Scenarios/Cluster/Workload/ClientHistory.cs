@@ -96,8 +96,8 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
         }
     }
 
-    /// <summary>Further lines for a violation: how writes to a subject can have taken effect too often.</summary>
-    public string RepeatsOf(string subject)
+    /// <summary>Returns a violation that also says how writes to a subject can have taken effect too often.</summary>
+    public Violation WithRepeats(string check, string message, string subject)
     {
         // A correct cluster also commits a request twice, so that is the explanation only if the clients have made no mistake.
         string[] mistakes = [.. ClientMistakes().Where(line => line.Contains(subject, StringComparison.Ordinal)).TakeLast(2)];
@@ -107,8 +107,9 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
                     $"\n{RaftText.ContentOf(repeat.Entry)} is committed as entry {repeat.First}, and again as entry {repeat.Entry.Index}")
                 .Where(line => line.Contains(subject, StringComparison.Ordinal)).TakeLast(2),
         ];
-        return mistakes is [_, ..] ? string.Concat(mistakes) : repeats is [] ? string.Empty
-            : $"{string.Concat(repeats)}\nRule: the state machine recognizes a repeat by its session and request, and does not apply it.";
+        const string Rule = "the state machine recognizes a repeat by its session and request, and does not apply it.";
+        return new Violation(ViolationClass.Safety, check, message + string.Concat(mistakes is [] ? repeats : mistakes))
+            .WithRule(mistakes is [] && repeats is not [] ? Rule : null);
     }
 
     public IReadOnlyList<Operation<GraphAction>> Operations() =>

@@ -97,10 +97,9 @@ internal sealed partial class ClientWorkload
             if (!outcome.IsApplied)
             {
                 string request = GraphText.Request(_client!.LastWrite.Session, _client.LastWrite.Request);
-                world.Fail(
-                    ViolationClass.Safety, "history.unexpected-error",
-                    $"{machine.Name}: {GraphText.Of(command)} {request} must succeed, but ended with {outcome}"
-                        + history.Clients.RepeatsOf(request));
+                world.Fail(history.Clients.WithRepeats(
+                    "history.unexpected-error",
+                    $"{machine.Name}: {GraphText.Of(command)} {request} must succeed, but ended with {outcome}", request));
             }
 
             Acknowledged++;

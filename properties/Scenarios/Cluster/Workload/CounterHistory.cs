@@ -47,10 +47,10 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
     {
         if (value < floor.Value)
         {
-            Fail(
-                "history.read-went-back",
-                $"a read returned {property()} = {value} to {client.Name}, although {floor.Describe(property())}, before the read began"
-                    + Sighting.ReadRule);
+            world.Fail(
+                ViolationClass.Safety, "history.read-went-back",
+                $"a read returned {property()} = {value} to {client.Name}, although {floor.Describe(property())}, before the read began",
+                Sighting.ReadRule);
         }
 
         Saw(client, value);
@@ -83,9 +83,9 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
         _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;
     }
 
-    private void FailAsTooHigh(string what) => Fail(
+    private void FailAsTooHigh(string what) => world.Fail(clients.WithRepeats(
         "history.applied-twice",
-        $"{what}, but clients have requested only {_possible} increments that can have been applied{clients.RepeatsOf(property())}");
+        $"{what}, but clients have requested only {_possible} increments that can have been applied", property()));
 
     private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, message);
 }

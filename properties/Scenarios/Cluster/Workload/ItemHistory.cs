@@ -86,7 +86,7 @@ internal sealed class ItemHistory(World world, int owner, ClientHistory clients)
             if (!seen.Add(number))
             {
                 string item = TextOf(number);
-                Fail("history.applied-twice", $"{item} is there twice, but was requested once{clients.RepeatsOf(item)}");
+                Fail("history.applied-twice", $"{item} is there twice, but was requested once", repeated: item);
             }
 
             CheckNotAbsent(number);
@@ -109,17 +109,21 @@ internal sealed class ItemHistory(World world, int owner, ClientHistory clients)
     {
         if (_items[number].State == ItemState.Absent)
         {
-            Fail(
-                "history.came-back",
-                _items[number].Node is { } node ? $"#{node} is there, although its deletion was acknowledged"
-                    : $"item {number} is there, although its creation was reported as not applied{clients.RepeatsOf(TextOf(number))}");
+            (string message, string? repeated) = _items[number].Node is { } node
+                ? ($"#{node} is there, although its deletion was acknowledged", null)
+                : ($"item {number} is there, although its creation was reported as not applied", TextOf(number));
+            Fail("history.came-back", message, repeated);
         }
     }
 
     private string TextOf(int number) =>
         $"{WorkloadHistory.ItemLabel} {{{WorkloadHistory.NumberKey}={number}, {WorkloadHistory.OwnerKey}={owner}}}";
 
-    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"items of c{owner + 1}: {message}");
+    private void Fail(string check, string message, string? repeated = null)
+    {
+        message = $"items of c{owner + 1}: {message}";
+        world.Fail(repeated is null ? new Violation(ViolationClass.Safety, check, message) : clients.WithRepeats(check, message, repeated));
+    }
 
     private enum ItemState
     {

@@ -24,7 +24,8 @@ internal sealed class RegisterHistory(World world, Func<string> property)
                 ViolationClass.Safety, "history.register-went-back",
                 $"a read returned {property()} = {value} {(client is null ? "at the end" : $"to {client.Name}")}, although "
                     + (value > _sent ? $"{_sent} is the last value sent"
-                        : $"{floor.Describe(property())}, before the read began{(client is null ? null : Sighting.ReadRule)}"));
+                        : $"{floor.Describe(property())}, before the read began"),
+                client is null || value > _sent ? null : Sighting.ReadRule);
         }
 
         _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;

@@ -1,15 +1,14 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>Runs variants of a failing run and detects those that fail with the same class and signature. Thread-safe.</summary>
 internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, CancellationToken abort)
 {
-    /// <summary>A warm process inlines methods after many runs. Their frames then vanish, and the signature can name another one.</summary>
+    /// <summary>Even a new process inlines methods in a long run. The signature can then name their caller.</summary>
     public static bool IsSame(Violation variant, Violation wanted) => ViolationSignature.AreSame(variant, wanted)
-        || ((variant.Class, variant.Name, HeadOf(variant)) == (wanted.Class, wanted.Name, HeadOf(wanted)) && wanted.Detail is not null
+        || (PlaceOf(variant) == PlaceOf(wanted) && NamesMethod(wanted)
             && MethodsOf(variant) is { Count: > 0 } methods && methods.IsProperSubsetOf(MethodsOf(wanted)));
 
     /// <summary>Returns the variant's outcome if it fails in the same way within the step limit; otherwise null.</summary>
@@ -35,8 +34,12 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
         }
     }
 
-    private static string HeadOf(Violation violation) => StoryText.ShapeOf(StoryText.FirstLine(violation.Message));
+    private static (ViolationClass, string, string?, string) PlaceOf(Violation violation) =>
+        (violation.Class, violation.Name, violation.ExceptionType, ViolationSignature.WithoutNumbers(violation.Machine ?? string.Empty));
+
+    private static bool NamesMethod(Violation violation) => CodeFrame.CulpritOf(violation.Frames) is { } culprit
+        && violation.Detail?.EndsWith(culprit.StableName, StringComparison.Ordinal) == true;
 
     private static HashSet<string> MethodsOf(Violation violation) =>
-        [.. violation.Message.Split('\n').Where(ViolationLines.IsFrame).Select(static frame => frame.Split('(')[0].Trim())];
+        [.. violation.Frames.Where(static frame => !frame.IsOfFramework).Select(static frame => frame.Method)];
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Kernel;
+
 namespace SimGraph.Simulation.Reports.Stories;
 
 /// <summary>Describes the conflicting operations of a history, each at the time of its answer.</summary>

@@ -39,15 +39,19 @@ internal static class StorySelection
     private static List<StoryItem> Score(RecordedRun run, TraceRecord[] events, Traffic traffic)
     {
         // A rule and the state of all machines have many terms, but do not point to any event.
-        string[] violation = [.. ViolationLines.Of(run).TakeWhile(static line => line != ViolationSections.StateHeading)
-            .Where(static line => !line.StartsWith("Rule: ", StringComparison.Ordinal))];
+        SectionKind[] background = [SectionKind.Hint, SectionKind.Context, SectionKind.State];
+        string violation = string.Join('\n', ViolationLines.Of(run, background));
         bool isHang = run.Violation?.Class == ViolationClass.Liveness;
         List<StoryItem> items =
         [
             .. traffic.Exchanges, .. new MachineFaults(events, traffic, isHang).Read(), .. new NetworkFaultItems(events, traffic).Read(),
-            .. LogItems.Read(events, string.Join('\n', violation)),
+            .. LogItems.Read(events, violation),
         ];
-        ViolationTerms.Rate(items, violation);
+
+        // The values in an exception's message say more than the number of the machine that has thrown it.
+        ViolationTerms.Rate(
+            items, violation,
+            ViolationLines.Of(run, run.Violation?.ExceptionType is null ? background : [SectionKind.Subject, .. background]));
         items = Collapse(items.OrderBy(static item => item.Event));
         new StoryScores(items, traffic, isHang).Assign(events[^1]);
         return items;

@@ -12,13 +12,12 @@ internal static partial class ViolationLines
     private const int FramesMax = 3;
     private const int PrintedMax = 3;
 
-    public static IReadOnlyList<string> Of(RecordedRun run)
+    public static IReadOnlyList<string> Of(RecordedRun run, params SectionKind[] omitted)
     {
-        string[] all = run.Violation?.Message.ReplaceLineEndings("\n").Split('\n') ?? [];
+        string message = run.Violation?.Without([SectionKind.Output, SectionKind.Details, .. omitted]).Message ?? string.Empty;
         List<string> lines = [];
         List<string> frames = [];
-        foreach (string line in all.TakeWhile(static line => line is not (OutputTail.Heading or ViolationSections.DetailsHeading))
-            .Where(static line => !Separator().IsMatch(line)))
+        foreach (string line in message.ReplaceLineEndings("\n").Split('\n').Where(static line => !Separator().IsMatch(line)))
         {
             if (IsFrame(line))
             {
@@ -36,7 +35,7 @@ internal static partial class ViolationLines
             lines = [.. lines.Take(LinesMax - 1), $"… and {lines.Count - LinesMax + 1} more lines"];
         }
 
-        return [.. lines.Concat(LastWords(run, all)).Select(static line => StoryText.Printable(line, LineLengthMax))];
+        return [.. lines.Concat(LastWords(run)).Select(static line => StoryText.Printable(line, LineLengthMax))];
     }
 
     public static bool IsFrame(string line) => Frame().IsMatch(line);
@@ -50,19 +49,19 @@ internal static partial class ViolationLines
     }
 
     /// <summary>An exit code explains nothing, but the last lines of that program usually do.</summary>
-    private static IEnumerable<string> LastWords(RecordedRun run, string[] message)
+    private static IEnumerable<string> LastWords(RecordedRun run)
     {
-        if (message is [] || Exit().Match(message[0]) is not { Success: true } exit)
+        if (run.Violation is not { ExitCode: not null, Machine: { } machine } exit)
         {
             return [];
         }
 
-        string machine = exit.Groups[1].Value;
         IEnumerable<string> printed = run.Events.Count > 0
             ? run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation)
                 .Where(happened => happened.Kind == TraceKind.Output && happened.Machine == machine)
                 .Select(static happened => happened.Text ?? string.Empty)
-            : message.SkipWhile(static line => line != OutputTail.Heading).Select(line => line.Split($" {machine} | ", 2))
+            : exit.Sections.Where(static section => section.Kind == SectionKind.Output)
+                .SelectMany(static section => section.Text.Split('\n')).Select(line => line.Split($" {machine} | ", 2))
                 .Where(static parts => parts.Length == 2).Select(static parts => parts[1]);
         return printed.Where(static line => !IsFrame(line) && !Separator().IsMatch(line)).TakeLast(PrintedMax)
             .Select(line => $"{machine} printed: {line.Trim()}");
@@ -76,7 +75,4 @@ internal static partial class ViolationLines
 
     [GeneratedRegex(@"^\s*(--- End of .*)?$")]
     private static partial Regex Separator();
-
-    [GeneratedRegex(@"(\S+) ended with exit code")]
-    private static partial Regex Exit();
 }

@@ -13,10 +13,9 @@ internal static partial class ViolationTerms
     private const double CommonMin = 24;
     private const int StemLength = 4;
 
-    public static void Rate(IReadOnlyList<StoryItem> items, IReadOnlyList<string> violation)
+    public static void Rate(IReadOnlyList<StoryItem> items, string message, IReadOnlyList<string> ratedLines)
     {
-        string message = string.Join('\n', violation);
-        Dictionary<string, double> terms = TermsOf(violation);
+        Dictionary<string, double> terms = TermsOf(ratedLines);
         List<(StoryItem Item, string Term, double Share)> hits = [];
         foreach (StoryItem item in items)
         {
@@ -26,7 +25,7 @@ internal static partial class ViolationTerms
                 : item.Text.Replace(item.Source.Machine, null, StringComparison.Ordinal);
 
             // An answer often lists many values, whereas a request is about the ones that it names.
-            string[] asked = [.. Find(Boilerplate().Replace(text, " "))];
+            string[] asked = [.. Find(Quantity().Replace(text, " "))];
             hits.AddRange(asked.Select(term => (item, term, item.Source.Kind == TraceKind.Output ? 0.6 : 1)));
             hits.AddRange(Find((item as Exchange)?.Answer?.Text ?? string.Empty).Except(asked).Select(term => (item, term, 0.5)));
         }
@@ -55,7 +54,7 @@ internal static partial class ViolationTerms
         var terms = new Dictionary<string, double>(StringComparer.Ordinal);
         double next = 1;
         foreach (string token in violation.Where(static line => !ViolationLines.IsFrame(line))
-            .SelectMany(static line => TokensOf(Boilerplate().Replace(line, " "))))
+            .SelectMany(static line => TokensOf(Quantity().Replace(line, " "))))
         {
             if (token.Contains(' ', StringComparison.Ordinal))
             {
@@ -92,7 +91,7 @@ internal static partial class ViolationTerms
     [GeneratedRegex(@"(?<![\w$.])-?[0-9]+(\.[0-9]+)*(?!\w)|(?<!\$)\w+")]
     private static partial Regex Token();
 
-    [GeneratedRegex(
-        @"exit code [0-9]+|\b[0-9.]+ (virtual )?(s|ms|minutes|times|bytes?)\b|\(`--ignore.*?\)|the program of \S+ failed|^The run was .*")]
-    private static partial Regex Boilerplate();
+    // Such numbers identify nothing, whichever program has printed them.
+    [GeneratedRegex(@"exit code [0-9]+|\b[0-9.]+ (virtual )?(s|ms|minutes|times|bytes?)\b")]
+    private static partial Regex Quantity();
 }

@@ -45,7 +45,18 @@ public sealed class TestFailureTextTests
         var hang = new Violation(ViolationClass.Liveness, "hosted.hang", Waits, 0, TimeSpan.Zero);
 
         Assert.Equal(TestVerdict.Hung, TestFailureText.VerdictOf(hang));
-        Assert.Equal("no progress\na task waits\n   at Shop.CartTests.Adds", TestFailureText.Of(hang));
+        Assert.Equal("no progress\na task waits\n   at Shop.CartTests.Adds", ViolationText.Of(hang));
+    }
+
+    [Fact]
+    public void A_report_names_other_machines_but_neither_that_of_the_test_nor_options_of_host()
+    {
+        Violation hang = Violation.OfProgram(ViolationClass.Liveness, "hosted.hang", "test", "hangs").With(SectionKind.Hint, "`--ignore`");
+        ViolationSection[] waits = [new(SectionKind.Wait, "a task waits", "test"), new(SectionKind.Wait, "a thread waits", "db")];
+
+        Assert.Equal(
+            "The test hangs\n- a task waits\nOn db, a thread waits",
+            ViolationText.Of(hang with { Sections = [.. hang.Sections, .. waits] }));
     }
 
     [Fact]

@@ -88,6 +88,7 @@ public sealed class SoakHistoryTests
         static RunSummaryViolation FailureOf(string task) => new()
         {
             Class = ViolationClass.Unhandled, Name = "unhandled.IOException", Message = $"task {task} on m failed", Seed = 11, Runs = 1,
+            Detail = $"task {task}",
         };
     }
 

@@ -1,4 +1,4 @@
-namespace SimGraph.Simulation.Reports;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The operations of a history that contradict each other, so that the history is not linearizable.</summary>
 /// <param name="Operations">The smallest such set that was found, in the order of their calls. Exactly one is impossible.</param>

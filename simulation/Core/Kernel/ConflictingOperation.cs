@@ -1,4 +1,4 @@
-namespace SimGraph.Simulation.Reports;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>One operation of a <see cref="HistoryConflict"/>.</summary>
 /// <param name="Client">The name of its client, such as <c>client 2</c>. The operations of one client share a lane.</param>
