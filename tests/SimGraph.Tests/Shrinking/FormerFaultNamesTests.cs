@@ -12,6 +12,18 @@ namespace SimGraph.Tests.Shrinking;
 public sealed class FormerFaultNamesTests
 {
     [Fact]
+    public void The_kind_of_a_fault_can_be_compared_with_a_former_name()
+    {
+        var planned = new PlannedFault(TimeSpan.Zero, FaultKind.Isolate, FaultTarget.Leader, 0, TimeSpan.Zero, 0);
+        var restart = new DiscoveryFault(TimeSpan.Zero, DiscoveryFaultKind.Restart, 0, TimeSpan.Zero, 0);
+
+        Assert.True(planned.Kind == FaultKind.Isolate && FaultKind.Isolate == planned.Kind);
+        Assert.True(planned.Kind != FaultKind.Crash && FaultKind.Crash != planned.Kind);
+        Assert.True(restart.Kind == DiscoveryFaultKind.Restart && DiscoveryFaultKind.Restart == restart.Kind);
+        Assert.True(restart.Kind != DiscoveryFaultKind.Crash && DiscoveryFaultKind.Crash != restart.Kind);
+    }
+
+    [Fact]
     public void A_cluster_test_compiles_and_injects_its_faults()
     {
         var plan = new ClusterPlan
