@@ -109,9 +109,11 @@ public sealed class CauseSearchTests
     [Fact]
     public void A_variant_whose_method_was_inlined_is_the_same_failure()
     {
-        static Violation Thrown(string text, params string[] methods) => new(
-            ViolationClass.Unhandled, "unhandled.Exception", string.Join('\n', methods.Select(one => $"   at {one}()").Prepend(text)), 1,
-            default) { Detail = methods[0] };
+        static Violation Thrown(string text, params string[] methods) => new(ViolationClass.Unhandled, "unhandled.Exception", text)
+        {
+            Frames = [.. methods.Select(static method => new CodeFrame(method, Source: null))],
+            Detail = $"shop, {methods[0]}",
+        };
         Violation wanted = Thrown("order 17 twice", "Shop.Check", "Shop.Main");
 
         Assert.True(SameFailure.IsSame(Thrown("order 3 twice", "Shop.Main"), wanted));

@@ -8,7 +8,7 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
 {
     /// <summary>Even a new process inlines methods in a long run. The signature can then name their caller.</summary>
     public static bool IsSame(Violation variant, Violation wanted) => ViolationSignature.AreSame(variant, wanted)
-        || (PlaceOf(variant) == PlaceOf(wanted) && NamesMethod(wanted)
+        || (HeadOf(variant) == HeadOf(wanted) && NamesMethod(wanted)
             && MethodsOf(variant) is { Count: > 0 } methods && methods.IsProperSubsetOf(MethodsOf(wanted)));
 
     /// <summary>Returns the variant's outcome if it fails in the same way within the step limit; otherwise null.</summary>
@@ -34,11 +34,11 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
         }
     }
 
-    private static (ViolationClass, string, string?, string) PlaceOf(Violation violation) =>
-        (violation.Class, violation.Name, violation.ExceptionType, ViolationSignature.WithoutNumbers(violation.Machine ?? string.Empty));
+    private static (ViolationClass, string, string?, string) HeadOf(Violation violation) =>
+        (violation.Class, violation.Name, violation.ExceptionType, ViolationSignature.WithoutNumbers(violation.Message.Split('\n')[0]));
 
     private static bool NamesMethod(Violation violation) => CodeFrame.CulpritOf(violation.Frames) is { } culprit
-        && violation.Detail?.EndsWith(culprit.StableName, StringComparison.Ordinal) == true;
+        && violation.Detail?.EndsWith($", {culprit.StableName}", StringComparison.Ordinal) == true;
 
     private static HashSet<string> MethodsOf(Violation violation) =>
         [.. violation.Frames.Where(static frame => !frame.IsOfFramework).Select(static frame => frame.Method)];
