@@ -48,10 +48,18 @@ public sealed record HostedCase
         UntilBoundary = plan.Calendar.UntilBoundary,
     };
 
-    /// <exception cref="ArgumentException">A rate is out of range, or a fault names an unknown machine.</exception>
+    /// <exception cref="ArgumentException">A rate is out of range, or a fault is invalid or names an unknown machine.</exception>
     internal HostedPlan ApplyTo(HostedPlan plan)
     {
         Network.Validate();
+        foreach (HostedFault fault in Faults)
+        {
+            if (FaultValidation.ErrorOf(plan.System, fault) is { } error)
+            {
+                throw new ArgumentException($"{fault}: {error}");
+            }
+        }
+
         string[] known = [.. plan.System.Services.SelectMany(static service => SystemPlan.MachinesOf(service).Prepend(service.Name))];
         IEnumerable<string> named =
             Faults.SelectMany(static fault => fault.Machine.Split(HostedFault.Separator).Append(fault.Other).OfType<string>());

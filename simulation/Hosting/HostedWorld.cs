@@ -225,7 +225,7 @@ public sealed class HostedWorld
 
     /// <summary>Runs one case, whatever the <see cref="Profile"/> is, and returns what the programs printed.</summary>
     /// <exception cref="HostedViolationException">The run failed, for one of the reasons listed for <see cref="ExploreAsync"/>.</exception>
-    /// <exception cref="ArgumentException">A fault names a machine that does not exist.</exception>
+    /// <exception cref="ArgumentException">A fault is invalid, or names a machine that does not exist.</exception>
     public Task<string> ReplayAsync(HostedCase hostedCase, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(hostedCase);

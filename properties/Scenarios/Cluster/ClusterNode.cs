@@ -182,11 +182,10 @@ internal sealed class ClusterNode
 
     public bool DiskHangs => _diskHangsUntil > _world.Now;
 
-    public void HangDisk(TimeSpan time)
+    public void ExpectDiskHang(TimeSpan time)
     {
         TimeSpan until = _world.Now + time;
         _diskHangsUntil = until > _diskHangsUntil ? until : _diskHangsUntil;
-        Machine.Disk.StallFor(time);
     }
 
     /// <summary>Runs an inspection of the state inside the running process.</summary>

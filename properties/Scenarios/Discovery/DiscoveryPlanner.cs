@@ -70,24 +70,12 @@ public sealed class DiscoveryPlanner
     private List<DiscoveryFault> DrawScript(DiscoveryPlan plan)
     {
         FaultList supported = DiscoveryFault.Supported;
-        var kinds = supported.Kinds.Remove(MachineFaultKind.Starve)
-            .Where(kind => _faults.Enabled($"script.{supported.KeyOf(kind)}")).ToList();
-        var script = new List<DiscoveryFault>();
-        int pauseMax =
-            _profile switch { Profiles.Lite => 20_000, Profiles.Brutal => 3_000, _ => 2_000 + Draw("script.pause-max", 10_000) };
-        int durationMax = 200 + Draw("script.duration-max", 30_000);
-        double at = Draw("script.first", 5_000);
-        while (kinds.Count > 0 && at < plan.SafetyTime.TotalMilliseconds)
-        {
-            script.Add(new DiscoveryFault(
-                TimeSpan.FromMilliseconds(at),
-                kinds[Draw("script.kind", kinds.Count)],
-                Draw("script.node", plan.Nodes),
-                TimeSpan.FromMilliseconds(Draw("script.duration", durationMax)),
-                Draw("script.amount", 200_000) - 100_000));
-            at += Draw("script.pause", pauseMax);
-        }
-
+        List<DiscoveryFault> script = _faults.OfScript(
+            supported.Kinds.Remove(MachineFaultKind.Starve), supported.KeyOf,
+            new(First: 0..5_000, PauseMax: 2_000..12_000, DurationMax: 200..30_200) { LitePauseMax = 20_000, BrutalPauseMax = 3_000 },
+            plan.SafetyTime,
+            (at, kind, duration) =>
+                new DiscoveryFault(at, kind, Draw("script.node", plan.Nodes), duration(), Draw("script.amount", 200_000) - 100_000));
         IEnumerable<DiscoveryFault> starvations = _faults.OfStarvation(plan.SafetyTime, plan.Nodes)
             .Select(static fault => new DiscoveryFault(fault.At, fault.Kind, fault.Machine, fault.Duration, fault.Other));
         return [.. script.Concat(starvations).OrderBy(static fault => fault.At)];

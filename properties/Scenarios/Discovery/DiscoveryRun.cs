@@ -137,7 +137,7 @@ internal sealed class DiscoveryRun : PhasedRun
             DiscoveryFault.Supported.Report(Machines[fault.Node], fault.Kind, fault.Duration, fault);
             if (ofLinks)
             {
-                // Link faults must not overlap, because healing a link ends every cut of it.
+                // Link faults must not overlap, because the truth records one cut for each link.
                 await _player.PlayAsync(fault, cancellationToken);
             }
             else

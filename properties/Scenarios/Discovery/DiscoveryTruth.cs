@@ -1,6 +1,5 @@
 using SimGraph.Cluster.Discovery;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Discovery;
 
@@ -34,16 +33,14 @@ internal sealed class DiscoveryTruth(World world)
     public DiscoveryProcess? Find(MemberRecord record) => _processes.FindLast(process => process.Record.IsSameProcess(record));
 
     /// <summary>Cuts a link. A cut in one direction counts for both machines, because an exchange needs both directions.</summary>
-    public void Cut(Machine first, Machine second, PartitionDirection direction = PartitionDirection.Both)
+    public void Cut(Machine first, Machine second)
     {
-        world.Network.Partition(first, second, direction);
         _cuts.TryAdd((first.Index, second.Index), ReadClocks());
         _cuts.TryAdd((second.Index, first.Index), ReadClocks());
     }
 
     public void Heal(Machine first, Machine second)
     {
-        world.Network.Heal(first, second);
         _cuts.Remove((first.Index, second.Index));
         _cuts.Remove((second.Index, first.Index));
     }

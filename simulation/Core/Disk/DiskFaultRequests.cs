@@ -28,7 +28,9 @@ internal sealed class DiskFaultRequests(int kinds)
 
     internal void SetAlways(DiskFaultKind kind) => _always[(int)kind] = true;
 
-    internal void Clear(DiskFaultKind kind) => (_next[(int)kind], _at[(int)kind], _always[(int)kind]) = (0, 0, false);
+    internal void ClearAlways(DiskFaultKind kind) => _always[(int)kind] = false;
+
+    internal void ClearNext(DiskFaultKind kind) => _next[(int)kind] = 0;
 
     /// <summary>Cancels all pending requests.</summary>
     internal void Clear()

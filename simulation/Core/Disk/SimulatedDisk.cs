@@ -207,7 +207,9 @@ public sealed partial class SimulatedDisk : MachineDevice
         return bytes;
     }
 
-    internal void StopFailing(DiskFaultKind kind) => _requests.Clear(kind);
+    internal void StopFailing(DiskFaultKind kind) => _requests.ClearAlways(kind);
+
+    internal void CancelNext(DiskFaultKind kind) => _requests.ClearNext(kind);
 
     /// <summary>Ends all stalls early. Unlike <see cref="Heal"/>, this also completes the calls that are stalled already.</summary>
     internal void EndStalls() => _stalls.End(_inFlight.InOrder(), _world.Scheduler);

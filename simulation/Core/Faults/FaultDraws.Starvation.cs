@@ -86,6 +86,4 @@ public sealed partial class FaultDraws
 
     private int Amount(string name, StarvationTarget target) =>
         (int)target + (Enum.GetValues<StarvationTarget>().Length * draw(name, TaskKindsMax));
-
-    private T Pick<T>(string name, ImmutableArray<T> values) => values[draw(name, values.Length)];
 }

@@ -147,29 +147,8 @@ public sealed partial class FaultDraws(string profile, Func<string, int, int> dr
     public IReadOnlyList<MachineFault> OfMachines(TimeSpan during, int machines) =>
         [.. OfScriptKinds(during, machines).Concat(OfStarvation(during, machines)).OrderBy(static fault => fault.At)];
 
-    private List<MachineFault> OfScriptKinds(TimeSpan during, int machines)
-    {
-        var kinds = ScriptKinds.Where(kind => Enabled($"script.{kind}")).ToList();
-        var script = new List<MachineFault>();
-        if (kinds.Count == 0)
-        {
-            return script;
-        }
-
-        int pauseMax = profile switch { Profiles.Lite => 8_000, Profiles.Brutal => 1_500, _ => 500 + draw("script.pause-max", 5_000) };
-        int durationMax = 100 + draw("script.duration-max", 15_000);
-        double at = 200 + draw("script.first", 2_000);
-        while (at < during.TotalMilliseconds)
-        {
-            script.Add(new MachineFault(
-                TimeSpan.FromMilliseconds(at),
-                kinds[draw("script.kind", kinds.Count)],
-                draw("script.machine", machines),
-                draw("script.other", machines),
-                TimeSpan.FromMilliseconds(draw("script.duration", durationMax))));
-            at += 1 + draw("script.pause", pauseMax);
-        }
-
-        return script;
-    }
+    private List<MachineFault> OfScriptKinds(TimeSpan during, int machines) => OfScript(
+        ScriptKinds, static kind => kind.ToString(),
+        new(First: 200..2_200, PauseMax: 500..5_500, DurationMax: 100..15_100) { PauseMin = 1 }, during,
+        (at, kind, duration) => new MachineFault(at, kind, draw("script.machine", machines), draw("script.other", machines), duration()));
 }

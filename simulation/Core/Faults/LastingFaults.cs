@@ -45,7 +45,7 @@ public sealed record LastingFaults
         for (int turn = 0; ; turn = (turn + 1) % Kinds.Count)
         {
             TimeSpan duration = Kinds[turn] is Clog or DiskStall or Starve && planned > DelayMax ? DelayMax : planned;
-            var fault = new InjectedFault(Kinds[turn], machine, peer, duration, Argument);
+            Fault fault = player.Translate(Kinds[turn], machine, duration, Argument, peer);
             await Join.AllAsync([player.PlayAsync(fault, cancellationToken), clock.DelayAsync(duration, cancellationToken)]);
             await clock.DelayAsync(Interval, cancellationToken);
         }

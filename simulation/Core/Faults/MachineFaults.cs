@@ -3,7 +3,6 @@
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
@@ -29,6 +28,8 @@ public sealed class MachineFaults(
     /// </summary>
     public IReadOnlyList<MachineFaultKind>? SweptKinds { get; init; }
 
+    private MachineFaultPlayer Player => field ??= new(world, harness.Clock, () => run.Machines, stopLimit, run.Boot);
+
     /// <summary>Starts the script. Its times are relative to this call.</summary>
     public void Start()
     {
@@ -47,12 +48,12 @@ public sealed class MachineFaults(
         .Where(hit => run.Machines.Count == 1 || hit.Distinct().Count() > 1).Select(static hit => hit.Key)
         .Concat(Triggers.Where(static fault => fault.Machine == 0).Select(static fault => fault.Kind));
 
-    private async Task PlayAsync(MachineFault fault, CancellationToken cancellationToken)
-    {
-        await harness.Clock.DelayAsync(fault.At, cancellationToken);
-        Machine machine = run.Machines[fault.Machine % run.Machines.Count];
-        await PlayAsync(fault.Kind, machine, fault.Other, fault.Duration, fault.Task, cancellationToken);
-    }
+    // A scenario may add machines until the time of the fault.
+    private Task<bool> PlayAsync(MachineFault fault, CancellationToken token) =>
+        new FaultTrigger([world.Harness]) { From = fault.At }.PlayAsync(
+            harness.Clock,
+            _ => PlayAsync(fault.Kind, run.Machines[fault.Machine % run.Machines.Count], fault.Other, fault.Duration, fault.Task, token),
+            token);
 
     private async Task PlayAsync(
         MachineFaultKind kind, Machine machine, int other, TimeSpan duration, string? task, CancellationToken cancellationToken)
@@ -66,9 +67,8 @@ public sealed class MachineFaults(
         {
             bool keepsDisk = kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
             Machine peer = run.Machines[Math.Abs(other % run.Machines.Count)];
-            var player = new MachineFaultPlayer(world, harness.Clock, run.Machines, stopLimit, run.Boot);
-            await player.PlayAsync(
-                new(keepsDisk ? MachineFaultKind.Crash : kind, machine, peer, duration, other) { Task = task }, cancellationToken);
+            Fault fault = Player.Translate(keepsDisk ? MachineFaultKind.Crash : kind, machine, duration, other, peer);
+            await Player.PlayAsync(fault with { Task = task }, cancellationToken);
         }
         finally
         {

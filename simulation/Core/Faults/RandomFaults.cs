@@ -8,6 +8,8 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Random machine faults, for scenarios without their own plan.</summary>
 public static class RandomFaults
 {
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+
     /// <summary>
     /// For the given time, the machines repeatedly crash, lose power, stop, pause or are cut off at random moments, and restart from their
     /// disks. Then everything heals: the network has no more faults, and all the machines are running.
@@ -21,11 +23,15 @@ public static class RandomFaults
         ArgumentNullException.ThrowIfNull(world);
         ArgumentNullException.ThrowIfNull(harness);
         ArgumentNullException.ThrowIfNull(machines);
+        var player = new MachineFaultPlayer(world, harness.Clock, () => machines, StopTimeout, static ended => ended.Restart());
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
             foreach (Machine machine in machines)
             {
-                faults.Run(machine.Name, new RandomMachineFaults(machine, harness.Clock).RunAsync);
+                var random = new RandomMachineFaults(machine, "machine.fault");
+                var trigger = new FaultTrigger([machine]) { NextPause = () => random.DrawTime(RandomMachineFaults.PauseMax) };
+                Fault Draw() => new(random.DrawKind(), [machine], random.DrawTime(RandomMachineFaults.DurationMax));
+                faults.Run(machine.Name, token => trigger.PlayAsync(harness.Clock, _ => player.PlayAsync(Draw(), token), token));
             }
 
             await harness.Clock.DelayAsync(duration, CancellationToken.None);

@@ -1,34 +1,16 @@
-using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>
-/// Repeatedly injects faults into one machine, which restarts from its disk. The run's choices decide the kind and time of each fault.
-/// </summary>
-internal sealed class RandomMachineFaults
+/// <summary>Draws the kinds and times of a machine's recurring faults during the run.</summary>
+/// <param name="machine">The machine.</param>
+/// <param name="site">Names the choices. Recordings depend on it.</param>
+internal sealed class RandomMachineFaults(Machine machine, string site)
 {
-    private const uint UptimeMillisecondsMax = 10_000;
-    private const uint DowntimeMillisecondsMax = 3_000;
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(10);
 
-    private readonly Machine _machine;
-    private readonly TimeProvider _clock;
-    private readonly MachineFaultPlayer _player;
-    private readonly ChoiceSite _kind;
-    private readonly ChoiceSite _time;
-
-    /// <param name="machine">The machine, which must already be booted.</param>
-    /// <param name="clock">A clock that faults do not affect.</param>
-    public RandomMachineFaults(Machine machine, TimeProvider clock)
-    {
-        _machine = machine;
-        _clock = clock;
-        _player = new MachineFaultPlayer(machine.World, clock, [machine], StopTimeout, static ended => ended.Restart());
-        _kind = machine.World.Site("machine.fault");
-        _time = machine.World.Site("machine.fault.time");
-    }
+    /// <summary>A client that retries for a few seconds outlasts it.</summary>
+    public static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
 
     /// <summary>The ways in which a machine fails. Seeds depend on their order.</summary>
     public static IReadOnlyList<MachineFaultKind> Kinds { get; } =
@@ -36,17 +18,10 @@ internal sealed class RandomMachineFaults
         MachineFaultKind.Crash, MachineFaultKind.PowerLoss, MachineFaultKind.Stop, MachineFaultKind.Pause, MachineFaultKind.CutOff,
     ];
 
-    /// <summary>Runs until cancelled. A machine that is off at that moment stays off.</summary>
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await _clock.DelayAsync(DrawTime(UptimeMillisecondsMax), cancellationToken);
-            MachineFaultKind kind = Kinds[(int)_machine.World.Choose(_kind, _machine, (uint)Kinds.Count)];
-            await _player.PlayAsync(new(kind, _machine, _machine, DrawTime(DowntimeMillisecondsMax)), cancellationToken);
-        }
-    }
+    public MachineFaultKind DrawKind() => Kinds[(int)Choose(site, (uint)Kinds.Count)];
 
-    private TimeSpan DrawTime(uint longestMilliseconds) =>
-        TimeSpan.FromMilliseconds(1 + _machine.World.Choose(_time, _machine, longestMilliseconds));
+    public TimeSpan DrawTime(TimeSpan max) =>
+        TimeSpan.FromMilliseconds(1 + Choose($"{site}.time", (uint)Math.Max(1, max.TotalMilliseconds)));
+
+    private uint Choose(string name, uint bound) => machine.World.Choose(machine.World.Site(name), machine, bound);
 }

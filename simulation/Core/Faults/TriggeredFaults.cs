@@ -1,5 +1,4 @@
 using SimGraph.Runtime.Tasks;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -53,15 +52,8 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
             }
 
             world.Trace.Triggers.Expect(fault.Event);
-            scope.Run($"trigger-{keyOf(fault.Kind)}", async token =>
-            {
-                int skip = fault.Skip;
-                if (await clock.TryDelayAsync(fault.From, token)
-                    && await world.Trace.Triggers.TryWhenAsync(fault.Event, () => skip-- == 0, watched, token) is { } machine)
-                {
-                    await InjectAsync(machine, token);
-                }
-            });
+            var trigger = new FaultTrigger(watched) { From = fault.From, Event = fault.Event, Skip = fault.Skip };
+            scope.Run($"trigger-{keyOf(fault.Kind)}", token => trigger.PlayAsync(clock, machine => InjectAsync(machine, token), token));
 
             Task InjectAsync(Machine machine, CancellationToken token)
             {

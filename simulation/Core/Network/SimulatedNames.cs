@@ -48,6 +48,11 @@ public sealed class SimulatedNames
     public void Heal()
     {
         IsFailing = false;
+        EndStall();
+    }
+
+    internal void EndStall()
+    {
         if (Latency == Timeout.InfiniteTimeSpan)
         {
             Latency = UsualLatency;

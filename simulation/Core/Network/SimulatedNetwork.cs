@@ -112,11 +112,7 @@ public sealed class SimulatedNetwork : MachineDevice
     public void ResetConnections(Machine machine)
     {
         ArgumentNullException.ThrowIfNull(machine);
-        Faults.Count(NetworkFault.Reset, machine);
-        foreach (SimulatedConnection end in HostOf(machine).SnapshotEnds())
-        {
-            end.WasReset("the connection was reset");
-        }
+        ResetConnections(machine, sparesLocal: false);
     }
 
     /// <summary>Ends every partition, clog and slow phase. Random faults continue: see <see cref="FaultOptions"/>.</summary>
@@ -136,6 +132,18 @@ public sealed class SimulatedNetwork : MachineDevice
             link.Clog(0, 0);
             link.Slow(0, 0);
             link.SetCut(cut: false);
+        }
+    }
+
+    internal void ResetConnections(Machine machine, bool sparesLocal)
+    {
+        Faults.Count(NetworkFault.Reset, machine);
+        foreach (SimulatedConnection end in HostOf(machine).SnapshotEnds())
+        {
+            if (!sparesLocal || end.RemoteAddress.Host != machine.Name)
+            {
+                end.WasReset("the connection was reset");
+            }
         }
     }
 
@@ -254,7 +262,7 @@ public sealed class SimulatedNetwork : MachineDevice
         return null;
     }
 
-    private NetworkLink LinkBetween(Machine from, Machine to)
+    internal NetworkLink LinkBetween(Machine from, Machine to)
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);

@@ -85,7 +85,7 @@ public abstract class PhasedRun : IFaultyMachines
     }
 
     /// <summary>Creates the player of lasting faults. A scenario whose checkers must know of faults has its own.</summary>
-    internal virtual MachineFaultPlayer CreatePlayer() => new(World, Harness.Clock, Machines, Times.Stop, Boot);
+    internal virtual MachineFaultPlayer CreatePlayer() => new(World, Harness.Clock, () => Machines, Times.Stop, Boot);
 
     /// <summary>Boots the machines and starts the fault tasks, which are cancelled when the phase ends.</summary>
     protected abstract void Start(TaskScope faults);

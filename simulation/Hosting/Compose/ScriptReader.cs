@@ -90,10 +90,11 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
     {
         if ((after["request"] ?? after["answer"] ?? after["message"]) is { } message)
         {
-            AllowOnly(after, $"with '{message.Key}'", message.Key, "from", "to");
+            AllowOnly(after, $"with '{message.Key}'", message.Key, "from", "to", "containing");
             return new HostedEvent(message.Key, Machine(after["from"] ?? throw after.Error($"'{message.Key}' needs its sender in 'from'")))
             {
                 To = after["to"] is { } receiver ? Machine(receiver) : null,
+                Containing = after["containing"]?.AsText(),
                 Number = message.AsNumber(1),
             };
         }

@@ -12,6 +12,9 @@ public sealed record HostedEvent(string Name, string Service)
     /// <summary>The receiver of a request or answer; null for any.</summary>
     public string? To { get; init; }
 
+    /// <summary>If set, only the requests with this text in the first 512 bytes of their first write count, or their answers.</summary>
+    public string? Containing { get; init; }
+
     /// <summary>Which occurrence counts, from 1. Counting begins when the step has waited for its time.</summary>
     public int Number { get; init; } = 1;
 }

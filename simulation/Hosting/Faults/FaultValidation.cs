@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Faults;
@@ -32,6 +33,26 @@ internal static class FaultValidation
         }
     }
 
+    /// <summary>Returns the problem of a fault that a user has written, or null.</summary>
+    public static string? ErrorOf(HostedSystem system, HostedFault fault) => fault switch
+    {
+        { Kind: { } kind } when kind is Clone or Starve || !Enum.IsDefined(kind) => ErrorOf(kind),
+        { Kind: Upgrade } when system.Rules.ListsMachines => "the fault upgrade is not supported for added machines, which have one build",
+        { Skip: < 0 } => "it skips a negative number of events",
+        { Duration.Ticks: < 0 } => "its duration is negative",
+        { Event: "" } => "its event needs a name",
+        _ => ErrorOfContaining(fault.Event, fault.Containing),
+    };
+
+    private static string? ErrorOfContaining(string? name, string? text) => text switch
+    {
+        null => null,
+        _ when name is null || !ConnectionTurns.IsEvent(name) => "only a request, an answer and a message can contain a text",
+        _ when Encoding.UTF8.GetByteCount(text) is 0 or > ConnectionTurns.HeadBytes =>
+            $"the text that a request contains must have 1 to {ConnectionTurns.HeadBytes} bytes",
+        _ => null,
+    };
+
     /// <summary>Returns the service with this name, or with a replica of this name.</summary>
     private static HostedService? Find(HostedSystem system, string name) =>
         system.Services.FirstOrDefault(service => service.Name == name || SystemPlan.MachinesOf(service).Contains(name));
@@ -57,7 +78,7 @@ internal static class FaultValidation
         { After.Number: < 1 } => "events are counted from 1",
         { After: { To: not null } after } when !ConnectionTurns.IsEvent(after.Name) =>
             $"the event '{after.Name}' has no receiver; only request, answer and message have one",
-        _ => null,
+        _ => ErrorOfContaining(step.After?.Name, step.After?.Containing),
     };
 
     private static string? ErrorOfAction(HostedSystem system, HostedStep step) => step switch

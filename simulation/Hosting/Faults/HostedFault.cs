@@ -10,16 +10,15 @@ namespace SimGraph.Hosting.Faults;
 /// The name of the affected machine. In a system, it can also name a service, whose replica with the event is affected, or several machines
 /// that form one side of a split.
 /// </param>
-/// <param name="Duration">How long the fault lasts.</param>
+/// <param name="Duration">
+/// How long the fault lasts. A clock is right again afterwards. Overlapping faults do not end each other.
+/// </param>
 public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpan Duration)
 {
     /// <summary>Separates the names in <see cref="Machine"/>.</summary>
     internal const char Separator = ',';
 
-    /// <summary>The longest duration of a drawn fault. A client that retries for a few seconds outlasts it.</summary>
-    internal static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
-
-    /// <summary>The time before which the fault does not begin and events do not count, from the start of the last machine.</summary>
+    /// <summary>The time before which the fault does not begin and events do not count, from the start of the workload.</summary>
     public TimeSpan From { get; init; }
 
     /// <summary>The triggering event as the event log prints it, such as <c>flush</c>; null if only time triggers the fault.</summary>
@@ -28,10 +27,15 @@ public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpa
     /// <summary>The number of occurrences of <see cref="Event"/> to ignore first.</summary>
     public int Skip { get; init; }
 
-    /// <summary>The name of the machine at the other end of a link.</summary>
+    /// <summary>Like <see cref="HostedEvent.Containing"/>.</summary>
+    public string? Containing { get; init; }
+
+    /// <summary>The other end of a link; for other kinds, the receiver of the request or answer. Null for all machines.</summary>
     public string? Other { get; init; }
 
-    /// <summary>The amount of a kind that has one.</summary>
+    /// <summary>
+    /// Like <see cref="HostedStep.Amount"/>. A one-way cut blocks what the machine sends, or what it receives if this is positive.
+    /// </summary>
     public int Amount { get; init; }
 
     /// <summary>
@@ -42,8 +46,8 @@ public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpa
     public TimeSpan PauseMax { get; init; }
 
     /// <summary>Returns a fault that makes a machine fail in any way, again and again.</summary>
-    internal static HostedFault Recurring(string machine, int pauseSecondsMax = 10) =>
-        new(Kind: null, machine, DurationMax) { PauseMax = TimeSpan.FromSeconds(pauseSecondsMax) };
+    internal static HostedFault Recurring(string machine, double pauseFactor = 1) =>
+        new(Kind: null, machine, RandomMachineFaults.DurationMax) { PauseMax = RandomMachineFaults.PauseMax * pauseFactor };
 
     /// <summary>Describes the fault as the event log does.</summary>
     public override string ToString() => string.Concat(
@@ -53,6 +57,7 @@ public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpa
         Other is null ? null : $" and {Other}",
         Clause(PauseMax > TimeSpan.Zero ? "for up to" : "for", Duration),
         Event is null ? null : string.Create(CultureInfo.InvariantCulture, $" at '{Event}' number {Skip + 1}"),
+        Containing is null ? null : $" containing '{Containing}'",
         Clause("after", From),
         Clause("again and again, with pauses of up to", PauseMax));
 

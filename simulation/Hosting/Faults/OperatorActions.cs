@@ -30,11 +30,12 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
     };
 
     /// <summary>Upgrades one replica after the other. An upgrade that has begun is completed, even after the faults have ended.</summary>
-    /// <param name="step">The step.</param>
+    /// <param name="source">A <see cref="HostedStep"/> or a <see cref="HostedFault"/>.</param>
     /// <param name="targets">The replicas.</param>
     /// <param name="pause">Waits between two replicas.</param>
-    public async Task UpgradeAsync(HostedStep step, IReadOnlyList<Machine> targets, Func<Task> pause)
+    public async Task UpgradeAsync(object source, IReadOnlyList<Machine> targets, Func<Task> pause)
     {
+        var step = source as HostedStep;
         foreach (Machine machine in targets)
         {
             if (machine != targets[0])
@@ -43,12 +44,12 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
             }
 
             Replica replica = machines.ReplicaOf(machine);
-            SystemFaults.Report(step, MachineFaultKind.Upgrade, machine);
+            SystemFaults.Report(source, MachineFaultKind.Upgrade, machine);
             Action release = machines.HoldOff(machine);
             await faults.StopOrKillAsync(machine);
-            machines.Replace(machine, step.Program ?? replica.Service.Upgrade);
+            machines.Replace(machine, step?.Program ?? replica.Service.Upgrade);
             release();
-            await machines.WaitUntilHealthyAsync(machine, step.Duration, CancellationToken.None);
+            await machines.WaitUntilHealthyAsync(machine, step?.Duration, CancellationToken.None);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Faults;
 
@@ -21,5 +22,6 @@ internal static class StepText
 
     public static string Of(HostedEvent awaited) => string.Create(
         CultureInfo.InvariantCulture,
-        $"'{awaited.Name}' number {awaited.Number} of {awaited.Service}{(awaited.To is null ? null : $" to {awaited.To}")}");
+        $"'{awaited.Name}' number {awaited.Number} of {awaited.Service}{(awaited.To is null ? null : $" to {awaited.To}")}")
+        + (awaited.Containing is null ? null : $" containing '{awaited.Containing}'");
 }

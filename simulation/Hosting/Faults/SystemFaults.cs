@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Systems;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -8,17 +7,17 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Hosting.Faults;
 
-/// <summary>Injects the faults of a system's steps, and ends each after its duration or when it is healed.</summary>
-internal sealed class SystemFaults(HostedSystem system, World world, TimeProvider clock, SystemMachines machines, SystemCallFaults calls)
+/// <summary>Connects faults to the supervision of a system, and adds the effects that only hosted programs have.</summary>
+internal sealed class SystemFaults(World world, TimeProvider clock, SystemMachines machines, SystemCallFaults calls)
+    : FaultPlayer(world, clock)
 {
-    private readonly FaultEffects _effects = new(world, calls);
-    private readonly List<ActiveFault> _active = [];
-
-    /// <summary>Adds a fault to the counts and the event log.</summary>
-    public static void Report(HostedStep step, MachineFaultKind kind, Machine machine)
+    /// <summary>Adds a <see cref="HostedStep"/> or a <see cref="HostedFault"/> to the counts and the event log.</summary>
+    public static void Report(object source, MachineFaultKind kind, Machine machine)
     {
         machine.World.CountFault(FaultKinds.NameOf(kind));
-        machine.World.Trace.Emit(TraceKind.Fault, machine, (long)kind, text: machine.World.Trace.IsRecording ? StepText.Of(step) : null);
+        machine.World.Trace.Emit(TraceKind.Fault, machine, (long)kind, text: machine.World.Trace.IsRecording ? Describe() : null);
+
+        string Describe() => source is HostedStep step ? StepText.Of(step) : $"{source}";
     }
 
     /// <summary>
@@ -29,14 +28,14 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
     {
         TimeSpan timeout = machines.ServiceOf(machine).StopTimeout;
         bool isServer = machines.ReplicaOf(machine).Server is not null;
-        if (!system.Rules.HasContainers && !isServer)
+        if (!machines.System.Rules.HasContainers && !isServer)
         {
             await SystemMachines.StopProcessAsync(machine, timeout);
             return;
         }
 
         Incarnation? process = machine.Process;
-        await using ITimer timer = clock.CreateTimer(_ => Kill(), null, timeout, Timeout.InfiniteTimeSpan);
+        await using ITimer timer = Clock.CreateTimer(_ => Kill(), null, timeout, Timeout.InfiniteTimeSpan);
         await SystemMachines.StopProcessAsync(machine, timeout + TimeSpan.FromMinutes(1));
 
         void Kill()
@@ -50,86 +49,49 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         }
     }
 
-    /// <summary>Returns when the fault has ended, or when it has begun if it has no duration.</summary>
-    /// <param name="step">A step with a fault.</param>
-    /// <param name="targets">The affected machines.</param>
-    /// <param name="isScripted">Whether a script's healing may end the fault.</param>
-    /// <param name="cancellationToken">Ends the wait. The caller then heals the fault.</param>
-    public async Task InjectAsync(HostedStep step, IReadOnlyList<Machine> targets, bool isScripted, CancellationToken cancellationToken)
-    {
-        MachineFaultKind kind = step.Fault!.Value;
-        List<ActiveFault> begun = [];
-        foreach (Machine machine in targets)
-        {
-            Report(step, kind, machine);
-            Action end = FaultKinds.EndsProcess(kind) ? BeginOutage(step, kind, machine)
-                : FaultKinds.HasOtherSide(kind) || kind == CutFromPeers
-                    ? _effects.BeginLinks(kind, machine, OthersOf(step, targets), step.Amount)
-                : _effects.Begin(kind, machine, step.Amount);
-            begun.Add(new ActiveFault(kind, machine, isScripted, end));
-        }
-
-        _active.AddRange(begun);
-        if (kind == Stop)
-        {
-            await Task.WhenAll(targets.Select(StopAsync));
-        }
-
-        if (step.Duration is { } duration)
-        {
-            await clock.DelayAsync(duration, cancellationToken);
-            End(begun.Contains);
-        }
-    }
-
-    /// <summary>Ends the scripted faults whose kind and machine match.</summary>
+    /// <summary>Ends the faults of scripts whose kind and machine match.</summary>
     public void HealScripted(Func<MachineFaultKind, Machine, bool> matches) =>
-        End(fault => fault.IsScripted && matches(fault.Kind, fault.Machine));
+        Heal((fault, machine) => fault.Source is HostedStep && matches(fault.Kind, machine));
 
-    public void HealAll() => End(static _ => true);
-
-    private void End(Predicate<ActiveFault> matches)
+    protected override Action Begin(Fault fault, Machine machine)
     {
-        List<ActiveFault> ended = _active.FindAll(matches);
-        _active.RemoveAll(matches);
-        ended.ForEach(static fault => fault.End());
-    }
-
-    private IEnumerable<Machine> OthersOf(HostedStep step, IReadOnlyList<Machine> targets) =>
-        step.Others.Count > 0 ? step.Others.SelectMany(machines.Of).Distinct()
-        : machines.All.Except(targets).Where(other => machines.ServiceOf(other).Name is var name && name != system.Check
-            && (step.Fault != CutFromPeers || name != system.Workload));
-
-    private Action BeginOutage(HostedStep step, MachineFaultKind kind, Machine machine)
-    {
-        switch (kind)
+        if (fault.Source is { } source)
         {
-            case StorageOutage:
-                return (Action)machine.PowerLoss + _effects.Begin(kind, machine, amount: 0) + (() => machines.Recover(machine));
-            case StartTwice when machine.IsOn:
-                // Damage to the files shows only when the first process reads them again.
-                return (Action)machines.StartCopy(machine).Crash + machine.Crash + (() => machines.Recover(machine));
-            case StartTwice:
-                return static () => { };
-            case Crash:
-                machine.Crash();
-                break;
-            case PowerLoss or PowerLossOfAll:
-                machine.PowerLoss();
-                break;
-            case Wipe:
-                machine.PowerLoss();
-                machine.Wipe();
-                break;
+            Report(source, fault.Kind, machine);
         }
 
+        if (fault.Kind == Wipe)
+        {
+            machine.PowerLoss();
+        }
+
+        return fault.Kind switch
+        {
+            StartTwice when !machine.IsOn => FaultEffects.Nothing,
+
+            // Damage to the files shows only when the first process reads them again.
+            StartTwice => (Action)machines.StartCopy(machine).Crash + machine.Crash + (() => machines.Recover(machine)),
+            ResetConnections => ResetRemoteConnections(machine),
+            StatError => FailCalls(machine, SystemCallFault.StatError),
+            DnsFailure => FailCalls(machine, SystemCallFault.DnsFailure),
+            DnsStall => FailCalls(machine, SystemCallFault.DnsStall),
+            DeadAddress => FailCalls(machine, SystemCallFault.DeadAddress),
+            OutputStall => FailCalls(machine, SystemCallFault.OutputStall),
+            _ => base.Begin(fault, machine),
+        };
+    }
+
+    protected override Action HoldOff(Fault fault, Machine machine)
+    {
         Replica replica = machines.ReplicaOf(machine);
-        replica.ShouldRun |= !system.Rules.HasContainers && replica.Exit is not null;
-        replica.ShouldRun &= step.Duration is not null || !replica.Service.StartsOnDemand;
+        replica.ShouldRun |= !machines.System.Rules.HasContainers && replica.Exit is not null;
+
+        // A script that ends its own service without a duration leaves it off.
+        replica.ShouldRun &= !(replica.Service.StartsOnDemand && fault.Duration is null && FaultKinds.KeepsOff(fault.Kind));
         return machines.HoldOff(machine);
     }
 
-    private async Task StopAsync(Machine machine)
+    protected override async Task StopAsync(Machine machine)
     {
         await StopOrKillAsync(machine);
 
@@ -137,5 +99,16 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         machines.Recover(machine);
     }
 
-    private sealed record ActiveFault(MachineFaultKind Kind, Machine Machine, bool IsScripted, Action End);
+    // No firewall stands between the sockets of one machine. Libraries such as NetMQ connect their own threads through them.
+    private Action ResetRemoteConnections(Machine machine)
+    {
+        World.Network.ResetConnections(machine, sparesLocal: true);
+        return FaultEffects.Nothing;
+    }
+
+    private Action FailCalls(Machine machine, SystemCallFault fault)
+    {
+        calls.Inject(machine, fault);
+        return () => calls.End(machine, fault);
+    }
 }

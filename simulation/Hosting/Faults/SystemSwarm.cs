@@ -1,5 +1,5 @@
-// A run has few faults, so that its failures shrink quickly. Without a fault time, the length of the workload is unknown, so faults wait
-// for the nth event of a service: each factor of eight in that length adds one to three faults.
+// Without a fault time, the length of the workload is unknown. So faults wait for the nth event of a service, and n is spread evenly over
+// the orders of magnitude.
 
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
@@ -21,27 +21,12 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
 {
     private const int RunsPerQuietRun = 8;
     private const int MutePartsPerMillionMax = 20_000;
-    private const int Bands = 5;
-    private const int OctavesPerBand = 3;
     private const int UpgradeEventsMax = 32;
     private const int UpgradePauseMillisecondsMin = 500;
     private const int UpgradePauseMillisecondsMax = 60_000;
     private const int FaultSecondsPerBand = 4;
 
-    private static readonly TimeSpan DefaultOutageMax = TimeSpan.FromMinutes(2);
-
-    // The weights favor the faults that protocols between services get wrong most often.
-    private static readonly Family[] Families =
-    [
-        new("lost-answers", 4, [LoseInFlight]),
-        new("ends", 6, [Crash, PowerLoss, Stop, PowerLossOfAll, Wipe, StartTwice]),
-        new("links", 4, [Partition, OneWayCut, Split, CutOff, CutFromPeers, Clog, Slow, ResetConnections]),
-        new("pauses", 1, [Pause, Suspend, OutputStall]),
-        new("names", 1, [DnsFailure, DnsStall, DeadAddress]),
-        new("disks", 3, [DiskStall, DiskFull, ReadError, WriteError, FailedFlush, FailingDevice, StorageOutage, StatError]),
-        new("clocks", 1, [ClockJump, ClockDrift]),
-    ];
-
+    private readonly SwarmTable _table = plan.System.Rules.HasShortFaults ? SwarmTable.OfShortFaults : SwarmTable.OfServices;
     private readonly HostedSystem _system = plan.System;
     private readonly FaultDraws _draws = new(profile, choices.Draw);
 
@@ -57,11 +42,11 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
     public HostedPlan Draw()
     {
         IReadOnlyList<HostedFault> given = plan.Faults;
-        if (_system.Rules.HasShortFaults)
+        if (_table.HasRecurringFaults && profile != Profiles.Swarm)
         {
-            return profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : plan with
+            return plan with
             {
-                Faults = [.. given, .. plan.Unreliable.Select(static machine => HostedFault.Recurring(machine))],
+                Faults = [.. given, .. plan.Unreliable.Distinct().Select(static machine => HostedFault.Recurring(machine))],
                 HasClockFaults = profile == Profiles.Brutal,
                 Network = profile == Profiles.Performance ? NetworkFaultOptions.None : DrawRates(),
             };
@@ -76,7 +61,9 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         return plan with
         {
             Network = isQuiet ? NetworkFaultOptions.None : DrawRates(),
-            Faults = [.. given, .. DrawUpgrades(), .. isQuiet ? [] : DrawFaults()],
+            Faults = [.. given, .. DrawUpgrades(), .. isQuiet ? [] : DrawFaults().Concat(DrawRecurring())],
+
+            // Power losses are aimed at writes, so they would fail every program that appends a line, flushes it, and has no checksum.
             PowerLoss = _system.PowerLoss ?? (profile == Profiles.Swarm ? PowerLossPolicy.KeepsFirstSector : plan.PowerLoss),
         };
     }
@@ -98,12 +85,20 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
 
     private bool IsAllowed(MachineFaultKind kind) => _system.RandomFaults?.Contains(kind) ?? !IsOptIn(kind);
 
-    private HostedService[] TargetsOf(MachineFaultKind kind) => !IsAllowed(kind) ? [] : Array.FindAll(_services, service =>
-        FaultKinds.IsOfNetwork(kind) ? _services.Sum(static any => any.Replicas) > 1 && (kind != LoseInFlight || !IsWorkload(service))
-        : !IsWorkload(service) && plan.Unreliable.Intersect(SystemPlan.MachinesOf(service)).Any()
+    private HostedService[] TargetsOf(MachineFaultKind kind) => IsAllowed(kind) ? Array.FindAll(_services, one => MayHave(one, kind)) : [];
 
-            // A correct program may exit when its disk fails, so by default only services that restart have disk errors.
-            && (!FaultKinds.IsDiskError(kind) || service.Restart != RestartPolicy.Never || _system.RandomFaults is not null));
+    private bool MayHave(HostedService service, MachineFaultKind kind)
+    {
+        if (FaultKinds.IsOfNetwork(kind) && (kind != CutOff || _table.CutsOffReliable))
+        {
+            return _services.Sum(static any => any.Replicas) > 1 && (kind != LoseInFlight || !IsWorkload(service));
+        }
+
+        // A correct program may exit when its disk fails, so by default only services that restart have disk errors.
+        bool withstands = !FaultKinds.IsDiskError(kind) || service.Restart != RestartPolicy.Never || _system.RandomFaults is not null;
+        bool isSpared = IsWorkload(service) && !_system.Rules.ListsMachines;
+        return withstands && !isSpared && plan.Unreliable.Intersect(SystemPlan.MachinesOf(service)).Any();
+    }
 
     private bool IsWorkload(HostedService service) => service.Name == _system.Workload;
 
@@ -114,7 +109,7 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         {
             Profiles.Lite => NetworkFaultOptions.Lite,
             Profiles.Brutal => NetworkFaultOptions.Brutal,
-            _ when !_draws.Enabled("rates") => NetworkFaultOptions.None,
+            _ when !_table.IsDense && !_draws.Enabled("rates") => NetworkFaultOptions.None,
             _ => _draws.OfNetwork() with { MutePartsPerMillion = _draws.Rate("network.mute", MutePartsPerMillionMax) },
         };
         rates = IsAllowed(ResetConnections) ? rates
@@ -134,72 +129,78 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         {
             if (!scripted.Intersect([service.Name, .. SystemPlan.MachinesOf(service)]).Any() && choices.Draw("upgrade", 8) > 0)
             {
-                int pause = Spread("upgrade.pause", UpgradePauseMillisecondsMin, UpgradePauseMillisecondsMax);
+                int pause = _draws.Spread("upgrade.pause", UpgradePauseMillisecondsMin, UpgradePauseMillisecondsMax);
                 var upgrade = new HostedFault(Upgrade, service.Name, TimeSpan.FromMilliseconds(pause));
                 yield return _system.FaultTime is { } time
                     ? upgrade with { From = DrawMoment(time / 2), Duration = upgrade.Duration < time / 4 ? upgrade.Duration : time / 4 }
-                    : upgrade with { Event = "send", Skip = Spread("upgrade.skip", 1, UpgradeEventsMax) - 1 };
+                    : upgrade with { Event = "send", Skip = _draws.Spread("upgrade.skip", 1, UpgradeEventsMax) - 1 };
             }
         }
     }
 
+    private IEnumerable<HostedFault> DrawRecurring() => plan.Unreliable.Distinct()
+        .Where(_ => _table.HasRecurringFaults && _draws.Enabled("recurring"))
+        .Select(machine => HostedFault.Recurring(machine, _draws.Pick("recurring.pause-scale", [0.5, 1, 2])));
+
     private List<HostedFault> DrawFaults()
     {
-        Family[] possible =
+        SwarmRow[] possible =
         [
-            .. Families.Select(family => family with { Kinds = Array.FindAll(family.Kinds, kind => TargetsOf(kind) is not []) })
-                .Where(static family => family.Kinds is not []),
+            .. _table.Rows.Select(row => row with { Kinds = [.. row.Kinds.Where(kind => TargetsOf(kind) is not [])] })
+                .Where(static row => row.Kinds is not []),
         ];
         if (possible is [])
         {
             return [];
         }
 
-        MachineFaultKind[][] weighted = [.. Subset("family", possible, static family => family.Name).SelectMany(family =>
-            Enumerable.Repeat(Subset("kind", family.Kinds, FaultKinds.NameOf), family.Weight))];
-        int perBand = profile switch { Profiles.Lite => 1, Profiles.Brutal => 4, _ => 1 + choices.Draw("fault.density", 3) };
-        int bands = _system.FaultTime is { } time ? 2 + (int.Log2(1 + (int)(time.TotalSeconds / FaultSecondsPerBand)) / 2) : Bands;
+        SwarmRow[] rows = _draws.OfTable(possible);
+        int density =
+            profile switch { Profiles.Lite => 1, Profiles.Brutal => 4, _ => 1 + choices.Draw("fault.density", _table.DensityMax) };
+        int perBand = _table.IsDense ? density * rows.Length : density;
+        int bands = _system.FaultTime is { } time ? 2 + (int.Log2(1 + (int)(time.TotalSeconds / FaultSecondsPerBand)) / 2) : _table.Bands;
 
         // A retransmission hides a short outage from the programs, so half of the runs have only longer ones.
-        int longest = (int)Math.Clamp((_system.OutageMax ?? DefaultOutageMax).TotalMilliseconds, 1, int.MaxValue);
+        int longest = (int)Math.Clamp((_system.OutageMax ?? _table.OutageMax).TotalMilliseconds, 1, int.MaxValue);
         int shortest = choices.Draw("fault.outage-scale", 2) == 0 ? 1 : Math.Min(100, longest);
         return
         [
             .. Enumerable.Range(0, bands * perBand).Select(number =>
             {
-                MachineFaultKind kind = Pick("fault.kind", Pick("fault.family", weighted));
-                int milliseconds = FaultKinds.IsInstant(kind) ? 0 : Spread("fault.duration", shortest, longest);
-                return DrawFault(kind, TimeSpan.FromMilliseconds(milliseconds), number / perBand);
+                SwarmRow row = _table.IsDense ? rows[number % rows.Length] : _draws.Pick("fault.family", rows);
+                MachineFaultKind kind = _draws.Pick("fault.kind", row.Kinds);
+                int milliseconds = FaultKinds.IsInstant(kind) ? 0 : _draws.Spread("fault.duration", shortest, longest);
+                return DrawFault(kind, row.Events ?? EventsOf(kind), TimeSpan.FromMilliseconds(milliseconds), number / perBand);
             }).OrderBy(static fault => fault.From),
         ];
     }
 
-    private HostedFault DrawFault(MachineFaultKind kind, TimeSpan duration, int band)
+    private HostedFault DrawFault(MachineFaultKind kind, IReadOnlyList<string> events, TimeSpan duration, int band)
     {
-        HostedService service = Pick("fault.service", TargetsOf(kind));
+        HostedService service = _draws.Pick("fault.service", TargetsOf(kind));
         var fault = new HostedFault(kind, service.Name, duration)
         {
             Amount = DrawAmount(kind),
-            Event = Pick("fault.event", EventsOf(kind)),
+            Event = _draws.Pick("fault.event", events),
         };
         string[] machines = [.. _services.SelectMany(SystemPlan.MachinesOf)];
-        string replica = Pick("fault.replica", SystemPlan.MachinesOf(service).ToArray());
+        string replica = _draws.Pick("fault.replica", SystemPlan.MachinesOf(service).ToArray());
         string[] others = Array.FindAll(machines, name => name != replica);
         if (kind == Split)
         {
-            string outside = Pick("fault.other", others);
+            string outside = _draws.Pick("fault.other", others);
             string[] group = Array.FindAll(machines, name => name == replica || (name != outside && choices.Draw("fault.side", 2) == 0));
             fault = fault with { Machine = string.Join(HostedFault.Separator, group) };
         }
         else if (FaultKinds.HasOtherSide(kind))
         {
-            fault = fault with { Machine = replica, Other = Pick("fault.other", others) };
+            fault = fault with { Machine = replica, Other = _draws.Pick("fault.other", others) };
         }
 
         if (_system.FaultTime is not { } time)
         {
-            int first = 1 << (band * OctavesPerBand);
-            return fault with { Skip = Spread("fault.skip", first, (first << OctavesPerBand) - 1) - 1 };
+            int first = _table.FirstOctaveEvents << (band * _table.OctavesPerBand);
+            return fault with { Skip = _draws.Spread("fault.skip", first, (first << _table.OctavesPerBand) - 1) - _table.FirstOctaveEvents };
         }
 
         // An event may never occur, so only the faults that depend on their exact moment wait for one.
@@ -214,27 +215,12 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
 
     private int DrawAmount(MachineFaultKind kind) => kind switch
     {
-        ClockJump => Spread("fault.amount", 100, 60_000) * Pick<int>("fault.sign", [1, -1]),
-        ClockDrift => Spread("fault.amount", 100, 10_000) * Pick<int>("fault.sign", [1, -1]),
-        Clog => Spread("fault.amount", 10, 2_000),
+        ClockJump => _draws.Spread("fault.amount", 100, 60_000) * _draws.Pick("fault.sign", [1, -1]),
+        ClockDrift => _draws.Spread("fault.amount", 100, 10_000) * _draws.Pick("fault.sign", [1, -1]),
+        Clog => _draws.Spread("fault.amount", 10, 2_000),
         _ => 0,
     };
 
     private TimeSpan DrawMoment(TimeSpan within) =>
         TimeSpan.FromMilliseconds(choices.Draw("fault.at", (int)Math.Clamp(within.TotalMilliseconds, 1, int.MaxValue)));
-
-    /// <summary>Draws a number from a range, evenly over its octaves. Integer arithmetic gives the same result on every computer.</summary>
-    private int Spread(string name, int min, int max)
-    {
-        long low = (long)min << choices.Draw($"{name}.octave", 1 + int.Log2(Math.Max(1, (max - 1) / min)));
-        return (int)low + choices.Draw(name, (int)(Math.Min(2 * low, max + 1L) - low));
-    }
-
-    /// <summary>Returns half of the items in the profile <c>swarm</c>, but at least one.</summary>
-    private T[] Subset<T>(string name, T[] items, Func<T, string> nameOf) =>
-        Array.FindAll(items, item => _draws.Enabled($"{name}.{nameOf(item)}")) is [_, ..] enabled ? enabled : [Pick(name, items)];
-
-    private T Pick<T>(string name, T[] items) => items[choices.Draw(name, items.Length)];
-
-    private sealed record Family(string Name, int Weight, MachineFaultKind[] Kinds);
 }

@@ -45,12 +45,14 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     public SystemMachines Machines { get; }
 
+    public IReadOnlyList<int> BegunFaults => _faults.Begun;
+
     private bool ShowsPhases => !_system.Rules.EndsWithWorkload;
 
     public async Task RunAsync()
     {
         _world.Network.FaultOptions = NetworkFaultOptions.None;
-        _faults.SkewClocks();
+        await _faults.SkewClocksAsync();
         await PlayAloneAsync(RunPhase.Setup, ScriptPhase.Setup, CancellationToken.None);
         Enter(RunPhase.Start);
         await StartServicesAsync();

@@ -114,11 +114,11 @@ public sealed class SimilarRunTests
     {
         Machine store = world.AddMachine("store", new MachineOptions());
         store.Boot(static (_, stop) => Worlds.UntilStoppedAsync(stop));
-        var player = new MachineFaultPlayer(world, harness.Clock, [store], Worlds.StopTimeout, static ended => ended.Restart());
+        var player = new MachineFaultPlayer(world, harness.Clock, () => [store], Worlds.StopTimeout, static ended => ended.Restart());
         foreach (MachineFaultKind kind in faults)
         {
             await harness.Clock.DelayAsync(Second, CancellationToken.None);
-            await player.PlayAsync(new InjectedFault(kind, store, store, Second), CancellationToken.None);
+            await player.PlayAsync(player.Translate(kind, store, Second), CancellationToken.None);
         }
 
         if (store.Process!.Number > 1)

@@ -1,24 +1,29 @@
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Faults;
 
 /// <summary>Applies the library's faults to nodes. It holds an ended node down, so that the supervisor does not restart it early.</summary>
 internal sealed class ClusterFaultPlayer(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster) : MachineFaultPlayer(
-    world, harness.Clock, [.. cluster.Nodes.Select(static node => node.Machine)], plan.StopLimit, machine => cluster.NodeOf(machine).Boot())
+    world, harness.Clock, () => [.. cluster.Nodes.Select(static node => node.Machine)], plan.StopLimit,
+    machine => cluster.NodeOf(machine).Boot())
 {
-    public override Task PlayAsync(InjectedFault fault, CancellationToken cancellationToken)
+    public override Fault Translate(MachineFaultKind kind, Machine machine, TimeSpan duration, int amount = 0, Machine? other = null) =>
+        base.Translate(kind, machine, duration, kind == Split ? 1 + (Math.Abs(amount) % ((1 << Machines.Count) - 1)) : amount, other);
+
+    public override Task PlayAsync(Fault fault, CancellationToken cancellationToken)
     {
-        ClusterNode node = cluster.NodeOf(fault.Machine);
+        ClusterNode node = cluster.NodeOf(fault.Targets[0]);
         node.DiskMayFail |= fault.Kind is DiskFull or FailedFlush or FailedDiskCall or FailingDevice;
         switch (fault.Kind)
         {
             case Stop or StopOnHungDisk or StopWhileStarting when node.ClockCrawls || node.IsHeldDown:
             case DnsFailure when !plan.Network.ResolvesNames:
+            case Suspend when !node.Machine.IsOn || node.Machine.IsPaused:
             case StartTwice when node.IsGone:
                 return Task.CompletedTask;
             case StopOnHungDisk when node.IsStopping:
@@ -28,14 +33,11 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
             case StartTwice:
                 node.StartAgain();
                 return Task.CompletedTask;
-            case Split:
-                fault = fault with { Amount = 1 + (Math.Abs(fault.Amount) % ((1 << Machines.Count) - 1)) };
-                break;
             case DnsFailure:
                 harness.Probes.Reachable(ClusterProbes.NamesFailed);
                 fault = fault with { Kind = fault.Amount < 0 ? DnsStall : DnsFailure };
                 break;
-            case Suspend when node.Machine is { IsOn: true, IsPaused: false }:
+            case Suspend:
                 harness.Probes.Reachable(ClusterProbes.Suspended);
                 break;
             case FailingDevice:
@@ -46,16 +48,40 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
         return base.PlayAsync(fault, cancellationToken);
     }
 
-    public override Task EndAsync(MachineFaultKind kind, Machine machine)
+    /// <summary>Stops a node for a maneuver. It stays off until <see cref="RecoverAsync"/>.</summary>
+    public Task HoldAndStopAsync(Machine machine)
     {
-        cluster.NodeOf(machine).IsHeldDown = true;
-        return base.EndAsync(kind, machine);
+        _ = Begin(new Fault(Stop, [machine], Duration: null), machine);
+        return StopAsync(machine);
     }
 
-    public void CutPeerLinks(ClusterNode node) =>
-        LinksOutOf([node.Machine]).ForEach(link => Cut(link.From, link.To, PartitionDirection.Both));
+    public async Task RecoverAsync(List<Machine> ended, TimeSpan delay, CancellationToken cancellationToken)
+    {
+        await Clock.DelayAsync(delay, cancellationToken);
+        ended.ForEach(Recover);
+    }
 
-    public void HealPeerLinks(ClusterNode node) => LinksOutOf([node.Machine]).ForEach(link => Heal(link.From, link.To));
+    // A maneuver needs exactly its own topology, so it overrides the cuts of other faults.
+    public void CutPeerLinks(ClusterNode node) => PeersOf(node).ForEach(peer => World.Network.Partition(node.Machine, peer));
+
+    public void HealPeerLinks(ClusterNode node) => PeersOf(node).ForEach(peer => World.Network.Heal(node.Machine, peer));
+
+    protected override Action Begin(Fault fault, Machine machine)
+    {
+        if (fault is { Kind: DiskStall, Duration: { } time })
+        {
+            cluster.NodeOf(machine).ExpectDiskHang(time);
+        }
+
+        return base.Begin(fault, machine);
+    }
+
+    // A node starts at the end of each outage, even during a longer one, because a node that is off exercises no code.
+    protected override Action HoldOff(Fault fault, Machine machine)
+    {
+        cluster.NodeOf(machine).IsHeldDown = true;
+        return () => Recover(machine);
+    }
 
     protected override Task StopAsync(Machine machine)
     {
@@ -64,12 +90,12 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
         return cluster.NodeOf(machine).StopAsync(plan.StopLimit);
     }
 
-    protected override void Recover(Machine machine)
+    private void Recover(Machine machine)
     {
         ClusterNode node = cluster.NodeOf(machine);
         node.IsHeldDown = node.IsGone;
-        base.Recover(machine);
+        BootIfOff(machine);
     }
 
-    protected override void HangDisk(Machine machine, TimeSpan duration) => cluster.NodeOf(machine).HangDisk(duration);
+    private List<Machine> PeersOf(ClusterNode node) => [.. Machines.Where(peer => peer != node.Machine)];
 }

@@ -66,8 +66,8 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
     private Task InjectAsync(TriggeredFault<MachineFaultKind> fault, Machine machine, CancellationToken cancellationToken)
     {
         int amount = fault.Argument % 2 == 0 ? fault.Argument : -fault.Argument;
-        return _faults.PlayAsync(
-            new(fault.Kind, machine, MachineAt(fault.Argument / 2), fault.Duration, amount) { Task = fault.Task }, cancellationToken);
+        Fault translated = _faults.Translate(fault.Kind, machine, fault.Duration, amount, MachineAt(fault.Argument / 2));
+        return _faults.PlayAsync(translated with { Task = fault.Task }, cancellationToken);
     }
 
     private Task InjectAsync(PlannedFault fault, Machine machine, CancellationToken cancellationToken)
@@ -78,7 +78,8 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         }
 
         ClusterFaults.All.Report(machine, fault.Kind, fault.Duration, fault);
-        return _faults.PlayAsync(new(fault.Kind, machine, MachineAt(fault.Ordinal), fault.Duration, fault.Amount), cancellationToken);
+        return _faults.PlayAsync(
+            _faults.Translate(fault.Kind, machine, fault.Duration, fault.Amount, MachineAt(fault.Ordinal)), cancellationToken);
     }
 
     private Machine MachineAt(int ordinal) => cluster.Nodes[ordinal % cluster.Nodes.Count].Machine;

@@ -78,7 +78,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
             return false;
         }
 
-        await faults.PlayAsync(new(MachineFaultKind.Crash, successor!.Machine, successor.Machine, duration), cancellationToken);
+        await faults.PlayAsync(new(MachineFaultKind.Crash, [successor!.Machine], duration), cancellationToken);
         faults.HealPeerLinks(successor!);
         return true;
     }
@@ -185,7 +185,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         if (waits)
         {
             await harness.Clock.DelayAsync(plan.Network.LatencyBase * 2, cancellationToken);
-            await faults.EndAsync(MachineFaultKind.Stop, decisive.Machine);
+            await faults.HoldAndStopAsync(decisive.Machine);
         }
 
         Array.ForEach(rest, faults.HealPeerLinks);
@@ -196,12 +196,12 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     /// <summary>Plays the former maneuvers that existing plans may contain.</summary>
     private async Task<bool> StarveAsync(Machine leader, PlannedManeuver maneuver, CancellationToken cancellationToken)
     {
-        var fault = new InjectedFault(MachineFaultKind.Starve, leader, leader, maneuver.Duration, (int)StarvationTarget.Reads);
+        Fault fault = faults.Translate(MachineFaultKind.Starve, leader, maneuver.Duration, (int)StarvationTarget.Reads);
         await faults.PlayAsync(fault, cancellationToken);
         await new StableLeader(world, harness.Clock, cluster).WatchAsync(maneuver.Duration, cancellationToken);
         if (maneuver.Kind == ManeuverKind.LeaderStopsWhileStateStalls)
         {
-            await faults.PlayAsync(fault with { Kind = MachineFaultKind.Stop }, cancellationToken);
+            await faults.PlayAsync(new(MachineFaultKind.Stop, [leader], maneuver.Duration), cancellationToken);
         }
 
         return true;

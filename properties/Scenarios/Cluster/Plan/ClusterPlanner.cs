@@ -181,35 +181,12 @@ public sealed class ClusterPlanner
         AppendBytesMax = Draw("small-appends", 3) == 0 ? 1 + Draw("small-appends.bytes", 500) : plan.AppendBytesMax,
     };
 
-    private List<PlannedFault> DrawScript(ClusterPlan plan)
-    {
-        var kinds = ClusterFaults.Scripted.Where(kind => _faults.Enabled($"script.{ClusterFaults.All.KeyOf(kind)}")).ToList();
-        var script = new List<PlannedFault>();
-        if (kinds.Count == 0)
-        {
-            return script;
-        }
-
-        int pauseMax = _profile switch { Profiles.Lite => 8_000, Profiles.Brutal => 1_500, _ => 1_000 + Draw("script.pause-max", 6_000) };
-        int durationMax = 200 + Draw("script.duration-max", 10_000);
-        double at = 200 + Draw("script.first", 2_000);
-        while (at < plan.SafetyTime.TotalMilliseconds)
-        {
-            MachineFaultKind kind = kinds[Draw("script.kind", kinds.Count)];
-            int drawn = Draw("script.target", 4);
-            FaultTarget target = drawn == 0 ? FaultTarget.Numbered : drawn == 1 ? FaultTarget.Follower : FaultTarget.Leader;
-            script.Add(new PlannedFault(
-                TimeSpan.FromMilliseconds(at),
-                kind,
-                target,
-                Draw("script.ordinal", 7),
-                TimeSpan.FromMilliseconds(Draw("script.duration", durationMax)),
-                Draw("script.amount", 200_000) - 100_000));
-            at += Draw("script.pause", pauseMax);
-        }
-
-        return script;
-    }
+    private List<PlannedFault> DrawScript(ClusterPlan plan) => _faults.OfScript(
+        ClusterFaults.Scripted, ClusterFaults.All.KeyOf, new(First: 200..2_200, PauseMax: 1_000..7_000, DurationMax: 200..10_200),
+        plan.SafetyTime,
+        (at, kind, duration) => new PlannedFault(
+            at, kind, _faults.Pick("script.target", [FaultTarget.Numbered, FaultTarget.Follower, FaultTarget.Leader, FaultTarget.Leader]),
+            Draw("script.ordinal", 7), duration(), Draw("script.amount", 200_000) - 100_000));
 
     private List<PlannedManeuver> DrawManeuvers(ClusterPlan plan)
     {

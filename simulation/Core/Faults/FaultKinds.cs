@@ -1,9 +1,8 @@
-using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
-namespace SimGraph.Hosting.Faults;
+namespace SimGraph.Simulation.Faults;
 
-/// <summary>Classifies the kinds of faults of a <see cref="HostedSystem"/>.</summary>
+/// <summary>Classifies the kinds of faults.</summary>
 internal static class FaultKinds
 {
     /// <summary>Returns the name in Compose files, event logs and fault counts.</summary>
@@ -11,7 +10,7 @@ internal static class FaultKinds
         string.Concat(kind.ToString().Select(static letter => char.IsUpper(letter) ? $"-{char.ToLowerInvariant(letter)}" : $"{letter}"))
             .TrimStart('-');
 
-    /// <summary>The other kinds need a scenario's own programs, or are sequences that a script expresses as several steps.</summary>
+    /// <summary>Whether a hosted system can list it. The others need a scenario's programs, a call in progress, or several steps.</summary>
     public static bool IsSupported(MachineFaultKind kind) =>
         Enum.IsDefined(kind) && kind is not (Clone or FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting or Starve);
 
