@@ -16,7 +16,7 @@ var timeZone = new RunTimeZone();
 ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)
 {
-    loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm || request.Plan.Test is not null);
+    loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm, isOfTests: request.Plan.Test is not null);
 
     timeZone.Apply(request.Plan.Variables);
 

@@ -6,6 +6,7 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using MethodDefinition = Mono.Cecil.MethodDefinition;
 using ModuleDefinition = Mono.Cecil.ModuleDefinition;
 
 namespace SimGraph.Hosting.Patching;
@@ -19,6 +20,12 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     /// <summary>Whether to apply <see cref="StaticsRewriter"/>, which also changes the assemblies of the framework.</summary>
     public bool ResetsStatics { get; init; }
+
+    /// <summary>
+    /// With <see cref="FindsRaces"/>, whether the program's own methods are never inlined. The signature of a failed test names the
+    /// innermost of them, which a warm process would otherwise lose.
+    /// </summary>
+    public bool KeepsFrames { get; init; }
 
     // Read on first use: most programs need no patch.
     private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
@@ -81,11 +88,24 @@ internal sealed class ProgramPatcher(params string[] frameworks)
                 new UsagePoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
             }
 
+            if (KeepsFrames && !SwitchPoints.IsPackage(path))
+            {
+                PreventInlining(module);
+            }
+
             new NativeCallStubs(module, Hook).Insert();
         }
 
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook).Rewrite();
         return isPatched ? Write(module) : null;
+    }
+
+    private static void PreventInlining(ModuleDefinition module)
+    {
+        foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        {
+            (method.NoInlining, method.AggressiveInlining) = (true, false);
+        }
     }
 
     private static PatchedAssembly Write(ModuleDefinition module)

@@ -13,9 +13,14 @@ internal sealed class ProgramLoader
     private readonly RewrittenAssemblies _rewritten;
     private readonly List<Copy> _copies = [];
 
-    public ProgramLoader(bool findsRaces, bool isWarm)
+    public ProgramLoader(bool findsRaces, bool isWarm, bool isOfTests)
     {
-        var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks) { FindsRaces = findsRaces, ResetsStatics = isWarm };
+        var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks)
+        {
+            FindsRaces = findsRaces,
+            ResetsStatics = isWarm || isOfTests,
+            KeepsFrames = isOfTests,
+        };
         _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
     }
 

@@ -11,7 +11,8 @@ namespace SimGraph.Hosting.Reuse;
 /// </summary>
 /// <param name="settings">Everything else that the rewritten code of any assembly depends on.</param>
 /// <param name="findsRaces">Affects only the assemblies of programs.</param>
-internal sealed class AssemblyKeys(string settings, bool findsRaces)
+/// <param name="keepsFrames">Affects only the assemblies of programs.</param>
+internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsFrames = false)
 {
     // Threads of the runtime also load assemblies.
     private readonly ConcurrentDictionary<string, (string Content, string[] References)> _files = [];
@@ -33,7 +34,8 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces)
             files.AddRange([.. references.OfType<string>().Except(files)]);
         }
 
-        return ContentCache.KeyOf([], [settings, $"{findsRaces} {Path.GetFileName(path)}", .. files.Select(file => _files[file].Content)]);
+        string variant = $"{findsRaces} {keepsFrames} {Path.GetFileName(path)}";
+        return ContentCache.KeyOf([], [settings, variant, .. files.Select(file => _files[file].Content)]);
     }
 
     private static (string Content, string[] References) Read(string path)

@@ -22,7 +22,7 @@ internal sealed class RewrittenAssemblies
         _patcher = patcher;
         _cache = CacheOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
-        _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces);
+        _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces, patcher.KeepsFrames);
     }
 
     public bool ResetsStatics => _patcher.ResetsStatics;

@@ -47,11 +47,10 @@ internal static class TestResults
     public static TestRunResult? Of(RunResult? world) =>
         world?.Workload is TestRunResult tests ? tests with { World = world with { Workload = null } } : null;
 
-    public static Violation ViolationOf(TestRunResult result, long step, TimeSpan at)
-    {
-        string message = string.Join('\n', result.Explanation.Select(static line => $"Why: {line}").Prepend(result.Message));
-        return new Violation(ClassOf(result.Verdict), result.Test ?? TestPlan.MachineName, message, step, at) { Detail = result.Signature };
-    }
+    public static Violation ViolationOf(TestRunResult result, long step, TimeSpan at) =>
+        new Violation(ClassOf(result.Verdict), result.Test ?? TestPlan.MachineName, result.Message, step, at) { Detail = result.Signature }
+            .WithException(result.ExceptionType, result.Message)
+            .With(SectionKind.Note, result.Explanation.Select(static line => $"Why: {line}"));
 
     public static ViolationClass ClassOf(TestVerdict verdict) => verdict switch
     {

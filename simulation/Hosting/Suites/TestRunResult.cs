@@ -18,6 +18,9 @@ internal sealed record TestRunResult
     /// <summary>The failure in the user's terms, with only the user's stack frames.</summary>
     public string Message { get; init; } = string.Empty;
 
+    /// <summary>The full name of the type of the exception that has failed the test.</summary>
+    public string? ExceptionType { get; init; }
+
     /// <summary>The number of data rows, or of tests without rows, that have been executed.</summary>
     public int Rows { get; init; }
 

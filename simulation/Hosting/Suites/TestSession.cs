@@ -55,7 +55,8 @@ internal sealed class TestSession
     /// <param name="signature">See <see cref="TestRunResult.Signature"/>.</param>
     /// <param name="message">See <see cref="TestRunResult.Message"/>.</param>
     /// <param name="test">The name of the test; null for <see cref="Current"/>.</param>
-    public void Report(TestVerdict verdict, string signature, string message, string? test = null)
+    /// <param name="exceptionType">See <see cref="TestRunResult.ExceptionType"/>.</param>
+    public void Report(TestVerdict verdict, string signature, string message, string? test = null, string? exceptionType = null)
     {
         if (_worst is null || Array.IndexOf(BySeriousness, verdict) < Array.IndexOf(BySeriousness, _worst.Verdict))
         {
@@ -65,6 +66,7 @@ internal sealed class TestSession
                 Test = verdict == TestVerdict.Passed ? null : test ?? Current?.Name,
                 Signature = signature,
                 Message = message,
+                ExceptionType = exceptionType,
                 Step = Process.Machine.World.Scheduler.Steps,
             };
         }
@@ -99,7 +101,8 @@ internal sealed class TestSession
         if (exit.Failure is { } failure)
         {
             (string signature, string message) = TestFailureText.Of(failure);
-            Report(TestVerdict.Failed, signature, $"An unhandled exception ended the process: {message}");
+            message = $"An unhandled exception ended the process: {message}";
+            Report(TestVerdict.Failed, signature, message, exceptionType: failure.GetType().FullName);
         }
         else if (!_hasFinished || exit.Code != 0)
         {
@@ -152,7 +155,7 @@ internal sealed class TestSession
             case ("Failed", [var name, var type, var text, var stack]):
                 _rows += name is null ? 0 : 1;
                 (string signature, string message) = TestFailureText.Of(type, text, stack);
-                Report(TestVerdict.Failed, signature, message, name);
+                Report(TestVerdict.Failed, signature, message, name, type);
                 break;
             case ("Print", [{ } text]):
                 Process.Descriptors.Console(Files.ProcessDescriptors.StandardError)?.WriteLine(text.TrimEnd('\n'));

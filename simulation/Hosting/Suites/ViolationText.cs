@@ -7,8 +7,6 @@ namespace SimGraph.Hosting.Suites;
 /// </summary>
 internal static class ViolationText
 {
-    private const string TestMachine = "test";
-
     public static string Of(Violation violation)
     {
         IEnumerable<ViolationSection> sections = violation.Without(SectionKind.Hint, SectionKind.Tasks).Sections;
@@ -25,8 +23,8 @@ internal static class ViolationText
 
         return TestFailureText.WithUserFrames(string.Concat(sections.Select(section => section switch
         {
-            { Kind: SectionKind.Subject } when violation.Machine is null or TestMachine => "The test ",
-            { Kind: SectionKind.Wait, Machine: TestMachine } => $"\n- {section.Text}",
+            { Kind: SectionKind.Subject } when violation.Machine is null or TestPlan.MachineName => "The test ",
+            { Kind: SectionKind.Wait, Machine: TestPlan.MachineName } => $"\n- {section.Text}",
             _ => section.ToString(),
         })));
     }

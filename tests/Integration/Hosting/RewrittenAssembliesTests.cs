@@ -39,6 +39,22 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
     }
 
     [Theory]
+    [InlineData(true, true, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    public void Only_the_own_code_of_tests_is_never_inlined(bool keepsFrames, bool hasSymbols, bool expected)
+    {
+        if (hasSymbols)
+        {
+            Copy(Path.ChangeExtension(Library, ".pdb"));
+        }
+
+        var patcher = new ProgramPatcher(fixture.Framework) { FindsRaces = true, KeepsFrames = keepsFrames };
+        using var module = Mono.Cecil.ModuleDefinition.ReadModule(new MemoryStream(patcher.Patch(Copy(Library), _folder)!.Code));
+        Assert.Equal(expected, module.Types.Single(static type => type.IsPublic).Methods.All(static method => method.NoInlining));
+    }
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void A_second_process_loads_the_rewritten_assembly_without_rewriting_it(bool hasSymbols)

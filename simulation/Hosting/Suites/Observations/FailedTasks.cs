@@ -52,6 +52,7 @@ internal sealed class FailedTasks(OwnCode own)
                     Verdict = TestVerdict.UnobservedException,
                     Test = test,
                     Signature = $"unobserved {signature}",
+                    ExceptionType = exception.GetType().FullName,
                     Message = $"A task has failed, and nothing has observed its exception: {message}",
                 };
             }
