@@ -49,6 +49,20 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }
 
+    [Fact]
+    public async Task A_baseline_of_584d7b08_accepts_its_findings()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2");
+        using var tool = new HostedTool(fixture);
+        OldFiles.Copy("baseline.txt", tool.Folder);
+
+        string output = await tool.RunAsync(
+            0, "test", assembly.Path, "--filter", "Flaky.Lost_update", "--filter", "Leaky.Task_outlives", "--filter", "Broken",
+            "--seeds", "30", "--jobs", "1", "--baseline", "baseline.txt");
+
+        Assert.Contains("0 errors, 0 warnings, 3 accepted", output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("xunit3")]
     [InlineData("nunit")]
