@@ -60,6 +60,12 @@ public sealed record HostedCase
             }
         }
 
+        Scheduling.Bounds?.Validate();
+        if (Scheduling.Strategy is { } strategy && !Scheduling.Strategies.Contains(strategy))
+        {
+            throw new ArgumentException($"there is no strategy '{strategy}'; there are: {string.Join(", ", Scheduling.Strategies)}");
+        }
+
         string[] known = [.. plan.System.Services.SelectMany(static service => SystemPlan.MachinesOf(service).Prepend(service.Name))];
         IEnumerable<string> named =
             Faults.SelectMany(static fault => fault.Machine.Split(HostedFault.Separator).Append(fault.Other).OfType<string>());

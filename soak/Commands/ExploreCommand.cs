@@ -23,31 +23,23 @@ internal static class ExploreCommand
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        var strategy = new Option<string>("--strategy")
-        {
-            Description = "How the next continuation is chosen; portfolio takes all strategies in turns.",
-            HelpName = string.Join('|', [.. StrategyCatalog.Names, StrategyCatalog.Portfolio]),
-            DefaultValueFactory = static _ => StrategyCatalog.Portfolio,
-        };
+        var strategy = new StrategyArguments(StrategyCatalog.Names);
+        strategy.Strategy.DefaultValueFactory = static _ => StrategyCatalog.Portfolio;
         var campaign = new CampaignOptions(CampaignArguments.Seeds("How many runs, each with a seed of its own, over all strategies."));
-        Option<int> depth = Parsing.Bound(
-            "--depth", "Depth of the bugs that pct and fair-pct look for.", new StrategyOptions().Depth, 1, 64);
-        Option<int> delays = Parsing.Bound("--delays", "Delays of delay-bounded.", new StrategyOptions().Delays, 0, 64);
         Option<int> decisions = Parsing.Bound(
             "--decisions", "Decisions of a run whose alternatives dfs tries.", new StrategyOptions().DecisionsMax, 1, 1_000_000);
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
-        var command = new Command(Name, Description) { strategy, what.Scenario, what.Assembly, profile, depth, delays, decisions };
+        var command = new Command(Name, Description)
+        {
+            strategy.Strategy, what.Scenario, what.Assembly, profile, strategy.Depth, strategy.Delays, decisions,
+        };
         campaign.AddTo(command);
         command.SetAction(parsed =>
         {
-            string name = parsed.GetRequiredValue(strategy);
-            IReadOnlyList<IStrategy> strategies = StrategiesOf(name, new StrategyOptions
-            {
-                Depth = parsed.GetValue(depth),
-                Delays = parsed.GetValue(delays),
-                DecisionsMax = parsed.GetValue(decisions),
-            });
+            string name = strategy.NameOf(parsed)!;
+            IReadOnlyList<IStrategy> strategies =
+                StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) });
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario scenario = what.Of(parsed).Wanted;
             using CampaignSession session = campaign.Open(parsed, terminal);
@@ -55,18 +47,6 @@ internal static class ExploreCommand
             return session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal)).ExitCode;
         });
         return command;
-    }
-
-    private static IReadOnlyList<IStrategy> StrategiesOf(string name, StrategyOptions bounds)
-    {
-        try
-        {
-            return StrategyCatalog.CreateAll(name, bounds);
-        }
-        catch (ArgumentException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
     }
 
     private static CampaignReport Explore(

@@ -2,7 +2,9 @@ using System.CommandLine;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Threads;
 using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Soak.Commands;
 
@@ -66,6 +68,8 @@ internal sealed class HostedArguments(TextWriter notes)
             + "programs and their packages. In assemblies with a .pdb file, also report unsynchronized use of a collection.",
     };
 
+    private readonly StrategyArguments _strategy = new(Scheduling.Strategies);
+
     private readonly Option<string?> _history = new("--history")
     {
         Description = "Judge the operations that the programs print as JSON lines (docs/histories.md) as register, kv, set or queue.",
@@ -99,7 +103,10 @@ internal sealed class HostedArguments(TextWriter notes)
 
     /// <summary>The options that describe a system and its checks, which <c>soak</c> also has.</summary>
     public IEnumerable<Option> SystemOptions =>
-        [_machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _start, _duration, _history];
+    [
+        _machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _start, _duration, _history,
+        _strategy.Strategy, _strategy.Depth, _strategy.Delays,
+    ];
 
     public string[] MachinesOf(ParseResult parsed) => parsed.GetRequiredValue(_machines);
 
@@ -143,6 +150,7 @@ internal sealed class HostedArguments(TextWriter notes)
             ChecksServices = true,
             IgnoredChecks = parsed.GetRequiredValue(_ignored),
             FindsRaces = parsed.GetValue(_races),
+            Scheduling = SchedulingOf(parsed),
             AllowedCalls = parsed.GetRequiredValue(_allowed),
             HistoryModel = parsed.GetValue(_history),
             RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
@@ -158,13 +166,20 @@ internal sealed class HostedArguments(TextWriter notes)
         if (parsed.GetValue(_shipped))
         {
             return plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
-                && machines is [] && plan.Calendar == new RunCalendar()
+                && machines is [] && plan.Calendar == new RunCalendar() && plan.Scheduling.Strategy is null
                 ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit))
                 : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
         }
 
         Check(plan, machines);
         return new HostedScenario(plan with { Machines = machines }) { Print = print, Warm = warm };
+    }
+
+    private Scheduling SchedulingOf(ParseResult parsed)
+    {
+        StrategyOptions bounds = _strategy.BoundsOf(parsed);
+        var chosen = new Scheduling { Strategy = _strategy.NameOf(parsed), Bounds = bounds == new StrategyOptions() ? null : bounds };
+        return chosen is { Strategy: null, Bounds: not null } ? throw new UsageException("--depth and --delays need --strategy") : chosen;
     }
 
     private static void CheckExemptions(HostedPlan plan, bool isShipped)

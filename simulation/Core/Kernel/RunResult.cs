@@ -43,4 +43,7 @@ public sealed record RunResult
 
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
+
+    /// <summary>The accesses before which hosted services have switched threads.</summary>
+    internal IReadOnlyList<string> SwitchPlaces { get; init; } = [];
 }

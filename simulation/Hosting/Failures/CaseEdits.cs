@@ -19,7 +19,7 @@ internal static class CaseEdits
     /// <summary>Removes all faults that did not occur in a run, and then only the listed ones among them.</summary>
     public static IEnumerable<PlanEdit> WithoutUnused(HostedPlan plan, HostedFault[] begun, RunResult run)
     {
-        HostedPlan listed = begun.Length < plan.Faults!.Count ? plan with { Faults = begun } : plan;
+        HostedPlan listed = begun.Length < plan.Faults.Count ? plan with { Faults = begun } : plan;
         bool Occurred(string prefix) => run.Faults.Keys.Any(
             kind => kind.Replace("-", string.Empty, StringComparison.Ordinal).StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
         object network = Rates().Where(rate => !Occurred($"network.{rate.Name[..^RateEnding.Length]}"))
@@ -35,13 +35,13 @@ internal static class CaseEdits
         new("all groups", Plain(plan)),
         new("network", plan with { Network = NetworkFaultOptions.None }),
         new("clocks", plan with { HasClockFaults = false }),
-        new("scheduling", plan with { Scheduling = new Scheduling() }),
+        new("scheduling", plan with { Scheduling = Ideal(plan.Scheduling) }),
         new("calendar", plan with { Calendar = WithoutBoundary(plan.Calendar) }));
 
     /// <summary>Removes all faults, then halves, quarters and so on, the latest first.</summary>
     public static IEnumerable<PlanEdit> WithoutFaults(HostedPlan plan)
     {
-        for (int length = plan.Faults!.Count; length >= 1; length = length == 1 ? 0 : (length + 1) / 2)
+        for (int length = plan.Faults.Count; length >= 1; length = length == 1 ? 0 : (length + 1) / 2)
         {
             foreach (HostedFault[] part in plan.Faults.Chunk(length).Reverse())
             {
@@ -62,7 +62,7 @@ internal static class CaseEdits
         !RunFaults.HasChance(plan) ? [] : [new PlanEdit("no chance", WithoutChance(plan)), Rarer(plan, 8), Rarer(plan, 2)];
 
     /// <summary>Lets each fault begin sooner, and gives it a round duration.</summary>
-    public static IEnumerable<PlanEdit> WithRoundFaults(HostedPlan plan) => plan.Faults!.SelectMany((fault, index) =>
+    public static IEnumerable<PlanEdit> WithRoundFaults(HostedPlan plan) => plan.Faults.SelectMany((fault, index) =>
     {
         IEnumerable<HostedFault> simpler =
         [
@@ -70,20 +70,22 @@ internal static class CaseEdits
             .. RoundTimes.Where(time => time < fault.Duration).Select(time => fault with { Duration = time }),
         ];
         return simpler.Select(edited => new PlanEdit(
-            $"{edited}", plan with { Faults = [.. plan.Faults!.Select((other, place) => place == index ? edited : other)] }));
+            $"{edited}", plan with { Faults = [.. plan.Faults.Select((other, place) => place == index ? edited : other)] }));
     });
 
     /// <summary>Returns the plan with only the faults that it lists one by one.</summary>
     public static HostedPlan WithoutChance(HostedPlan plan) =>
-        Plain(plan) with { Faults = [.. plan.Faults!.Where(static fault => fault.PauseMax == TimeSpan.Zero)] };
+        Plain(plan) with { Faults = [.. plan.Faults.Where(static fault => fault.PauseMax == TimeSpan.Zero)] };
 
     private static HostedPlan Plain(HostedPlan plan) => plan with
     {
         Network = NetworkFaultOptions.None,
         HasClockFaults = false,
-        Scheduling = new Scheduling(),
+        Scheduling = Ideal(plan.Scheduling),
         Calendar = WithoutBoundary(plan.Calendar),
     };
+
+    private static Scheduling Ideal(Scheduling scheduling) => new() { SwitchPlaces = scheduling.SwitchPlaces };
 
     private static RunCalendar WithoutBoundary(RunCalendar calendar) =>
         calendar with { Boundary = DateBoundary.None, UntilBoundary = TimeSpan.Zero };
@@ -101,7 +103,7 @@ internal static class CaseEdits
         return new PlanEdit(string.Create(CultureInfo.InvariantCulture, $"{factor} times rarer"), plan with
         {
             Network = (NetworkFaultOptions)network,
-            Faults = [.. plan.Faults!.Select(fault => fault with { PauseMax = fault.PauseMax * factor })],
+            Faults = [.. plan.Faults.Select(fault => fault with { PauseMax = fault.PauseMax * factor })],
         });
     }
 }

@@ -21,15 +21,13 @@ internal sealed class HostedPasses : IShrinkPasses
 
     public long StepsMax(ShrinkLoop loop) => Math.Max(StepsMin, loop.First.Result.Steps * StepsFactor);
 
-    public FailingCase Settle(FailingCase accepted, ScenarioOutcome outcome) =>
-        accepted with { Plan = (HostedPlan)accepted.Plan with { Faults = RunFaults.ListedIn((HostedPlan)accepted.Plan) } };
-
     public void Apply(ShrinkLoop loop)
     {
         bool Repeat(Func<HostedPlan, IEnumerable<PlanEdit>> pass) => loop.Repeat(() => loop.With(pass(PlanOf(loop))));
 
-        HostedFault[] begun = [.. loop.First.Result.BegunFaults.Order().Select(index => PlanOf(loop).Faults![index])];
+        HostedFault[] begun = [.. loop.First.Result.BegunFaults.Order().Select(index => PlanOf(loop).Faults[index])];
         loop.TryFirst(loop.With(CaseEdits.WithoutUnused(PlanOf(loop), begun, loop.First.Result)), []);
+        ReduceSwitches(loop);
         HashSet<string> reseeded = [];
         do
         {
@@ -46,13 +44,32 @@ internal sealed class HostedPasses : IShrinkPasses
         Repeat(CaseEdits.WithRoundFaults);
     }
 
+    // Removing one switch would move all later ones. So this removes the places in the code, and switches often at the remaining ones.
+    private static void ReduceSwitches(ShrinkLoop loop)
+    {
+        PlanEdit[] Only(IReadOnlyList<string> places) =>
+            [new("places", PlanOf(loop) with { Scheduling = PlanOf(loop).Scheduling with { SwitchPlaces = places } })];
+
+        bool Try(IReadOnlyList<string> places) =>
+            loop.TryFirst(loop.With(Only(places)).Concat(loop.WithSeeds(Only(places), SeedsPerEdit - 1)), []);
+
+        if (loop.Last.Result.SwitchPlaces is [_, ..] all && !loop.TryFirst(loop.With(Only([])), []))
+        {
+            IReadOnlyList<string> needed = Halving.Reduce(all, fewer => Try(fewer) ? fewer : null, () => loop.CanContinue);
+            if (PlanOf(loop).Scheduling.SwitchPlaces is null)
+            {
+                Try(needed);
+            }
+        }
+    }
+
     /// <summary>A failure that chance has caused in one seed may have a single listed fault as its cause in another.</summary>
     private static bool TryOtherSeeds(ShrinkLoop loop, HashSet<string> tried)
     {
         HostedPlan plan = PlanOf(loop);
         long faults = RunFaults.Count(plan, loop.Last.Result);
         IEnumerable<PlanEdit> withoutOne = CaseEdits.WithoutFaults(plan)
-            .Where(edit => ((HostedPlan)edit.Plan).Faults!.Count == plan.Faults!.Count - 1).DistinctBy(static edit => edit.Key);
+            .Where(edit => ((HostedPlan)edit.Plan).Faults.Count == plan.Faults.Count - 1).DistinctBy(static edit => edit.Key);
         IEnumerable<PlanEdit> edits =
             CaseEdits.WithLessChance(plan).Concat(withoutOne).Select(edit => edit with { Key = $"{edit.Key} for {faults}" });
         return faults > 1 && loop.TryFirst(

@@ -21,7 +21,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
 
     private readonly IdleProcesses _idle = new();
     private readonly ConfirmedStacks _stacks = new();
-    private readonly ThreadLocal<RunResult?> _previous = new();
+    private readonly ThreadLocal<(HostedRequest? Request, RunResult Result)> _previous = new();
     private readonly ConcurrentQueue<(HostedRequest Request, RunResult Result)> _coldResults = new();
     private readonly ConcurrentDictionary<string, ulong> _firstFailures = new(StringComparer.Ordinal);
     private long _started;
@@ -49,15 +49,15 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
         }
 
         var context = new Context(launcher, run, abort);
-        RunResult? previous = _previous.Value;
+        (HostedRequest? before, RunResult previous) = _previous.Value;
         RunResult result = Volatile.Read(ref _hasDiverged) ? launcher.RunOnce(request, run)
             : Interlocked.Increment(ref _started) <= coldRuns ? RunCold(request, context)
             : RunChecked(request, context);
 
-        // The variants of a failure share their seed, but not their plan.
-        bool isVariant = request.StopAtStep < long.MaxValue;
-        _previous.Value = isVariant ? null : result;
-        if (isVariant || request.AsksForChoices || previous?.Seed != request.Seed || Agree(previous, result))
+        // Sweeps and the variants of a failure share their seed, but not their plan.
+        _previous.Value = (request, result);
+        if (request.AsksForChoices || before?.Seed != request.Seed || Agree(previous, result)
+            || RecordCodec.Encode(before) != RecordCodec.Encode(request))
         {
             return result;
         }

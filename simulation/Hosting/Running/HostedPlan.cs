@@ -74,6 +74,9 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [KeptInShrinking]
     public bool FindsRaces { get; init; }
 
+    /// <summary>Whether the outcome lists the calls between the machines. It does not change the run, and is not recorded.</summary>
+    internal bool ListsCalls { get; init; }
+
     public Scheduling Scheduling { get; init; } = new();
 
     /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>

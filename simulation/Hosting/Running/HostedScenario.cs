@@ -10,11 +10,13 @@ using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Sweeps;
 using SimGraph.Hosting.Threads;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -23,7 +25,7 @@ namespace SimGraph.Hosting.Running;
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
 internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
-    : PlannedScenario<HostedPlan>, IShrinkingScenario, IProtocolSource
+    : PlannedScenario<HostedPlan>, IShrinkingScenario, ISweptScenario, IProtocolSource
 {
     public const string ScenarioName = "host";
 
@@ -126,6 +128,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     {
         var printed = new LastLines(plan);
         RunHistory? events = null;
+        ServiceCalls? calls = null;
         var answers = new List<uint>();
         RunLauncher launcher = GetLauncher(request.Abort);
         HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort)
@@ -150,6 +153,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             launcher.Precompile(request.Abort);
         }
 
+        wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
@@ -162,7 +166,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             request.HistoryListener?.Invoke(line);
         }
 
-        return new ScenarioOutcome(result, List(plan));
+        return new ScenarioOutcome(result, List(plan)) { Details = calls?.ToList(plan, Protocols) };
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {
@@ -171,6 +175,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
             events = new RunHistory(RunHistory.ModelOf(plan), Keep);
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
+            calls = plan.ListsCalls ? new ServiceCalls() : null;
+            caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
             return events.Judge(process.Run(run, caller, events.Add));
         }
 
@@ -196,6 +202,11 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
     }
 
+    public ISweepPlanner? CreatePlanner(string profile) =>
+        profile is Profiles.Swarm or Profiles.Brutal && plans[0].Test is null ? new HostedSweepPlanner() : null;
+
+    public object AddSweep(object plan, string sweep) => HostedSweep.Parse(sweep).ApplyTo((HostedPlan)plan);
+
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {
         HostedPlan plan = plans[plans.Count == 1 ? 0 : choices.Draw("system", plans.Count)];
@@ -203,7 +214,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         {
             Folder = plan.Folder ?? Environment.CurrentDirectory,
             Calendar = DrawCalendar(plan, choices, profile),
-            Scheduling = Scheduling.Draw(choices, profile),
+            Scheduling = Scheduling.Draw(choices, profile).WithStrategyOf(plan.Scheduling, choices),
         };
     }
 

@@ -53,6 +53,8 @@ internal static class PlanOptions
                 .. options.AllowedLeaks.Select(static leak => $"--allow-leak {Quote(leak)}"),
                 .. options.IgnoredChecks.Select(static check => $"--ignore {check}"),
                 .. options.HistoryModel is { } model ? [$"--history {model}"] : Array.Empty<string>(),
+                .. plan.Scheduling.Strategy is { } strategy ? [$"--strategy {strategy}"] : Array.Empty<string>(),
+                .. plan.Scheduling.Bounds is { } bounds ? [$"--depth {bounds.Depth} --delays {bounds.Delays}"] : Array.Empty<string>(),
                 .. options.FindsRaces ? ["--races"] : Array.Empty<string>(),
                 .. options.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
                     : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {options.RunTimeout.TotalSeconds:0}s")],

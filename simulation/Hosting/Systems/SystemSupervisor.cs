@@ -171,6 +171,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         Task ended = AbandonAtEndAsync();
         await PlayAloneAsync(RunPhase.Incident, ScriptPhase.Incident, abandon.Token);
         Enter(RunPhase.Workload);
+        FaultWindow.Write(_world.Trace, isOpen: true);
         _world.Network.FaultOptions = _plan.Network;
         Task faults = Task.WhenAll(_faults.PlayScriptsAsync(ScriptPhase.Faults, abandon.Token), _faults.PlayDrawnFaultsAsync());
         await (_system.FaultTime is { } time ? Machines.WaitUntilAsync(() => HasEnded(_system.Workload), time) : ended);
@@ -178,6 +179,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         // In the stop phase, no machine recovers, and none has to be healthy.
         Enter(_system.Rules.EndsWithWorkload && exited.IsCompleted ? RunPhase.Stop : RunPhase.Healing);
         abandon.Cancel();
+        FaultWindow.Write(_world.Trace, isOpen: false);
         _faults.Heal();
         _world.HealAll();
         Machines.RecoverAll();

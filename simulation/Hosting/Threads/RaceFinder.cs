@@ -13,9 +13,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     // Computing takes virtual time, so that a loop that polls a field lets timers fire.
     private const int PointsPerMillisecond = 100_000;
 
-    // Packages have many more points than the program. They are counted separately, so that they do not use up its switches.
-    private readonly SwitchRate _inProgram = new(process.Machine, "hosted.switch", rates: 6);
-    private readonly SwitchRate _inPackages = new(process.Machine, "hosted.package-switch", rates: 8);
+    private readonly ServiceSwitches _switches = new(process.Machine, threads);
     private readonly List<Access> _accesses = [];
     private int _points;
 
@@ -46,15 +44,14 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
             return;
         }
 
-        SwitchRate rate = call == ThreadCall.SwitchInPackage ? _inPackages : _inProgram;
         if (++_points == PointsPerMillisecond)
         {
             _points = 0;
             threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
         }
-        else if (Schedule is null && rate.IsDue())
+        else if (Schedule is null && _switches.Decide(self, call, subject) is { } pauses)
         {
-            Switch(self, collection, writes, Yield(rate.Pauses()));
+            Switch(self, collection, writes, Yield(pauses));
         }
         else if (Schedule?.Reach(self, call, subject) is { } stall)
         {

@@ -1,5 +1,7 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -36,8 +38,32 @@ public sealed record Scheduling
     /// <summary>The longest time for which a runnable thread gets no processor. Zero for no stalls.</summary>
     public TimeSpan StallMax { get; init; }
 
+    /// <summary>The strategy that orders ready work: one of <see cref="StrategyCatalog.Names"/> except <c>dfs</c>, or null.</summary>
+    public string? Strategy { get; init; }
+
+    /// <summary>The bounds of the <see cref="Strategy"/>; null for the defaults.</summary>
+    [KeptInShrinking]
+    public StrategyOptions? Bounds { get; init; }
+
+    /// <summary>
+    /// With <see cref="HostedWorld.FindsRaces"/>, the only accesses before which threads are switched, such as
+    /// <c>wrote `count` at Cart.cs:31</c>; null for all. Shrinking finds them.
+    /// </summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string>? SwitchPlaces { get; init; }
+
+    /// <summary>A depth-first search cannot cover the schedules of whole programs.</summary>
+    internal static IReadOnlyList<string> Strategies { get; } = [.. StrategyCatalog.Names.Except([StrategyCatalog.DepthFirst])];
+
     /// <summary>See <see cref="PoolSize.IsLowOnMemory"/>. Only runs of tests have it.</summary>
     internal bool IsLowOnMemory { get; init; }
+
+    /// <summary>Takes the strategy that the user has chosen. Of the portfolio, each seed draws one.</summary>
+    internal Scheduling WithStrategyOf(Scheduling chosen, PlanChoices choices) => this with
+    {
+        Strategy = chosen.Strategy == StrategyCatalog.Portfolio ? Strategies[choices.Draw("strategy", Strategies.Count)] : chosen.Strategy,
+        Bounds = chosen.Bounds,
+    };
 
     internal static Scheduling Draw(PlanChoices choices, string profile)
     {

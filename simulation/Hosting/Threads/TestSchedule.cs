@@ -8,9 +8,6 @@ namespace SimGraph.Hosting.Threads;
 /// <summary>Interrupts the threads of a process while a test is running, and records where.</summary>
 internal sealed class TestSchedule
 {
-    // Strategies give priorities to tasks, so work items are spread over this many.
-    private const int Lanes = 8;
-
     private readonly HostedProcess _process;
     private readonly ThreadControl _threads;
     private readonly TestRun _run;
@@ -21,10 +18,8 @@ internal sealed class TestSchedule
     private readonly InterruptionLog? _log;
     private readonly List<Interruption> _occurred = [];
     private readonly List<(string Test, long Step)> _beginnings = [];
-    private readonly SimulatedTask[] _lanes;
     private readonly Strand _root = new(0);
     private Strand? _lastAccessor;
-    private int _lane;
     private bool _usesThreads;
     private ulong _behavior;
 
@@ -36,8 +31,7 @@ internal sealed class TestSchedule
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
         _draw = _given is null && run.Seed != TestRun.QuietSeed ? new InterruptionDraw(run.Seed) : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
-        _lanes = [.. Enumerable.Range(0, Lanes).Select(_ => CreateTask("work"))];
-        _choices.SwitchedOut = CreateTask("switched out");
+        _choices.SwitchedOut = process.Incarnation.CreateTask("switched out", CancellationToken.None);
         session.Began += BeginTest;
         session.Began += test => Mark(test, ThreadEventKind.Begin);
         session.Ended += test => Mark(test, ThreadEventKind.End);
@@ -45,9 +39,6 @@ internal sealed class TestSchedule
     }
 
     private World World => _process.Machine.World;
-
-    /// <summary>Returns the task under which the next work item waits for its start.</summary>
-    public SimulatedTask NextLane() => _lanes[_lane = (_lane + 1) % Lanes];
 
     /// <summary>Called when the current thread, or the simulator, creates a thread or a work item.</summary>
     public Strand Fork()
@@ -146,8 +137,6 @@ internal sealed class TestSchedule
             _log.Timeline.Add(strand, kind, test.Name, test.Name, _process.Machine.Clock.WallTime.UtcTicks);
         }
     }
-
-    private SimulatedTask CreateTask(string name) => _process.Incarnation.CreateTask(name, CancellationToken.None);
 
     private void BeginTest(TestMethod test)
     {

@@ -11,9 +11,13 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 {
     private const uint Percent = 100;
 
+    // Strategies give priorities to tasks, so work items are spread over this many.
+    private const int Lanes = 8;
+
     private readonly PriorityQueue<WorkItem, long> _backlog = new();
     private readonly LinkedList<WorkItem> _inlinable = [];
     private readonly List<HostedThread> _idle = [];
+    private SimulatedTask[]? _lanes;
     private ITimer? _injection;
     private int _injectionDelay;
     private int _dispatches;
@@ -60,7 +64,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         }
 
         Pending++;
-        (Schedule?.NextLane() ?? process.PoolTask).Post(static state => ((WorkItem)state!).Arrive(), item);
+        NextLane().Post(static state => ((WorkItem)state!).Arrive(), item);
     }
 
     /// <summary>For signal handlers, which the runtime gives a thread of their own. They run even if the pool is starved.</summary>
@@ -125,6 +129,18 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
     /// <summary>Describes the work that waits for a thread, if there is any.</summary>
     public IEnumerable<string> DescribeShortage() => _waiting == 0 ? []
         : [$"{_waiting} work items wait for a thread of the pool, which has {Busy} of at most {Size.Max.Workers}"];
+
+    /// <summary>Returns the task under which the latest work item waits for its start.</summary>
+    private SimulatedTask NextLane()
+    {
+        if (Schedule is null && options.Strategy is null)
+        {
+            return process.PoolTask;
+        }
+
+        _lanes ??= [.. Enumerable.Range(0, Lanes).Select(_ => process.Incarnation.CreateTask("work", CancellationToken.None))];
+        return _lanes[_queued % Lanes];
+    }
 
     private void Inject()
     {

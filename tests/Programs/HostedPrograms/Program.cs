@@ -8,6 +8,8 @@ return args[0] switch
     "unsupported" => Unsupported.AskForInterfaceIndex(),
     "native" => Unsupported.CallLibrary(),
     "misdeclared" => Unsupported.CallIncorrectly(args[1]),
+    "procedures" => await Procedures.ServeAsync(Number(1)),
+    "call-procedures" => await Procedures.CallAsync(args[1], Number(2)),
     "print" => Printing.WriteInParts(),
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),

@@ -62,9 +62,10 @@ internal static partial class LogItems
 
     private static (string Line, double Weight) OfNote(string machine, string text) => text.Split(": ", 2) switch
     {
-        ["task started" or "stack", _] => (text, 0),
+        ["task started" or "stack" or "faults", _] => (text, 0),
         ["task failed" or "network", _] => (text, StoryWeights.Severe),
         ["phase", _] => (text, StoryWeights.Background),
+        ["switch", _] => (text, StoryWeights.Fault),
         _ when machine == Harness => (text, StoryWeights.Notable),
         [var topic, var rest] => ($"{topic[(topic.LastIndexOf('.') + 1)..]}: {rest}", WeightOf(text)),
         _ => (text, WeightOf(text)),

@@ -1,0 +1,74 @@
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Strategies;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>What a campaign of hosted programs finds between its seeds.</summary>
+public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
+{
+    private readonly WarmPool _pool = new(Assert.Fail) { IsChecked = false };
+
+    public void Dispose() => _pool.Dispose();
+
+    [Fact]
+    public void A_lost_answer_at_one_of_200_calls_is_found_within_16_seeds_and_shrinks_to_that_call()
+    {
+        HostedPlan smallest = FindAndShrink(16, "server", "procedures 150", "call-procedures server 200");
+
+        HostedFault fault = Assert.Single(smallest.Faults);
+        Assert.Equal(("answer", "POST /run-fu", 0), (fault.Event, fault.Containing, fault.Skip));
+    }
+
+    [Fact]
+    public void A_data_race_is_found_without_an_option_and_shrinks_to_one_line()
+    {
+        HostedPlan smallest = FindAndShrink(256, "m", "race");
+
+        Assert.StartsWith("wrote `count` at Threads.cs:", Assert.Single(smallest.Scheduling.SwitchPlaces!), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_strategy_gives_its_own_schedule_and_repeats_it()
+    {
+        HostedScenario scenario = ScenarioOf("server", "procedures 99", "call-procedures server 40");
+        ulong HashOf(string strategy)
+        {
+            HostedPlan plan = scenario.Plans[0] with { Scheduling = new Scheduling { Strategy = strategy } };
+            ScenarioOutcome outcome = scenario.Run(new ScenarioRequest { Seed = 1 }, plan);
+            Assert.Null(outcome.Result.Violation);
+            return outcome.Result.Hash;
+        }
+
+        // The fair form differs from PCT only after more steps than a window has.
+        string[] strategies = [.. Scheduling.Strategies.Except([StrategyCatalog.FairPct])];
+        ulong[] hashes = [.. strategies.Select(HashOf)];
+        Assert.Distinct(hashes);
+        Assert.Equal(hashes, strategies.Select(HashOf));
+    }
+
+    private HostedScenario ScenarioOf(string first, params string[] programs) => new(new HostedPlan
+    {
+        Machines = [.. programs.Select((program, index) => $"{(index == 0 ? first : "client")}={BuiltPrograms.Hosted} {program}")],
+        RunTimeout = RealTime.NoTimeout,
+    })
+    { Runtime = fixture.Runtime, Warm = _pool };
+
+    // Continues after a failure, so that a lucky seed does not hide what the sweeps find.
+    private HostedPlan FindAndShrink(int seeds, string first, params string[] programs)
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        HostedScenario scenario = ScenarioOf(first, programs);
+        var options = new ExplorerOptions { Seeds = seeds, Jobs = 1, KeepGoing = true, Sweeps = scenario.CreatePlanner(Profiles.Swarm) };
+        List<RunDigest> runs = [];
+        new Explorer(scenario, options, new SeedSource(1, options.Sweeps) { Observer = runs.Add }).Run(cancellation);
+        RunCase failed = runs.First(static run => run is { IsSweep: true, Violation.Name: "hosted.exit-code" }).Case;
+        var shrinker = new Shrinker(scenario, FailingCase.Of(failed.Seed, failed.Plan!), new() { Jobs = 1, Time = TimeSpan.MaxValue });
+        return (HostedPlan)shrinker.Run(cancellation)!.Smallest.Plan;
+    }
+}
