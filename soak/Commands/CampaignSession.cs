@@ -30,7 +30,8 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         bool Accepts(Violation found) =>
             found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(EntryOf(found)));
 
-        CampaignReport report = explore(options with { Accepts = Accepts });
+        CampaignReport report = explore(files is { Baseline.IsEmpty: true, UpdatesBaseline: false } ? options
+            : options with { Accepts = Accepts });
         files.Update(report.Accepted.Select(group => EntryOf(group.First)), terminal.Out);
 
         // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.

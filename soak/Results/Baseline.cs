@@ -19,6 +19,8 @@ internal sealed class Baseline
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
     private string _lastComments = string.Empty;
 
+    public bool IsEmpty => _entries.Count == 0;
+
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
     {

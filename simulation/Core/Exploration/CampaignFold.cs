@@ -6,9 +6,9 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>Aggregates the results of a campaign. Not thread-safe.</summary>
 internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
 {
-    private readonly SortedDictionary<string, long> _counters = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
     private readonly Dictionary<(ViolationClass Class, string Signature, string? Strategy), ViolationGroup> _groups = [];
     private ulong _hash;
     private long _runs;

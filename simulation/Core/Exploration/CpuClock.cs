@@ -32,18 +32,17 @@ internal sealed class CpuClock(bool countsChildren)
     public bool HasReached(TimeSpan? limit) =>
         _elapsed >= limit || (_elapsed + (Stopwatch.GetElapsedTime(_readAt) * Environment.ProcessorCount) >= limit && Elapsed >= limit);
 
-    private static TimeSpan Read(bool countsChildren)
+    /// <summary>Returns the CPU time of a Linux process and its descendants.</summary>
+    public static TimeSpan OfTree(int root)
     {
-        if (!countsChildren || !OperatingSystem.IsLinux())
-        {
-            return Environment.CpuUsage.TotalTime;
-        }
-
         Usage[] all = [.. Directory.EnumerateDirectories("/proc").Select(UsageOf).OfType<Usage>()];
         ILookup<long, Usage> children = all.ToLookup(static process => process.Parent);
         long TicksOf(Usage process) => process.Ticks + children[process.Id].Sum(TicksOf);
-        return TimeSpan.FromMilliseconds(all.Where(static own => own.Id == Environment.ProcessId).Sum(TicksOf) * MillisecondsPerTick);
+        return TimeSpan.FromMilliseconds(all.Where(process => process.Id == root).Sum(TicksOf) * MillisecondsPerTick);
     }
+
+    private static TimeSpan Read(bool countsChildren) =>
+        countsChildren && OperatingSystem.IsLinux() ? OfTree(Environment.ProcessId) : Environment.CpuUsage.TotalTime;
 
     /// <summary>Returns null if the folder is not that of a process, or if the process has just ended.</summary>
     private static Usage? UsageOf(string folder)

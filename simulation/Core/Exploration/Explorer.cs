@@ -20,7 +20,7 @@ public sealed class Explorer
     private readonly CaseQueue _queue;
     private readonly CampaignFold _fold;
     private readonly Stopwatch _clock = new();
-    private readonly SortedDictionary<string, long> _counters = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly List<CampaignRun> _running = [];
     private ulong _lastSeed;
     private long _runs;

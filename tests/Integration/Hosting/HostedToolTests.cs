@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Faults;
@@ -50,21 +51,46 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     public async Task A_session_reports_a_new_failure_with_its_service_and_writes_its_test()
     {
         WriteCompose("faults: [], script: [{ after: { request: 1, from: m, to: db }, fault: drop-answer }]");
+        string output = await RunAsync(2, "soak", "--compose", ".", "--time", "1ms");
+        Assert.Contains("New: hosted.forbidden-output (m) in host-compose", output, StringComparison.Ordinal);
+        Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
+        string test = await File.ReadAllTextAsync(Path.Join(_folder.Path, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
+        Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_session_takes_the_machines_and_options_of_host()
+    {
+        string output = await RunAsync(2, "soak", "--machine", "me=/bin/false", "--leaks", "--time", "1ms");
+        Assert.Contains("New: hosted.exit-code (me, exit code 1) in host-me", output, StringComparison.Ordinal);
+        Assert.Contains("--machine \"me=/bin/false\" --leaks", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/bin/true", "", 0)]
+    [InlineData("/bin/false", "", 2)]
+    [InlineData("/bin/false", "simulation\thost\terror\tSafety hosted.exit-code (me, exit code 1)", 7)]
+    public async Task Host_has_the_exit_codes_and_result_files_of_other_searches(string program, string accepted, int code)
+    {
+        await File.WriteAllTextAsync(Path.Join(_folder.Path, "known"), $"# SimGraph baseline 1\n{accepted}", Cancellation);
+        await RunAsync(
+            code, "host", "--machine", $"me={program}", "--seeds", "1", "--shrink-time", "0", "--baseline", "known", "--junit", "junit");
+        Assert.Equal(code != 0, XElement.Load(Path.Join(_folder.Path, "junit")).Descendants("failure").Any());
+    }
+
+    private async Task<string> RunAsync(int exitCode, params string[] words)
+    {
         string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
         Directory.CreateSymbolicLink(Path.Join(_folder.Path, "simgraph"), cache);
-        string[] arguments =
-            ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak", "--compose", ".", "--time", "1ms", "--jobs", "1"];
+        string[] arguments = ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. words, "--jobs", "1"];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder.Path, RealTime.NoTimeout)
         {
             Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = _folder.Path },
         };
         ChildResult result = await ChildProcess.RunAsync(command, Cancellation);
         string output = string.Join('\n', result.Out.Concat(result.Error));
-        Assert.True(result.ExitCode == 2, output);
-        Assert.Contains("New: hosted.forbidden-output (m) in host-compose", output, StringComparison.Ordinal);
-        Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
-        string test = await File.ReadAllTextAsync(Path.Join(_folder.Path, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
-        Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
+        Assert.True(result.ExitCode == exitCode, output);
+        return output;
     }
 
     private string WriteCompose(string settings)
