@@ -27,6 +27,9 @@ internal sealed class SwitchRate(Machine machine, string site, uint rates)
     private long _second;
     private int _switches;
 
+    /// <summary>Whether the first points of each second all switch and pause, so that a race at a known place needs no luck.</summary>
+    public bool IsEager { get; init; }
+
     private World World => machine.World;
 
     public bool IsDue()
@@ -42,7 +45,7 @@ internal sealed class SwitchRate(Machine machine, string site, uint rates)
         _average ??= 1u << (int)(2 * World.Choose(World.Site($"{site}.rate"), machine, rates));
         long least = 1L << Math.Min(DoublingsMax, _switches / SwitchesPerDoubling);
         long average = Math.Max(least, Math.Min(_average.Value, _points / PointsPerEarlyInterval));
-        _untilSwitch = World.Choose(World.Site(site), machine, 2 * (uint)average);
+        _untilSwitch = IsEager && _switches < PausesMax ? 0 : World.Choose(World.Site(site), machine, 2 * (uint)average);
         return true;
     }
 
@@ -50,5 +53,5 @@ internal sealed class SwitchRate(Machine machine, string site, uint rates)
     /// Whether the thread that is being switched out pauses for a moment. Steps are so short that requests from the network would
     /// otherwise hardly ever overlap.
     /// </summary>
-    public bool Pauses() => _switches < PausesMax && World.Choose(World.Site("hosted.switch.pause"), machine, 2) == 1;
+    public bool Pauses() => _switches < PausesMax && (IsEager || World.Choose(World.Site("hosted.switch.pause"), machine, 2) == 1);
 }

@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>What a campaign of hosted programs finds between its seeds.</summary>
 public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
 {
-    private readonly WarmPool _pool = new(Assert.Fail) { IsChecked = false };
+    private readonly WarmPool _pool = WarmPool.Unchecked();
 
     public void Dispose() => _pool.Dispose();
 
@@ -28,7 +28,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void A_data_race_is_found_without_an_option_and_shrinks_to_one_line()
     {
-        HostedPlan smallest = FindAndShrink(256, "m", "race");
+        HostedPlan smallest = FindAndShrink(128, "m", "race");
 
         Assert.StartsWith("wrote `count` at Threads.cs:", Assert.Single(smallest.Scheduling.SwitchPlaces!), StringComparison.Ordinal);
     }
