@@ -9,7 +9,6 @@ namespace SimGraph.Soak.Commands;
 /// <summary>Runs a scenario under Coyote's engine, and saves the recording, trace and report of a failure.</summary>
 internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOptions options, Terminal terminal)
 {
-    public const string TraceEnding = ".trace";
     private const string ReportEnding = ".report.txt";
 
     public int Explore(string artifactFolder)
@@ -35,11 +34,11 @@ internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOption
 
     private void Save(CoyoteFinding finding, string basePath)
     {
-        File.WriteAllText(basePath + TraceEnding, finding.Trace);
+        File.WriteAllText(basePath + CoyoteTrace.FileEnding, finding.Trace);
         File.WriteAllText(basePath + ReportEnding, $"{finding.Report}\n\n{finding.Statistics}\n");
         ViolationView.Line(
             terminal, "by Coyote",
-            $"{ReproduceCommand.For(basePath + TraceEnding, scenario)} --scenario {scenario.Name} --profile {profile}");
+            $"{ReproduceCommand.For(basePath + CoyoteTrace.FileEnding, scenario)} --scenario {scenario.Name} --profile {profile}");
         ViolationView.Line(terminal, "report", basePath + ReportEnding);
     }
 }

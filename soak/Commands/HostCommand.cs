@@ -3,13 +3,14 @@ using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Commands;
 
 /// <summary><c>simgraph host</c>: explores unmodified programs.</summary>
 internal static class HostCommand
 {
-    public const string Name = "host";
+    public const string Name = ChildTool.Host;
 
     private const string Description =
         """

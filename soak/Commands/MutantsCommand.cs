@@ -63,7 +63,7 @@ internal static class MutantsCommand
 
         foreach (string scenario in defects.SelectMany(defect => defect.Scenarios))
         {
-            Parsing.Find(scenarios, scenario);
+            ScenarioNames.Find(scenarios, scenario);
         }
 
         if (onlyList)

@@ -3,7 +3,6 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Numerics;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Demo;
 
 namespace SimGraph.Soak.Commands;
 
@@ -61,10 +60,6 @@ internal static class Parsing
         HelpName = "TIME",
         CustomParser = result => Duration(result, name),
     };
-
-    public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
-        scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name)
-        ?? throw new UsageException($"there is no scenario '{name}'; there are: {ScenariosCommand.Names(scenarios)}");
 
     /// <summary>
     /// Creates an output file before the work begins, so that a bad path fails immediately. Returns null if no path is given.

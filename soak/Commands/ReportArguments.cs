@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Commands;
 
@@ -30,6 +31,6 @@ internal sealed class ReportArguments
     public ReportOptions Of(ParseResult parsed) => new(parsed.GetValue(_shrinkTime) ?? FailureAnalysis.DefaultShrinkTime)
     {
         IsVerbose = parsed.GetValue(_verbose),
-        IsVerdictOnly = Environment.GetEnvironmentVariable(ReportOptions.VerdictOnlyName) is "1",
+        IsVerdictOnly = Environment.GetEnvironmentVariable(ChildTool.VerdictOnlyName) is "1",
     };
 }

@@ -60,7 +60,7 @@ internal static class ReproCommand
                 throw new UsageException($"{wanted} is the run to replay, and would be overwritten; choose another output file");
             }
 
-            if (wanted.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal))
+            if (wanted.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal))
             {
                 if (ReadCoyote(wanted) is { } trace)
                 {

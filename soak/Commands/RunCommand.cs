@@ -3,6 +3,7 @@ using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
@@ -10,7 +11,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary><c>simgraph run</c>: a campaign over many seeds.</summary>
 internal static class RunCommand
 {
-    public const string Name = "run";
+    public const string Name = ChildTool.Run;
 
     private const string Description =
         "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario and --seeds, `cluster` gets nine tenths "

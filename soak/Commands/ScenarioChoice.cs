@@ -11,8 +11,8 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name
     public IScenario Wanted => (Name, All) switch
     {
         (null, [IScenario only]) => only,
-        (null, _) => throw new UsageException($"say which scenario with --scenario NAME; there are: {ScenariosCommand.Names(All)}"),
-        _ => Parsing.Find(All, Name),
+        (null, _) => throw new UsageException($"say which scenario with --scenario NAME; there are: {ScenarioNames.Join(All)}"),
+        _ => ScenarioNames.Find(All, Name),
     };
 
     /// <summary>The scenario of a recording.</summary>
@@ -21,7 +21,7 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name
     /// <param name="cancellation">Cancels the build of hosted programs.</param>
     /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
     public IScenario Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation) =>
-        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, print, cancellation)) ?? Parsing.Find(All, artifact.Scenario);
+        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, print, cancellation)) ?? ScenarioNames.Find(All, artifact.Scenario);
 
     public bool Has(string name) => All.Any(one => one.Name == name);
 }

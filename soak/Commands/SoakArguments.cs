@@ -135,7 +135,7 @@ internal sealed class SoakArguments(TextWriter notes)
         IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path) : own;
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
-            ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => Parsing.Find(all, name)))]
+            ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
             : [.. all.Except(InterleavingScenarios.Broken)];
     }
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Commands;
 
@@ -10,6 +9,4 @@ namespace SimGraph.Soak.Commands;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(RunSummary))]
 [JsonSerializable(typeof(ShrinkSummary))]
-[JsonSerializable(typeof(PlantedDefect[]))]
-[JsonSerializable(typeof(SortedDictionary<string, string>))]
 internal sealed partial class SoakJson : JsonSerializerContext;

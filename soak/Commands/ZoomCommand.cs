@@ -87,11 +87,11 @@ internal static class ZoomCommand
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
                 return await run.OfSeedAsync(
-                    Parsing.Find(scenarios, parsed.GetRequiredValue(scenario)), seed, parsed.GetRequiredValue(profile));
+                    ScenarioNames.Find(scenarios, parsed.GetRequiredValue(scenario)), seed, parsed.GetRequiredValue(profile));
             }
 
             RunArtifact artifact = RunArtifact.Load(wanted);
-            return await run.OfArtifactAsync(Parsing.Find(scenarios, artifact.Scenario), artifact);
+            return await run.OfArtifactAsync(ScenarioNames.Find(scenarios, artifact.Scenario), artifact);
         });
         return command;
     }

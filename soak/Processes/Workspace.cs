@@ -3,7 +3,6 @@
 
 using System.Diagnostics;
 using System.Globalization;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 using static SimGraph.Soak.Processes.ChildCommand;
@@ -171,7 +170,7 @@ internal sealed class Workspace : IDisposable
         string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) => ChildProcess.RunAsync(
         new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, timeout)
         {
-            Environment = new Dictionary<string, string?>(ShortRuns) { [ReportOptions.VerdictOnlyName] = "1" },
+            Environment = new Dictionary<string, string?>(ShortRuns) { [ChildTool.VerdictOnlyName] = "1" },
         },
         cancellation);
 

@@ -43,7 +43,7 @@ internal static class BenchView
     public static void WriteRates(IReadOnlyList<KernelRate> rates, Terminal terminal)
     {
         Head(terminal, $"Scheduler, one thread, hash and ledger on (median of {KernelBench.Repetitions})");
-        Grid grid = Columns(4);
+        Grid grid = FigureGrid.Create(4);
         grid.AddRow("[grey]live tasks[/]", "[grey]steps/s[/]", "[grey]ns/step[/]", "[grey]bytes/step[/]");
         foreach (KernelRate rate in rates)
         {
@@ -82,7 +82,7 @@ internal static class BenchView
         IReadOnlyList<(int Tasks, int Yields, (EngineRate Ours, EngineRate Coyote) Rates)> workloads, Terminal terminal)
     {
         Head(terminal, $"Compared with Coyote's engine (median of {CoyoteBench.Repetitions})");
-        Grid grid = Columns(5);
+        Grid grid = FigureGrid.Create(5);
         grid.AddRow("[grey]workload[/]", "[grey]engine[/]", "[grey]runs/s[/]", "[grey]steps/s[/]", "[grey]steps/run[/]");
         foreach ((int tasks, int yields, (EngineRate ours, EngineRate coyote)) in workloads)
         {
@@ -112,7 +112,7 @@ internal static class BenchView
     public static void WriteCluster(IReadOnlyList<ClusterRate> rates, Terminal terminal)
     {
         Head(terminal, "Three machines, one thread");
-        Grid grid = Columns(6);
+        Grid grid = FigureGrid.Create(6);
         grid.AddRow(
             "[grey]profile, load[/]", "[grey]runs[/]", "[grey]virtual s[/]", "[grey]commits[/]", "[grey]steps[/]", "[grey]commits[/]");
         grid.AddRow(string.Empty, string.Empty, "[grey]/CPU s[/]", "[grey]/CPU s[/]", "[grey]/CPU s[/]", "[grey]/virtual s[/]");
@@ -164,17 +164,6 @@ internal static class BenchView
     {
         terminal.Out.WriteLine();
         terminal.Console.MarkupLine($"[bold]{Markup.Escape(text)}[/]");
-    }
-
-    internal static Grid Columns(int count)
-    {
-        Grid grid = new Grid().AddColumn(new GridColumn().PadLeft(2).PadRight(2));
-        for (int i = 1; i < count; i++)
-        {
-            grid.AddColumn(new GridColumn().NoWrap().RightAligned().PadRight(2));
-        }
-
-        return grid;
     }
 
     internal static void Target(Terminal terminal, string text, bool met) =>

@@ -22,7 +22,7 @@ internal static class FailoverView
             terminal,
             $"{rate.Nodes} nodes, leader {(rate.End == LeaderEnd.Killed ? "killed" : "without power")}, {faults}: "
                 + $"{Quantity.Count(rate.Crashes)} crashes, {Quantity.Count(rate.Waits.Count)} waits of clients");
-        Grid grid = BenchView.Columns(4);
+        Grid grid = FigureGrid.Create(4);
         grid.AddRow("[grey]× election time-out[/]", "[grey]waits[/]", "[grey]share[/]", string.Empty);
         int[] buckets = Count(rate);
         int most = buckets.Max();

@@ -27,7 +27,7 @@ internal sealed class ReplicationBenchView(Terminal terminal)
     {
         BenchView.Head(terminal, $"{clients} {(clients == 1 ? "client" : "clients")}, each writes again at once: acknowledged writes/s, "
             + "and how long a write took");
-        Grid grid = BenchView.Columns(7);
+        Grid grid = FigureGrid.Create(7);
         grid.AddRow(
             string.Empty, "[grey]writes/s[/]", "[grey]p50[/]", "[grey]p90[/]", "[grey]p99[/]", "[grey]p99.9[/]", "[grey]CPU/write[/]");
         foreach (WriteRate rate in rates)
@@ -75,7 +75,7 @@ internal sealed class ReplicationBenchView(Terminal terminal)
     {
         BenchView.Head(
             terminal, $"Fan-out over NetMQ: one member, {FanoutBench.Clients} clients that write at once, read replicas in this process");
-        Grid grid = BenchView.Columns(5);
+        Grid grid = FigureGrid.Create(5);
         grid.AddRow(
             "[grey]read replicas[/]", "[grey]writes/s[/]", "[grey]entries/s applied[/]", "[grey]largest lag[/]",
             "[grey]catch-up time[/]");
@@ -95,7 +95,7 @@ internal sealed class ReplicationBenchView(Terminal terminal)
     public void WriteRecoveries(IReadOnlyList<RecoveryTime> times)
     {
         BenchView.Head(terminal, $"Recovery of one node from an unflushed state, writes of {RecoveryBench.PayloadBytes} B");
-        Grid grid = BenchView.Columns(5);
+        Grid grid = FigureGrid.Create(5);
         grid.AddRow(
             "[grey]entries in the log[/]", "[grey]log[/]", "[grey]log read[/]", "[grey]leads, all applied[/]", "[grey]entries/s[/]");
         foreach (RecoveryTime time in times)

@@ -20,7 +20,7 @@ internal sealed class StorageBenchView(Terminal terminal)
     {
         BenchView.Head(terminal, title);
         MeasuredRate? yardstick = rates.FirstOrDefault(rate => rate.Name == floor);
-        Grid grid = BenchView.Columns(6);
+        Grid grid = FigureGrid.Create(6);
         grid.AddRow(
             string.Empty, "[grey]median[/]", "[grey]slowest[/]", "[grey]fastest[/]", yardstick is null ? string.Empty : "[grey]× floor[/]",
             "[grey]bytes/op[/]");

@@ -9,7 +9,7 @@ internal static class StrategyView
     public static void Write(StrategyCampaignReport report, Terminal terminal)
     {
         terminal.Out.WriteLine();
-        Grid grid = BenchView.Columns(5);
+        Grid grid = FigureGrid.Create(5);
         grid.AddRow("[grey]strategy[/]", "[grey]schedules[/]", "[grey]steps[/]", "[grey]failed[/]", "[grey]first at[/]");
         foreach (StrategyReport strategy in report.Strategies)
         {

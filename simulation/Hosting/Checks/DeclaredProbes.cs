@@ -17,7 +17,7 @@ internal static class DeclaredProbes
         var names = new SortedSet<string>(StringComparer.Ordinal);
         var visited = new HashSet<string>(StringComparer.Ordinal);
         var pending = new Stack<string>(
-            programs.Where(static program => File.Exists(Beside(program, Package)) && !ProgramFiles.IsNative(program)));
+            programs.Where(static program => File.Exists(Beside(program, Package)) && !ProgramKind.IsNative(program)));
         while (pending.TryPop(out string? path))
         {
             if (!visited.Add(path) || !File.Exists(path))
@@ -48,7 +48,7 @@ internal static class DeclaredProbes
         where call is
         {
             OpCode.Code: Code.Call,
-            Operand: MethodReference { Name: ProgramChecks.Sometimes or ProgramChecks.Reachable, DeclaringType.FullName: CheckType },
+            Operand: MethodReference { Name: CheckMethods.Sometimes or CheckMethods.Reachable, DeclaringType.FullName: CheckType },
             Previous.OpCode.Code: Code.Ldstr,
         }
         where !method.Body.Instructions.Any(other => other.Operand == call)

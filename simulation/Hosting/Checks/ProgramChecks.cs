@@ -7,9 +7,6 @@ namespace SimGraph.Hosting.Checks;
 /// <summary>Evaluates the calls that programs make to the package SimGraph.Checks.</summary>
 internal static class ProgramChecks
 {
-    public const string Sometimes = "Sometimes";
-    public const string Reachable = "Reachable";
-
     /// <summary>Call before the first process starts: each one begins with a copy of the simulator's data.</summary>
     public static void Install() =>
         AppContext.SetData("SimGraph.Checks.Report", new Action<string, bool, string, string?, string?, int>(Report));
@@ -27,11 +24,11 @@ internal static class ProgramChecks
         {
             End(process, ViolationClass.Harness, "hosted.check-name", $"{machine} calls Check.{method} without a name of one line");
         }
-        else if (method == Sometimes)
+        else if (method == CheckMethods.Sometimes)
         {
             process.ReportProbe(probes => probes.Sometimes(condition, name));
         }
-        else if (method == Reachable)
+        else if (method == CheckMethods.Reachable)
         {
             process.ReportProbe(probes => probes.Reachable(name));
         }

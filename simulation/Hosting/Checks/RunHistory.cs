@@ -29,12 +29,10 @@ internal sealed class RunHistory(string? model, Action<string> print)
     /// <summary>The events, each with its machine, boot and virtual time.</summary>
     public IReadOnlyList<string> Lines => _lines;
 
-    public static string? ModelOf(HostedPlan plan) => plan.HistoryModel ?? plan.System?.HistoryModel;
-
     /// <exception cref="FormatException">A plan names an unknown model.</exception>
     public static void CheckModels(IEnumerable<HostedPlan> plans)
     {
-        foreach (string name in plans.Select(ModelOf).OfType<string>())
+        foreach (string name in plans.Select(static plan => plan.EffectiveHistoryModel()).OfType<string>())
         {
             _ = WorkloadModels.Find(name);
         }
@@ -46,7 +44,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
     /// <summary>Takes a line as <see cref="ParentChannel"/> sends it.</summary>
     public void Add(string line)
     {
-        if (line is not [ParentChannel.MayBeEvent, ..] || line.Split(ParentChannel.MayBeEvent, 3) is not [_, var boot, var printed]
+        if (line is not [ChannelMarks.MayBeEvent, ..] || line.Split(ChannelMarks.MayBeEvent, 3) is not [_, var boot, var printed]
             || printed.TrimStart().Split(' ', 4) is not [var seconds, var machine, "|", var content])
         {
             print(line);

@@ -16,32 +16,12 @@ internal sealed class PresetServices(Action<string> progress)
     private readonly Dictionary<string, HostedSystem> _prepared = new(StringComparer.Ordinal);
     private DataFolders? _folders;
 
-    /// <summary>Replaces the servers of a recorded plan that this machine has in another place.</summary>
-    /// <exception cref="FormatException">A server is not installed.</exception>
-    public static HostedPlan Relocate(HostedPlan plan)
-    {
-        foreach (HostedService service in Of(plan).Where(static service => !File.Exists(service.Program.Path)))
-        {
-            string? recorded = Path.GetDirectoryName(service.Program.Path);
-            InstalledServer server = InstalledServer.Require(service.Name, service.Image!);
-            plan = PlanPaths.Replace(
-                plan, path => Path.GetDirectoryName(path) == recorded ? ServerCommand.Find(server, [path])?.Path ?? path : path,
-                static path => path);
-        }
-
-        return plan;
-    }
-
-    /// <summary>The services that have an image.</summary>
-    public static IEnumerable<HostedService> Of(HostedPlan plan) =>
-        plan.System?.Services.Where(static service => service.Image is not null) ?? [];
-
     /// <summary>Adds the name and version of each server, so that a replay can report another one.</summary>
     public BuildIdentity Identify(BuildIdentity build, IEnumerable<HostedPlan> plans)
     {
         lock (_gate)
         {
-            IEnumerable<KeyValuePair<string, Guid>> servers = plans.SelectMany(Of)
+            IEnumerable<KeyValuePair<string, Guid>> servers = plans.SelectMany(PlanServers.Of)
                 .Select(service => KeyValuePair.Create($"{service.Name}: {ServerOf(service).Name}", Guid.Empty));
             return new BuildIdentity([.. build.Modules.Union(servers).OrderBy(static module => module.Key, StringComparer.Ordinal)]);
         }
@@ -57,7 +37,7 @@ internal sealed class PresetServices(Action<string> progress)
     /// <exception cref="FormatException">A server is not installed, or its data folder cannot be initialised.</exception>
     public HostedPlan Prepare(HostedPlan plan, RunLauncher launcher, CancellationToken cancellation)
     {
-        if (!Of(plan).Any())
+        if (!PlanServers.Of(plan).Any())
         {
             return plan;
         }

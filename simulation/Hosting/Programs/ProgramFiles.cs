@@ -38,14 +38,6 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         }
     }
 
-    /// <summary>Whether a resolved program is native code, and not an assembly.</summary>
-    public static bool IsNative(string program)
-    {
-        using FileStream file = File.OpenRead(program);
-        Span<byte> head = stackalloc byte[ExecutableFile.HeadBytes];
-        return ExecutableFile.IsProgram(head[..file.Read(head)]);
-    }
-
     /// <summary>Replaces each program of a plan by its assembly, including those that upgrades and scripts start.</summary>
     /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
     public HostedPlan Resolve(HostedPlan plan, CancellationToken cancellation)

@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -40,13 +38,6 @@ internal static class FirstDifference
             return $"{RunComparison.Describe(happened)}\n{stack ?? "   (not on a thread of a program)"}";
         }
     }
-
-    /// <summary>Called in the child process while it records an event.</summary>
-    public static string StackOfProgram() =>
-        StackText.OfProgram(new StackTrace(new StackTrace(fNeedFileInfo: true).GetFrames().SkipWhile(IsOfSimulator)));
-
-    private static bool IsOfSimulator(StackFrame frame) =>
-        frame.GetMethod()?.Module is var module && (module == typeof(World).Module || module == typeof(StackText).Module);
 
     private static List<TraceRecord> Record(Runner runner, HostedRequest request, CancellationToken abort)
     {

@@ -10,7 +10,7 @@ using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>Precompiled copies of the <see cref="RewrittenAssemblies"/> that are loaded often, shared by all processes.</summary>
+/// <summary>Precompiled copies of the rewritten assemblies that are loaded often, shared by all processes.</summary>
 /// <param name="runtime">The folder of the private runtime, which also contains the copies.</param>
 internal sealed class PrecompiledAssemblies(string runtime)
 {
@@ -24,6 +24,9 @@ internal sealed class PrecompiledAssemblies(string runtime)
     private readonly ConcurrentDictionary<string, int> _copies = [];
 
     private string Loads => Path.Join(_root, "loads");
+
+    /// <summary>Returns the cache of the rewritten assemblies, from which the copies are compiled.</summary>
+    public static ContentCache SourcesOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"));
 
     /// <summary>Returns a path of the precompiled copy that this process has not used yet. Without a copy, counts the load.</summary>
     /// <param name="key">The key of the rewritten assembly.</param>
@@ -91,7 +94,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
     /// <summary>Copies the assemblies to a folder, and removes their counts so that no other process compiles them too.</summary>
     private List<Input> ClaimFrequent(string folder)
     {
-        ContentCache rewritten = RewrittenAssemblies.CacheOf(runtime);
+        ContentCache rewritten = SourcesOf(runtime);
         List<Input> inputs = [];
         foreach (string loads in Directory.Exists(Loads) ? Directory.GetFiles(Loads) : [])
         {

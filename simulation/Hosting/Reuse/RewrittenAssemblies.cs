@@ -20,14 +20,12 @@ internal sealed class RewrittenAssemblies
     public RewrittenAssemblies(ProgramPatcher patcher, string runtime)
     {
         _patcher = patcher;
-        _cache = CacheOf(runtime);
+        _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
         _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces, patcher.KeepsFrames);
     }
 
     public bool ResetsStatics => _patcher.ResetsStatics;
-
-    public static ContentCache CacheOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"));
 
     /// <param name="context">Receives the assembly.</param>
     /// <param name="path">The original file.</param>

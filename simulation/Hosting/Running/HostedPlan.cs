@@ -98,4 +98,7 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     // Older recordings of machines imply their recurring faults.
     void IJsonOnDeserialized.OnDeserialized() =>
         _faults ??= System.Rules.ListsMachines ? [.. Unreliable.Select(static machine => HostedFault.Recurring(machine))] : [];
+
+    /// <summary>Returns the model of the options or else that of the system; null if the run has no history.</summary>
+    public string? EffectiveHistoryModel() => HistoryModel ?? System.HistoryModel;
 }

@@ -173,7 +173,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             printed.Clear();
             ScenarioRequest caller =
                 isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
-            events = new RunHistory(RunHistory.ModelOf(plan), Keep);
+            events = new RunHistory(plan.EffectiveHistoryModel(), Keep);
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             calls = plan.ListsCalls ? new ServiceCalls() : null;
             caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };

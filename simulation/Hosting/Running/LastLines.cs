@@ -14,7 +14,7 @@ internal sealed class LastLines(HostedPlan plan)
     // A line consists of the time, the machine, a bar and the text.
     private readonly string[] _servers =
     [
-        .. PresetServices.Of(plan).Where(static service => Preset.OfServer(service) is not null).SelectMany(SystemPlan.MachinesOf)
+        .. PlanServers.Of(plan).Where(static service => Preset.OfServer(service) is not null).SelectMany(SystemPlan.MachinesOf)
             .Select(static machine => $" {machine} "),
     ];
 

@@ -32,7 +32,7 @@ internal sealed class NativeMachines(HostedPlan plan)
         var native = new NativeCommand(command.Program, command.Arguments, environment, folder) { StopSignal = command.StopSignal };
         _programs.RemoveAll(static program => !program.IsAlive);
         _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
-            .All(static other => ProgramFiles.IsNative(other.Program));
+            .All(static other => ProgramKind.IsNative(other.Program));
         _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
         return _programs[^1];
     }

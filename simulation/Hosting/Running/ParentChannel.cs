@@ -1,33 +1,21 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
-using SimGraph.Hosting.Checks;
 using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using static SimGraph.Hosting.Running.ChannelMarks;
 
 namespace SimGraph.Hosting.Running;
 
 /// <summary>
-/// The child's end of the standard input and output pipes; <see cref="RunProcess"/> is the parent's end. Each line is either program output
-/// or a message: a mark, the kind, the content and another mark. Uses the C library, because framework calls would be simulated.
+/// The child's end of the standard input and output pipes; <see cref="RunProcess"/> is the parent's end.
+/// Uses the C library, because framework calls would be simulated.
 /// </summary>
 internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSource
 {
-    public const char Mark = '\u0001';
-    public const char Event = 'e';
-    public const char Choice = 'c';
-    public const char Result = 'r';
-    public const char LastResult = 'l';
-    public const char Stuck = 's';
-    public const char Tests = 't';
-    public const char TestBegan = 'b';
-
-    /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
-    public const char MayBeEvent = '\u0002';
-
     private const int BlockLength = 1 << 14;
 
     private readonly StringBuilder _unsent = new();
@@ -50,7 +38,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
         // Buffering loses the last lines of a killed run. That is acceptable for a warm run, which is then repeated anyway.
         _buffersOutput = request is { IsWarm: true };
-        _hasHistory = request is not null && RunHistory.ModelOf(request.Plan) is not null;
+        _hasHistory = request is not null && request.Plan.EffectiveHistoryModel() is not null;
         _stackAtEvent = request?.StackAtEvent ?? 0;
         return request;
     }
@@ -80,7 +68,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     {
         if (happened.Number == _stackAtEvent)
         {
-            happened = happened with { Text = Caller.Process is null ? null : Caller.Unsimulated(FirstDifference.StackOfProgram) };
+            happened = happened with { Text = Caller.Process is null ? null : Caller.Unsimulated(StackText.OfEvent) };
         }
 
         Send(Event, RecordCodec.Encode(happened));

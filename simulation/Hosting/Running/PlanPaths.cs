@@ -51,7 +51,7 @@ internal static class PlanPaths
     /// </summary>
     public static HostedPlan MoveTo(HostedPlan plan, string folder)
     {
-        plan = PresetServices.Relocate(plan);
+        plan = PlanServers.Relocate(plan);
         if (plan.Folder is not { } recorded || recorded == folder)
         {
             return plan;
@@ -60,7 +60,7 @@ internal static class PlanPaths
         string Moved(string path) => Path.IsPathRooted(path) ? Path.GetFullPath(Path.GetRelativePath(recorded, path), folder) : path;
         List<string> needed = [.. plan.System.Files];
         Replace(plan, Collect, static path => path);
-        needed.RemoveAll(path => PresetServices.Of(plan).Any(service => service.Program.Path == path));
+        needed.RemoveAll(path => PlanServers.Of(plan).Any(service => service.Program.Path == path));
         bool isClone = needed.TrueForAll(path => Path.Exists(Moved(path)));
         string Found(string path) => (isClone || !Path.Exists(path)) && Path.Exists(Moved(path)) ? Moved(path) : path;
         return Replace(plan, Found, Found) with { Folder = isClone ? folder : recorded };

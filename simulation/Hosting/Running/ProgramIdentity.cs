@@ -25,7 +25,7 @@ internal static partial class ProgramIdentity
 
         foreach (HostedCommand command in machines.Select(HostedCommandText.Parse))
         {
-            if (ProgramFiles.IsNative(command.Program))
+            if (ProgramKind.IsNative(command.Program))
             {
                 modules[$"{command.Machine}/{Path.GetFileNameWithoutExtension(command.Program)}"] = HashOfFile(command.Program);
                 continue;

@@ -10,8 +10,6 @@ namespace SimGraph.Hosting.Running;
 /// <param name="start">The CPU time of the process when the run starts.</param>
 internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
 {
-    public const string Stuck = "hosted.stuck";
-    public const string EndlessRun = "hosted.endless-run";
     public const string Hint = "`--run-limit` raises the limit";
     public static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 

@@ -7,11 +7,9 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>A child process that executes runs, one at a time. The child's end of the pipes is <see cref="ParentChannel"/>.</summary>
+/// <summary>A child process that executes runs, one at a time. The child's end of the pipes is <c>ParentChannel</c>.</summary>
 internal sealed class RunProcess : IDisposable
 {
-    public const string EndedWithoutResult = "hosted.process-ended";
-
     private const int ErrorLinesMax = 40;
 
     private readonly Process _process;
@@ -52,25 +50,25 @@ internal sealed class RunProcess : IDisposable
         {
             switch (line)
             {
-                case [ParentChannel.Mark, ParentChannel.Result or ParentChannel.LastResult, .. var content, ParentChannel.Mark]:
-                    AcceptsMore = line[1] == ParentChannel.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
+                case [ChannelMarks.Mark, ChannelMarks.Result or ChannelMarks.LastResult, .. var content, ChannelMarks.Mark]:
+                    AcceptsMore = line[1] == ChannelMarks.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
                     return RecordCodec.Decode<RunResult>(content) with { Workload = tests };
-                case [ParentChannel.Mark, ParentChannel.Event, .. var content, ParentChannel.Mark]:
+                case [ChannelMarks.Mark, ChannelMarks.Event, .. var content, ChannelMarks.Mark]:
                     caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
                     break;
-                case [ParentChannel.Mark, ParentChannel.Choice, .. var content, ParentChannel.Mark]:
+                case [ChannelMarks.Mark, ChannelMarks.Choice, .. var content, ChannelMarks.Mark]:
                     Answer(content.Split(' ', 4), caller.Choices!);
                     break;
-                case [ParentChannel.Mark, ParentChannel.Stuck, .. var content, ParentChannel.Mark]:
+                case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
-                case [ParentChannel.Mark, ParentChannel.Tests, .. var content, ParentChannel.Mark]:
+                case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
                     tests = RecordCodec.Decode<Suites.TestRunResult>(content);
                     break;
-                case [ParentChannel.Mark, ParentChannel.TestBegan, .. var content, ParentChannel.Mark]:
+                case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
                     tests = content;
                     break;
-                case not [ParentChannel.Mark, ..]:
+                case not [ChannelMarks.Mark, ..]:
                     print(line);
                     break;
             }
@@ -79,7 +77,7 @@ internal sealed class RunProcess : IDisposable
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
-        Violation failure = stuck ?? new Violation(ViolationClass.Harness, EndedWithoutResult, ended, 0, TimeSpan.Zero);
+        Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
         return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure) with { Workload = tests };
     }
 

@@ -103,15 +103,15 @@ internal static partial class RunWatchdog
         {
             if (threads.Current is { } process)
             {
-                return Violation.OfProgram(ViolationClass.Liveness, RunLimits.Stuck, process.Machine.Name, reason);
+                return Violation.OfProgram(ViolationClass.Liveness, UnfinishedRun.Stuck, process.Machine.Name, reason);
             }
 
             if (natives.Running is not { Process.Program.Machine.Name: var machine } native)
             {
-                return new(ViolationClass.Liveness, RunLimits.Stuck, $"the simulator {reason}");
+                return new(ViolationClass.Liveness, UnfinishedRun.Stuck, $"the simulator {reason}");
             }
 
-            return new(ViolationClass.Liveness, RunLimits.Stuck, $"{NativeMachines.NameOf(native)} on {machine} {reason}")
+            return new(ViolationClass.Liveness, UnfinishedRun.Stuck, $"{NativeMachines.NameOf(native)} on {machine} {reason}")
             {
                 Machine = machine,
             };

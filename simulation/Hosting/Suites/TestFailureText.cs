@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Kernel;
 
@@ -16,13 +17,14 @@ internal static class TestFailureText
         "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
     ];
 
-    public static (string Signature, string Message) Of(Exception exception) => Caller.Unsimulated(() =>
+    /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
+    public static (string Signature, string Message) Of(Exception exception)
     {
         Exception cause = exception.GetBaseException();
         return cause == exception ? Of(exception.GetType().FullName, exception.Message, exception.StackTrace) : Of(
             exception.GetType().FullName, $"{exception.Message}\n ---> {cause.GetType().FullName}: {cause.Message}",
             $"{cause.StackTrace}\n{exception.StackTrace}");
-    });
+    }
 
     /// <summary>The signature consists of the exception's type and the user's innermost method.</summary>
     public static (string Signature, string Message) Of(string? type, string? message, string? stack)
@@ -63,10 +65,10 @@ internal static class TestFailureText
     public static TestVerdict VerdictOf(Violation violation) => violation switch
     {
         { Name: HostedChecks.CollectionRace } => TestVerdict.CollectionRace,
-        { Name: Running.RunLimits.Stuck or Running.RunLimits.EndlessRun } => TestVerdict.NotSimulated,
+        { Name: UnfinishedRun.Stuck or UnfinishedRun.EndlessRun } => TestVerdict.NotSimulated,
         { Class: ViolationClass.Liveness } => TestVerdict.Hung,
         { Class: ViolationClass.Leak } => TestVerdict.Leak,
-        { Class: ViolationClass.Harness, Name: not Running.RunProcess.EndedWithoutResult } => TestVerdict.NotSimulated,
+        { Class: ViolationClass.Harness, Name: not UnfinishedRun.EndedWithoutResult } => TestVerdict.NotSimulated,
         _ => TestVerdict.Failed,
     };
 

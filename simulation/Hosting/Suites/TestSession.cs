@@ -100,7 +100,7 @@ internal sealed class TestSession
     {
         if (exit.Failure is { } failure)
         {
-            (string signature, string message) = TestFailureText.Of(failure);
+            (string signature, string message) = Caller.Unsimulated(() => TestFailureText.Of(failure));
             message = $"An unhandled exception ended the process: {message}";
             Report(TestVerdict.Failed, signature, message, exceptionType: failure.GetType().FullName);
         }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites;
@@ -16,7 +17,7 @@ internal static class ViolationText
         }
 
         // The waits of a stress test's many threads explain nothing.
-        if (violation.Name == Running.RunLimits.EndlessRun)
+        if (violation.Name == UnfinishedRun.EndlessRun)
         {
             sections = sections.TakeWhile(IsOfStatement);
         }

@@ -101,8 +101,8 @@ internal static unsafe partial class FileAttributeHandlers
 
     private static int ChangeAttributes(byte* path, bool followsLast, Action<DiskNode> change, ref bool real) =>
         !CallerPaths.TryResolve(path, followsLast, ref real, out string place) ? -1
-            : CallerFiles.Run(
-                FileOperation.Ends(Caller.Process!.Files.ChangeAttributes(MachineFiles.Node(Caller.Process.Machine, place), place, change)));
+            : CallerFiles.Run(FileOperation.Ends(
+                Caller.Process!.Files.ChangeAttributes(MachineFiles.Node(Caller.Process.Machine, place), place, change)));
 
     private static int ChangeAttributes(nint descriptor, Action<DiskNode> change, ref bool real)
     {
@@ -125,8 +125,8 @@ internal static unsafe partial class FileAttributeHandlers
     {
         NodeStatus known = FileOverlay.StatusOf(node, place);
         int device = Caller.Process!.Machine.Index;
-        *status =
-            new FileStatus { Mode = known.Mode, Uid = UnixSocketHandlers.RealUser(), Size = known.Length, Dev = device, Ino = known.Number };
+        uint user = UnixSocketHandlers.RealUser();
+        *status = new FileStatus { Mode = known.Mode, Uid = user, Size = known.Length, Dev = device, Ino = known.Number };
         (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
         (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
         (status->CTime, status->CTimeNsec) = Split(known.ChangedAt);

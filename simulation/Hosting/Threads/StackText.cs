@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -21,6 +22,9 @@ internal static class StackText
 
     /// <summary>Applies <see cref="OfProgram"/> to the stack of the current thread.</summary>
     public static string OfCaller() => OfProgram(new StackTrace(fNeedFileInfo: true));
+
+    /// <summary>Returns the stack of the program while the simulator records an event on its thread.</summary>
+    public static string OfEvent() => OfProgram(new StackTrace(new StackTrace(fNeedFileInfo: true).GetFrames().SkipWhile(IsOfSimulator)));
 
     /// <summary>Returns the frames of the program and its libraries, innermost first.</summary>
     public static string OfProgram(StackTrace stack)
@@ -58,6 +62,9 @@ internal static class StackText
     public static bool IsOwnFrame(string line) => line.Contains(":line ", StringComparison.Ordinal)
         || (line.TrimStart().Split(' ', 2) is ["at", var method] && !IsFramework(method)
             && !method.StartsWith("Interop.", StringComparison.Ordinal));
+
+    private static bool IsOfSimulator(StackFrame frame) =>
+        frame.GetMethod()?.Module is var module && (module == typeof(World).Module || module == typeof(StackText).Module);
 
     private static bool IsCallOfMain(string line) => Array.Exists(CallsOfMain, call => line.Contains(call, StringComparison.Ordinal));
 }

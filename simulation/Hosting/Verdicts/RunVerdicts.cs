@@ -124,7 +124,7 @@ internal sealed class RunVerdicts
             Violation = violation with { Sections = [.. violation.Sections, .. waits] },
 
             // Where the limit strikes depends on the real machine, so the hash would never repeat.
-            Hash = violation.Name == RunLimits.EndlessRun ? 0 : result.Hash,
+            Hash = violation.Name == UnfinishedRun.EndlessRun ? 0 : result.Hash,
         };
     }
 
@@ -190,7 +190,7 @@ internal sealed class RunVerdicts
         }
         else if (_limits.Overrun is { } overrun)
         {
-            _world.Fail(new Violation(ViolationClass.Liveness, RunLimits.EndlessRun, overrun)
+            _world.Fail(new Violation(ViolationClass.Liveness, UnfinishedRun.EndlessRun, overrun)
                 .WithSubject("the run").With(SectionKind.Hint, RunLimits.Hint));
         }
     }

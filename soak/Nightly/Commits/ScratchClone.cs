@@ -55,11 +55,11 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         string summary = Path.Combine(Workspace.Folder, "summary.json");
         File.Delete(summary);
         string self = typeof(ScratchClone).Assembly.Location;
-        string[] run = [RunCommand.Name, "--scenario", turn.Scenario];
+        string[] run = [ChildTool.Run, "--scenario", turn.Scenario];
         string[] program = options switch
         {
             { Compose: not null } =>
-                [self, HostCommand.Name, .. options.ComposeFiles.Select(static file => Path.Join(".", file)), .. options.HostOptions],
+                [self, ChildTool.Host, .. options.ComposeFiles.Select(static file => Path.Join(".", file)), .. options.HostOptions],
             { Assembly: { } assembly } => [self, .. run, "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)],
             _ => [Path.Combine(Workspace.Built, "simgraph.dll"), .. run],
         };
@@ -71,7 +71,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         ];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandTimeout)
         {
-            Environment = new Dictionary<string, string?>(options.Limits) { [ReportOptions.VerdictOnlyName] = "1" },
+            Environment = new Dictionary<string, string?>(options.Limits) { [ChildTool.VerdictOnlyName] = "1" },
         };
         ChildResult ended = await ChildProcess.RunAsync(command, cancellation);
         Problem = ended.Error.LastOrDefault(static line => line.StartsWith("simgraph: ", StringComparison.Ordinal));

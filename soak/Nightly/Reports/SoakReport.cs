@@ -1,12 +1,12 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
@@ -70,7 +70,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     public string DetailsOf(SoakFailure failure)
     {
         string command = failure.ToCommand(scenarios) ?? $"there is no scenario {failure.Scenario} any more";
-        string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal)
+        string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)
             ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
         if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
         {

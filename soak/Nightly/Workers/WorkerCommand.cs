@@ -8,6 +8,7 @@ using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Nightly.Workers;
@@ -15,7 +16,7 @@ namespace SimGraph.Soak.Nightly.Workers;
 /// <summary>The process that runs scenarios for <c>simgraph soak</c>. It ends with its standard input, also during a run.</summary>
 internal static class WorkerCommand
 {
-    public const string Name = "soak-worker";
+    public const string Name = ChildTool.Worker;
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
@@ -53,7 +54,7 @@ internal static class WorkerCommand
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
             hosted ??= request.Compose?.ToScenario(warm);
-            IScenario scenario = hosted ?? Parsing.Find(scenarios, request.Turn.Scenario);
+            IScenario scenario = hosted ?? ScenarioNames.Find(scenarios, request.Turn.Scenario);
             corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
             GuidedCorpus corpus = corpora[scenario.Name];
             planners.TryAdd((scenario.Name, request.Turn.Profile), Sweep.PlannerFor(scenario, request.Turn.Profile));

@@ -4,7 +4,7 @@ using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Nightly.Workers;
 
-/// <summary>A running <see cref="WorkerCommand"/>. It serves many turns, because compiling the scenarios takes seconds.</summary>
+/// <summary>A running <c>soak-worker</c>. It serves many turns, because compiling the scenarios takes seconds.</summary>
 internal sealed class WorkerProcess : IAsyncDisposable
 {
     private const int ErrorLinesMax = 12;
@@ -19,7 +19,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
     {
         string[] assembly = options.Assembly is { } path ? ["--assembly", path] : [];
         var command = new ChildCommand(
-            ChildCommand.Dotnet, ["exec", typeof(WorkerProcess).Assembly.Location, WorkerCommand.Name, .. assembly],
+            ChildCommand.Dotnet, ["exec", typeof(WorkerProcess).Assembly.Location, ChildTool.Worker, .. assembly],
             Environment.CurrentDirectory, Timeout.InfiniteTimeSpan)
         {
             Environment = options.Limits.Concat(RuntimeSettings.OfCampaign(options.Time)).ToDictionary(),

@@ -47,7 +47,7 @@ internal sealed class InstrumentedSystem : AssemblyLoadContext
     private static (int, string)? ExploreHere(string scenario, ulong from, long seeds, int jobs, CancellationToken cancellation)
     {
         var options = new ExplorerOptions { FromSeed = from, Seeds = seeds, Jobs = jobs, RunTwicePercent = 0 };
-        CampaignReport report = new Explorer(Parsing.Find(ScenarioCatalog.All, scenario), options).Run(cancellation);
+        CampaignReport report = new Explorer(ScenarioNames.Find(ScenarioCatalog.All, scenario), options).Run(cancellation);
         cancellation.ThrowIfCancellationRequested();
         return report.Violations is [var first, ..]
             ? (report.ExitCode, $"{first.First.Name}: see `simgraph repro {first.FirstSeed} --scenario {scenario}`") : null;

@@ -24,6 +24,8 @@ internal sealed record CoyoteTrace
     /// <summary>The first line of a verdict; the failure follows, if there is one.</summary>
     public const string VerdictHead = "simgraph-fine-lane-verdict 1";
 
+    public const string FileEnding = ".trace";
+
     private const string Head = "simgraph-fine-lane 1";
     private const int InputLine = 5;
 

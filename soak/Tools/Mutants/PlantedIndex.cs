@@ -2,7 +2,6 @@
 // so the author of a patch also records how it is found.
 
 using System.Text.Json;
-using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Tools.Mutants;
 
@@ -22,7 +21,7 @@ internal sealed class PlantedIndex
         string path = Path.Combine(folder, FileName);
         try
         {
-            PlantedDefect[] defects = JsonSerializer.Deserialize(File.ReadAllText(path), SoakJson.Default.PlantedDefectArray) ?? [];
+            PlantedDefect[] defects = JsonSerializer.Deserialize(File.ReadAllText(path), MutantsJson.Default.PlantedDefectArray) ?? [];
             string[] patches =
                 [.. Directory.EnumerateFiles(folder, $"*{PatchEnding}").Select(file => Path.GetFileNameWithoutExtension(file)!)
                     .Order(StringComparer.Ordinal)];

@@ -203,7 +203,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     public void An_endless_computation_is_reported_with_its_step_and_stack()
     {
         RunResult result = Run(Plan("me=compute") with { RunTimeout = TimeSpan.FromSeconds(2) });
-        AssertViolation(result, RunLimits.Stuck, "the program of me has computed for 2 s of CPU time", "Hangs.ComputeAsync()");
+        AssertViolation(result, UnfinishedRun.Stuck, "the program of me has computed for 2 s of CPU time", "Hangs.ComputeAsync()");
         Assert.Equal(7, (int)result.Violation!.At.TotalSeconds);
         Assert.InRange(result.Violation.Step, 2, 100);
     }

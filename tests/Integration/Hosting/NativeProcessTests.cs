@@ -103,7 +103,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     public void A_loop_without_system_calls_is_reported_by_its_CPU_time()
     {
         RunResult result = Run(TimeSpan.FromSeconds(1), "m=/bin/sh -c 'sleep 7; while :; do :; done'");
-        Assert.Equal((RunLimits.Stuck, 7), (result.Violation?.Name, (int)result.VirtualTime.TotalSeconds));
+        Assert.Equal((UnfinishedRun.Stuck, 7), (result.Violation?.Name, (int)result.VirtualTime.TotalSeconds));
         Assert.Contains("(process 100) on m has computed for 1 s of CPU time", result.Violation!.Message, StringComparison.Ordinal);
     }
 

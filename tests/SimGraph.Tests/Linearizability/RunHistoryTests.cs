@@ -41,7 +41,7 @@ public sealed class RunHistoryTests
     }
 
     private static string Sent(int? boot, string text) =>
-        $"{ParentChannel.MayBeEvent}{boot}{ParentChannel.MayBeEvent}   1.0000 me | {text}";
+        $"{ChannelMarks.MayBeEvent}{boot}{ChannelMarks.MayBeEvent}   1.0000 me | {text}";
 
     private static RunResult EmptyRun(ulong seed) => new World(new WorldOptions { Seed = seed }).Run(static (_, _) => Task.CompletedTask);
 

@@ -46,7 +46,7 @@ internal sealed class FailedTasks(OwnCode own)
                 && Array.FindAll(failed, other => other.Exception == exception) is var carriers && carriers[^1].Task == task
                 && !Array.Exists(carriers, carrier => _excused.Contains(carrier.Task)))
             {
-                (string signature, string message) = TestFailureText.Of(exception);
+                (string signature, string message) = Caller.Unsimulated(() => TestFailureText.Of(exception));
                 return result with
                 {
                     Verdict = TestVerdict.UnobservedException,

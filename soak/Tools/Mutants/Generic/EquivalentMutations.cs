@@ -1,5 +1,4 @@
 using System.Text.Json;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
@@ -22,7 +21,7 @@ internal static class EquivalentMutations
 
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllText(path), SoakJson.Default.SortedDictionaryStringString) ?? [];
+            return JsonSerializer.Deserialize(File.ReadAllText(path), MutantsJson.Default.SortedDictionaryStringString) ?? [];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
         {

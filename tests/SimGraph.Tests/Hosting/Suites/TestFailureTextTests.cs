@@ -62,7 +62,7 @@ public sealed class TestFailureTextTests
     [Fact]
     public void A_dead_child_process_is_a_failure_of_the_test()
     {
-        var death = new Violation(ViolationClass.Harness, RunProcess.EndedWithoutResult, "Stack overflow.", 0, TimeSpan.Zero);
+        var death = new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, "Stack overflow.", 0, TimeSpan.Zero);
 
         Assert.Equal(TestVerdict.Failed, TestFailureText.VerdictOf(death));
     }

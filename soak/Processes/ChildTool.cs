@@ -1,0 +1,15 @@
+namespace SimGraph.Soak.Processes;
+
+/// <summary>The commands and the variable with which this tool starts itself, or another build of itself.</summary>
+internal static class ChildTool
+{
+    public const string Run = "run";
+    public const string Host = "host";
+    public const string Worker = "soak-worker";
+
+    /// <summary>
+    /// A parent that reads only <c>--summary</c> sets this variable to 1. It is not an option, because the child may be the build of an
+    /// older commit, which would refuse it.
+    /// </summary>
+    public const string VerdictOnlyName = "SIMGRAPH_VERDICT_ONLY";
+}
