@@ -6,7 +6,6 @@ using System.CommandLine.Parsing;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Reports.Stories;
 using Spectre.Console;
 

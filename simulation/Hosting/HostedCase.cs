@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Network;

@@ -1,13 +1,13 @@
 // The API for tests. It executes the same runs as the command line, but reports a failure as an exception instead of an exit code.
 
 using System.Text;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Programs;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
-using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;

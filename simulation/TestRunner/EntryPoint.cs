@@ -3,7 +3,7 @@
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.TestRunner.MSTest;
 using SimGraph.TestRunner.NUnit;
 using SimGraph.TestRunner.TUnit;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.TestRunner;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Commands;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 

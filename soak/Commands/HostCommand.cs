@@ -1,9 +1,10 @@
 using System.CommandLine;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Commands;
 

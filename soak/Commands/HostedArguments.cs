@@ -1,10 +1,13 @@
 using System.CommandLine;
-using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Threads;
-using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Strategies;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 

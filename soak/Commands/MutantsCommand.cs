@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Generic;
 

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Numerics;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Commands;
 

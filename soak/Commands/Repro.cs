@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;

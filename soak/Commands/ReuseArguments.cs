@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;

@@ -1,10 +1,11 @@
 using System.CommandLine;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Sweeps;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Commands;
 

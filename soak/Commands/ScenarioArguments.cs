@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 

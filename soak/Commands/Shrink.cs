@@ -1,10 +1,13 @@
 using System.Text;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;

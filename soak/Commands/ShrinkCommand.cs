@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 

@@ -1,14 +1,16 @@
 using System.CommandLine;
 using System.Globalization;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Commands;
 

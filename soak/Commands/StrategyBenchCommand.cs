@@ -1,5 +1,4 @@
 using System.CommandLine;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Commands;

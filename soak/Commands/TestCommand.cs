@@ -1,8 +1,8 @@
 using System.CommandLine;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 

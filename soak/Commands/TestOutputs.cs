@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 

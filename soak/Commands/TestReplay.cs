@@ -1,4 +1,5 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands;

@@ -1,10 +1,11 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Programs;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Nightly;
 

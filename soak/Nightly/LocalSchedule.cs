@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly;

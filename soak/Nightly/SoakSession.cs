@@ -1,12 +1,11 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.Commits;
-using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly;
 

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly;
 

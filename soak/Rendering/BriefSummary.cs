@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Linearizability;

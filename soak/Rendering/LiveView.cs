@@ -1,5 +1,4 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 

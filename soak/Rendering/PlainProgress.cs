@@ -1,5 +1,4 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Rendering;
 

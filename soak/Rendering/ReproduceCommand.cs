@@ -1,6 +1,7 @@
 using System.Globalization;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak.UserScenarios;

@@ -1,8 +1,9 @@
-using SimGraph.Hosting.Failures;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Rendering;
 

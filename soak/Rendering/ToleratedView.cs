@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Model.Description;
 
 namespace SimGraph.Soak.Rendering;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
 
 namespace SimGraph.Soak.Results;
 

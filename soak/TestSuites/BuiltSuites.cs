@@ -1,6 +1,7 @@
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Programs;
-using SimGraph.Hosting.Suites;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Suites;
-using SimGraph.Soak.Rendering;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.TestSuites;

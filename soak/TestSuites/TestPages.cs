@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;

@@ -1,5 +1,4 @@
 using SimGraph.Runtime.Disk;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Disk;
 

@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;

@@ -1,4 +1,4 @@
-using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;

@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Inputs;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;

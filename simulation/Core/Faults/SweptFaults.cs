@@ -5,8 +5,8 @@
 using System.Globalization;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Faults;
 

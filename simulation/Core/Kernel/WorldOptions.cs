@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Inputs;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;

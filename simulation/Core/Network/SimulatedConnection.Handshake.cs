@@ -1,7 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

@@ -1,6 +1,5 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 

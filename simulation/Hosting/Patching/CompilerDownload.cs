@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Programs;
+
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>The .NET installation that runs this process. Private runtimes are copied from it.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -1,5 +1,4 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 

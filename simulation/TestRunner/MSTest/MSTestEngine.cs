@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Adapter;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.TestRunner.MSTest;
 

@@ -1,7 +1,7 @@
 using Microsoft.VisualStudio.TestPlatform.ObjectModel;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Adapter;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Logging;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.TestRunner.MSTest;
 

@@ -3,7 +3,7 @@ using NUnit.Framework;
 using NUnit.Framework.Api;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
-using TestMethod = SimGraph.Hosting.Suites.TestMethod;
+using TestMethod = SimGraph.Hosting.Model.Suites.TestMethod;
 
 namespace SimGraph.TestRunner.NUnit;
 

@@ -1,5 +1,5 @@
 using NUnit.Framework.Interfaces;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.TestRunner.NUnit;
 

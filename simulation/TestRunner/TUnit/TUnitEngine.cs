@@ -1,5 +1,5 @@
 using Microsoft.Testing.Platform.Builder;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using TUnit.Core;
 using TUnit.Engine.Extensions;
 

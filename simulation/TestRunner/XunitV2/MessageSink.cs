@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

@@ -1,5 +1,5 @@
 using System.Reflection;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

@@ -2,7 +2,7 @@
 
 using System.Globalization;
 using System.Reflection;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

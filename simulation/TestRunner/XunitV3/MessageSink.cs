@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit.Sdk;
 
 namespace SimGraph.TestRunner.XunitV3;

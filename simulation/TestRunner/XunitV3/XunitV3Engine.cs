@@ -1,5 +1,5 @@
 using System.Reflection;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;

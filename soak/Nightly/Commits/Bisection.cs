@@ -1,8 +1,7 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

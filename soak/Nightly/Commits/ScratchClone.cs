@@ -1,9 +1,9 @@
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.Tools.Mutants;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

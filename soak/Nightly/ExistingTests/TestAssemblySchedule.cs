@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
 

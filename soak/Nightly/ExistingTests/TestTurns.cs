@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Suites;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Nightly.ExistingTests;

@@ -9,7 +9,6 @@ using Hangfire.PostgreSql.Factories;
 using Hangfire.States;
 using SimGraph.Simulation.Choices;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak.Nightly.Fleet;
 

@@ -1,9 +1,7 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
-using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.Coyote;

@@ -1,10 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Nightly.ExistingTests;
-using SimGraph.Soak.Nightly.Suites;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Commits;
-using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 

@@ -2,10 +2,8 @@
 
 using System.Data.Common;
 using System.Globalization;
-using SimGraph.Soak.Commands;
-using SimGraph.Soak.Nightly.Commits;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 

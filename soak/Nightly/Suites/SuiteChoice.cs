@@ -1,3 +1,5 @@
+using SimGraph.Soak.Nightly.State;
+
 namespace SimGraph.Soak.Nightly.Suites;
 
 /// <summary>A value of <c>--scenario</c> that names a suite, such as <c>stops</c>, or one test, such as <c>stops/AuditLog</c>.</summary>

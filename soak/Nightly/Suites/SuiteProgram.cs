@@ -1,8 +1,8 @@
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Commands;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Suites;

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

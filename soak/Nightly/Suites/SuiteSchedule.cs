@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

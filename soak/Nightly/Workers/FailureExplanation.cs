@@ -1,10 +1,10 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

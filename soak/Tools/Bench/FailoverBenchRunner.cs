@@ -1,6 +1,5 @@
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Tools.Bench;
 

@@ -3,7 +3,7 @@ using System.Runtime.Loader;
 using Mono.Cecil;
 using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Tools.CodeCoverage;

@@ -1,6 +1,4 @@
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Processes;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Tools.Mutants;

@@ -5,8 +5,9 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Tools.Mutants;
 

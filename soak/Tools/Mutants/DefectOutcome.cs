@@ -1,4 +1,4 @@
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Tools.Mutants;
 

@@ -1,5 +1,3 @@
-using SimGraph.Soak.Rendering;
-
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>

@@ -1,6 +1,6 @@
 using System.Reflection;
 using Microsoft.Data.Sqlite;
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,6 +1,7 @@
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using Xunit;

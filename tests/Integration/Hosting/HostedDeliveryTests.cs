@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

@@ -1,4 +1,5 @@
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Xunit;

@@ -1,6 +1,8 @@
 using System.Globalization;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -1,6 +1,7 @@
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

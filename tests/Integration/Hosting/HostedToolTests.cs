@@ -1,10 +1,9 @@
 using System.Xml.Linq;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Soak.Processes;

@@ -1,8 +1,11 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

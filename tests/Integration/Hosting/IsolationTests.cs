@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using Xunit;
 

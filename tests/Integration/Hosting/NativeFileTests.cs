@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Runtime.Versioning;
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;

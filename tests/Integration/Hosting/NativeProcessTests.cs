@@ -1,11 +1,13 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Native.Tracing;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Verdicts;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

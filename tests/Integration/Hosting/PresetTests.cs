@@ -1,9 +1,10 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Guest.Systems;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Tests.Simulation;

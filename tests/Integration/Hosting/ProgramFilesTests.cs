@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Model.Programs;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

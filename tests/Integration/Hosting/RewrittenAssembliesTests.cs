@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Reflection.PortableExecutable;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Rewriting;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Reuse;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,8 +1,8 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

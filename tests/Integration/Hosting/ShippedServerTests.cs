@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Shipped;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Tests.Hosting;
 

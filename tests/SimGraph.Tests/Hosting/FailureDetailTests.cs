@@ -1,7 +1,8 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Failures;
-using SimGraph.Hosting.Reuse;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

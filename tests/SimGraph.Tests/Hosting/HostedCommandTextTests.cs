@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Model.Programs;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,8 +1,7 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Properties;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;

@@ -1,5 +1,6 @@
-using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;

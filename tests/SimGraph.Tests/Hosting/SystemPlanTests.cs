@@ -1,6 +1,8 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Tests.Simulation;
 using Xunit;

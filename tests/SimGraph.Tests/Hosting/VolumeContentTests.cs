@@ -1,4 +1,5 @@
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Guest.Files;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Disk;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Checks;
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -5,8 +5,7 @@ using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Trace;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Variants;
 using Xunit;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 

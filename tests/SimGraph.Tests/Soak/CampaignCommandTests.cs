@@ -3,7 +3,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

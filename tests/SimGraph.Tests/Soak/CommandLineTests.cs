@@ -4,7 +4,6 @@ using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
-using SimGraph.Soak.Rendering;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

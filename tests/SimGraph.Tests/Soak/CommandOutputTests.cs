@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
-using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Shrinking;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

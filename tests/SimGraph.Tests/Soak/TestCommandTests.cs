@@ -1,8 +1,10 @@
-using SimGraph.Hosting.Programs;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Hosting.Suites;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,3 +1,6 @@
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Simulation.Exploration.Sweeps;
 
 /// <summary>A site, alone or after one probe, and the run in which sweeps reach it.</summary>

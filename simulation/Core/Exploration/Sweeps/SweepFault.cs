@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Simulation.Exploration.Sweeps;

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>How a standby becomes a primary.</summary>
 /// <param name="Command">The shell command that promotes the running standby.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>A cache of the folders that simulated jobs create.</summary>
 internal interface IDataFolders

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>The server of a preset, as it is installed on this machine.</summary>
 /// <param name="Preset">Its preset.</param>

@@ -3,11 +3,10 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Servers.Nats;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
-using SimGraph.Hosting.Systems;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>
 /// Everything that the simulator knows about one server and its official image, for which the installed server stands in. Each preset has
@@ -64,7 +63,7 @@ internal abstract partial class Preset
     public static Preset? OfServer(HostedService service, HostedProgram? program = null) =>
         Of(service.Image) is { } preset && ServerCommand.Starts(preset, program ?? service.Program) ? preset : null;
 
-    /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
+    /// <exception cref="Description.InvalidSystemException">The image would refuse to start.</exception>
     public virtual void Check(HostedSystem system, HostedService service)
     {
     }

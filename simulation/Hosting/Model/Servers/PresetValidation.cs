@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Description;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>Checks what a service says about its image and its primary.</summary>
 internal static class PresetValidation

@@ -1,7 +1,7 @@
 using System.Text;
 using SimGraph.Runtime.Network;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>The request with which a preset probes its server.</summary>
 /// <param name="bytes">The request.</param>

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Compose;
+using SimGraph.Hosting.Model.Syntax;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>The command of a container of an official image: the server, one of its clients, or a shell script around them.</summary>
 internal static partial class ServerCommand

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>What a <see cref="Preset"/> can use to prepare its services before the runs.</summary>
 /// <param name="System">A valid system.</param>

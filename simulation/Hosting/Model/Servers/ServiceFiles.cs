@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>Reads the files with which the volumes of a service start.</summary>
 internal static class ServiceFiles

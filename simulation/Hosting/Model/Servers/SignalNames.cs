@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Presets;
+namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>The signals of Linux on x64, as <c>stop_signal</c> names them.</summary>
 internal static class SignalNames

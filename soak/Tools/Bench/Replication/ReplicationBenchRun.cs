@@ -1,5 +1,4 @@
 using SimGraph.Runtime.Production;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;

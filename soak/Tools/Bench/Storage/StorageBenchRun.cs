@@ -1,4 +1,3 @@
-using SimGraph.Soak.Rendering;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;

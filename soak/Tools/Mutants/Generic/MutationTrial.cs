@@ -1,5 +1,3 @@
-using SimGraph.Soak.Processes;
-
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
 /// <summary>

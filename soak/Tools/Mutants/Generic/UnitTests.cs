@@ -2,7 +2,6 @@
 // rule out flaky tests, a failure counts only if the same test fails again with the mutation and passes without it.
 
 using System.Text.RegularExpressions;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;

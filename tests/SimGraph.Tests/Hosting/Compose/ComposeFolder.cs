@@ -1,5 +1,5 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Compose;
+using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

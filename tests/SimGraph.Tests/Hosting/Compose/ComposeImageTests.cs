@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Compose;

@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Compose;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,5 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Programs;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;
 

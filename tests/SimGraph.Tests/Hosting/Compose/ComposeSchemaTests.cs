@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Compose;
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Compose.Documents;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Description;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Compose;

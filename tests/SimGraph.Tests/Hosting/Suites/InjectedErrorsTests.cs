@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Suites;
-using SimGraph.Hosting.Suites.Observations;
+using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,5 +1,7 @@
-using SimGraph.Hosting.Suites;
-using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,4 +1,5 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
 

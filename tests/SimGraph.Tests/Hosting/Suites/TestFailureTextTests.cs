@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

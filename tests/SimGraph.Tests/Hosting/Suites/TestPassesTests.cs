@@ -1,4 +1,6 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,5 +1,7 @@
-using SimGraph.Hosting.Suites;
-using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Tests.Hosting.Suites;
 using SimGraph.Tests.Soak.TestSuites;
 using Xunit;

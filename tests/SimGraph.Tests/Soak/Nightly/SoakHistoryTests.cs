@@ -1,9 +1,8 @@
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Nightly.Variants;
-using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.Variants;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using SimGraph.Properties.Discovery;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Guidance;
-using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Variants;
 using SimGraph.Tests.Guidance;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Xml.Linq;
-using SimGraph.Hosting.Suites;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Presets;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Hosting.Model.Servers.Nats;

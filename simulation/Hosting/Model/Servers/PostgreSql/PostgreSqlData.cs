@@ -1,9 +1,7 @@
 // The data folder is created in two steps, each cached by itself: initdb, which is slow and has few inputs, and then the init scripts.
 
 using System.Collections.Immutable;
-using SimGraph.Hosting.Compose;
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Syntax;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgreSqlSettings;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -56,7 +54,7 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
         exec initdb --no-sync "$@"
         """;
 
-    /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
+    /// <exception cref="Description.InvalidSystemException">The image would refuse to start.</exception>
     public static void Check(HostedSystem system, HostedService service)
     {
         ImmutableSortedDictionary<string, string> variables = Of(system, service, installedMajor: 0);

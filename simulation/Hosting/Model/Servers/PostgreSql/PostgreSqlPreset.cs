@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Text;
-using SimGraph.Hosting.Presets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 

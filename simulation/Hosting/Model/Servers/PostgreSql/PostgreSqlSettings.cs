@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Model.Description;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

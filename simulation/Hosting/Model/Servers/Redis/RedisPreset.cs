@@ -1,5 +1,4 @@
-using SimGraph.Hosting.Presets;
-using SimGraph.Hosting.Verdicts;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 

@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Syntax;
+
+namespace SimGraph.Hosting.Driver.Compose.Images;
+
+/// <summary>Recognizes the commands of health checks. The simulator cannot run them, so it makes the same request itself.</summary>
+internal static partial class HealthCommand
+{
+    private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns null if the default health applies.</summary>
+    /// <param name="health">The key <c>healthcheck</c>, merged with that of the image.</param>
+    /// <param name="variables">The variables of the container.</param>
+    /// <param name="input">Receives a note if the command is not recognized.</param>
+    /// <param name="server">The preset whose server the service runs, if any. Its own check stands for a command of its clients.</param>
+    public static HealthCheck? Read(ComposeNode health, Interpolation variables, ComposeInput input, Preset? server)
+    {
+        if (health["disable"]?.AsBoolean() == true || health["test"] is not { } test)
+        {
+            return null;
+        }
+
+        string[] words = test.Text is not null ? ["CMD-SHELL", test.Text] : test.AsTexts();
+        string? script = words switch
+        {
+            [] or ["NONE", ..] => null,
+            ["CMD-SHELL", .. var shell] => variables.Expand(string.Join(' ', shell), test.Line),
+            ["CMD", .. var command] =>
+                ShellWords.ScriptOf(command) is { } inner ? variables.Expand(inner, test.Line) : string.Join(' ', command),
+            _ => throw test.Error("the list 'test' must start with CMD, CMD-SHELL or NONE"),
+        };
+        if (script is null)
+        {
+            return null;
+        }
+
+        if ((AddressOf(script) ?? ProbeOf(script, server)) is not { } address)
+        {
+            input.Note(test.Line, $"the health check {Spelling.Quote(script)} is not run; the default health applies");
+            return null;
+        }
+
+        // As in Docker, 0 selects the default.
+        TimeSpan Time(string key) => health[key]?.AsDuration() is { Ticks: > 0 } time ? time : DefaultTime;
+        return new HealthCheck(address)
+        {
+            Interval = Time("interval"),
+            Timeout = Time("timeout"),
+            StartPeriod = health["start_period"]?.AsDuration() ?? TimeSpan.Zero,
+            Retries = health["retries"]?.AsNumber(0) is > 0 and var retries ? retries : 3,
+        };
+    }
+
+    private static string? AddressOf(string script)
+    {
+        if (Request().Match(script) is { Success: true } request)
+        {
+            string text = request.Groups["url"].Value;
+            if (!Uri.TryCreate(text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}", UriKind.Absolute, out Uri? url))
+            {
+                return null;
+            }
+
+            // Without --fail, curl succeeds at any status. The simulator's check does not use TLS.
+            bool needsStatus = request.Groups["tool"].Value == "wget" || StatusTest().IsMatch(script[request.Index..]);
+            string server = $"{HostOf(url.Host)}:{url.Port}";
+            return needsStatus && url.Scheme == "http" ? $"http://{server}{url.PathAndQuery}" : $"tcp://{server}";
+        }
+
+        if (Connection().Match(script) is not { Success: true } connection)
+        {
+            return null;
+        }
+
+        string place = $"{HostOf(connection.Groups["host"].Value)}:{connection.Groups["port"].Value}";
+        return RequestLine().Match(script) is { Success: true } line ? $"http://{place}{line.Groups[1].Value}" : $"tcp://{place}";
+    }
+
+    private static string? ProbeOf(string script, Preset? server) =>
+        server is not null && Word().Matches(script).Any(word => server.Clients.Contains(word.Value)) ? server.Health.Address : null;
+
+    private static string HostOf(string host) => host is "127.0.0.1" or "0.0.0.0" or "[::1]" ? "localhost" : host;
+
+    [GeneratedRegex(@"\b(?<tool>curl|wget)\s(?:[^|;&]*?\s)??[""']?(?<url>(?:https?://|localhost\b|127\.0\.0\.1|0\.0\.0\.0)[^\s""'|;)]*)")]
+    private static partial Regex Request();
+
+    [GeneratedRegex(@"\s(?:-[A-Za-z]*f[A-Za-z]*|--fail[a-z-]*)(?:\s|$)|\bgrep\b|http_code")]
+    private static partial Regex StatusTest();
+
+    [GeneratedRegex(@"/dev/tcp/(?<host>[\w.-]+)/(?<port>[0-9]+)"
+        + @"|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
+    private static partial Regex Connection();
+
+    [GeneratedRegex(@"[\w-]+")]
+    private static partial Regex Word();
+
+    [GeneratedRegex(@"\bGET (/\S*) HTTP/")]
+    private static partial Regex RequestLine();
+}

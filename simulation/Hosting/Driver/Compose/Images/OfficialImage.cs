@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Syntax;
+
+namespace SimGraph.Hosting.Driver.Compose.Images;
+
+/// <summary>Reads a service whose image has a <see cref="Preset"/>.</summary>
+internal static class OfficialImage
+{
+    /// <param name="service">A service with such an image.</param>
+    /// <param name="environment">The variables that the service sets.</param>
+    /// <param name="variables">The variables of the project, which say where programs are installed.</param>
+    public static ServiceProgram Read(ComposeNode service, ImmutableSortedDictionary<string, string> environment, Interpolation variables)
+    {
+        ComposeNode place = service["image"]!;
+        string image = place.AsText();
+        if (InstalledServer.Find(image, name => variables[name]) is not { } server)
+        {
+            return ServiceProgram.Refuse(service, place, InstalledServer.DescribeMissing(image));
+        }
+
+        string[] words = [.. service["entrypoint"]?.AsTexts() ?? [], .. service["command"]?.AsTexts() ?? []];
+        if (ServerCommand.Find(server, words) is not { } program)
+        {
+            return ServiceProgram.Refuse(
+                service, service["entrypoint"] ?? service["command"]!,
+                $"runs {Spelling.Quote(string.Join(' ', words))}, which is neither {server.Preset.Title} nor another installed program");
+        }
+
+        string folder = service["working_dir"]?.AsText() ?? ".";
+        return new ServiceProgram(program with { Environment = environment.Remove("PWD") })
+        {
+            Image = image,
+            WorkingFolder = (service.Line with { Folder = server.Preset.WorkingFolder }).FullPathOf(folder),
+        };
+    }
+}

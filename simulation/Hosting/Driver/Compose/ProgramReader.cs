@@ -1,0 +1,150 @@
+using System.Collections.Immutable;
+using SimGraph.Hosting.Driver.Compose.Documents;
+using SimGraph.Hosting.Driver.Compose.Images;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Syntax;
+using static SimGraph.Hosting.Driver.Compose.ServiceProgram;
+
+namespace SimGraph.Hosting.Driver.Compose;
+
+/// <summary>Finds the program of a service, and its arguments and variables, from the service's build context and Dockerfile.</summary>
+/// <param name="input">Reads the files.</param>
+/// <param name="variables">The variables of the project.</param>
+/// <param name="services">All services of the project.</param>
+internal sealed class ProgramReader(ComposeInput input, Interpolation variables, IReadOnlyList<ComposeNode> services)
+{
+    private const int CandidatesShownMax = 5;
+
+    private readonly Dictionary<string, BuildContext> _contexts = new(StringComparer.Ordinal);
+
+    /// <summary>Applies a value of <c>replace</c>, <c>upgrade</c> or <c>program</c> to a service, like an override file.</summary>
+    public ComposeNode WithProgram(ComposeNode service, ComposeNode program)
+    {
+        ComposeNode changes = new LongForms(variables).OfService(LongForms.Wrap(program, "build"));
+
+        // An entry point names a file of the previous image.
+        string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint"];
+        return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
+            .MergedWith(changes with { Overrides = false });
+    }
+
+    /// <summary>Returns the program of a service after <see cref="WithProgram"/>.</summary>
+    public HostedProgram ReadOther(ComposeNode service, ComposeNode program)
+    {
+        ServiceProgram result = Read(WithProgram(service, program));
+        return result.Program ?? throw new FormatException(result.Refusal);
+    }
+
+    public ServiceProgram Read(ComposeNode service)
+    {
+        if ((service["build"] ?? BuildOfImage(service)) is not { } build)
+        {
+            return OfImage(service);
+        }
+
+        ComposeNode place = build["context"] ?? build.Entry("context", ".");
+        string context = place.AsPath();
+        string dockerfile = (place.Line with { Folder = context }).FullPathOf(build["dockerfile"]?.AsText() ?? "Dockerfile");
+        if (!Path.Exists(context) || (build["dockerfile"] is not null && !File.Exists(dockerfile)))
+        {
+            return Refuse(service, place, place.Text!.Contains("://", StringComparison.Ordinal) || place.Text is ['g', 'i', 't', '@', ..]
+                ? $"is built from the remote context {place.Text}"
+                : $"is built from {SourceLine.Shorten(Path.Exists(context) ? dockerfile : context)}, which does not exist");
+        }
+
+        var reader = new Dockerfile(input, build);
+        ContainerImage image = build["dockerfile_inline"] is { } inline
+            ? reader.Read(inline.AsText(), inline.Line with { Number = inline.Line.Number + 1 })
+            : File.Exists(dockerfile) ? reader.Read(input.Read(dockerfile, place.Line), new SourceLine(dockerfile, context))
+            : new ContainerImage(null);
+        _contexts.TryAdd(context, new BuildContext(context, input, place.Line));
+        return Start(service, place, image with { Dockerfile = dockerfile }, _contexts[context]);
+    }
+
+    // The other files of an image are unknown. So the program starts next to its own files, unless the service names another folder.
+    private static (string Image, string Working) FoldersOf(ComposeNode service, ContainerImage image, StartCommand start)
+    {
+        string working = (service.Line with { Folder = image.WorkingFolder }).FullPathOf(service["working_dir"]?.AsText() ?? ".");
+        string own = start switch
+        {
+            { Program: null, UsesDotnet: false } => image.WorkingFolder,
+            { Program: ['/', ..] path, IsScript: false, IsProject: false } => Path.GetDirectoryName(path) ?? working,
+            _ => working,
+        };
+        return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null ? own : working);
+    }
+
+    /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
+    private ServiceProgram OfImage(ComposeNode service) =>
+        service["image"] is not { } image ? Refuse(service, service, "has neither 'build' nor 'image'")
+        : Preset.Of(image.AsText()) is not null
+            ? OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables)
+        : Refuse(service, image, image.AsText().Length == 0 ? "is an image" : $"is the image {image.Text}");
+
+    private ComposeNode? BuildOfImage(ComposeNode service) => service["image"]?.AsText() is { Length: > 0 } image
+        ? services.FirstOrDefault(other => other["image"]?.Text == image && other["build"] is not null)?["build"] : null;
+
+    private ServiceProgram Start(ComposeNode service, ComposeNode place, ContainerImage image, BuildContext context)
+    {
+        ImmutableSortedDictionary<string, string> environment = EnvironmentOf(service, image.AllVariables());
+        var shell = new Interpolation(input, environment.GetValueOrDefault, isShell: true);
+        string[]? entryPoint = service["entrypoint"]?.AsTexts();
+        IEnumerable<string> tail = service["command"]?.AsTexts() ?? (entryPoint is null ? image.Command : []);
+        string[] words = [.. entryPoint ?? image.EntryPoint, .. tail];
+
+        // Without a Dockerfile, the entry point is the project, as in an image that the SDK publishes.
+        bool isImplicit = image.Base is null && entryPoint is null && words is not ["dotnet", ..] && ShellWords.ScriptOf(words) is null;
+        StartCommand? start = isImplicit ? new StartCommand(null, words) : StartCommand.Of(words, place.Line, shell);
+        if (start is { IsScript: true } && image.HasDotnet && context.FindScript(start.Program!, image) is { } script)
+        {
+            start = start.InScript(input.Read(script, place.Line), place.Line, shell) ?? start;
+        }
+
+        string[] named = start is null ? [] : context.FindProgram(start, image);
+        string[] found = named.Length > 0 || start is null ? named : context.GuessProgram(start, image);
+        string command = Spelling.Quote(ShellWords.ScriptOf(words) ?? string.Join(' ', words));
+        if (found is not [var path])
+        {
+            return Refuse(service, place,
+                found.Length > 1 ? $"could be any of {string.Join(", ", found.Take(CandidatesShownMax).Select(SourceLine.Shorten))}"
+                : isImplicit ? $"has no Dockerfile and no .NET project in {SourceLine.Shorten(place.AsPath())}"
+                : start is { UsesDotnet: true } ? $"runs {command}, but its project is not in {SourceLine.Shorten(place.AsPath())}"
+                : words.Length == 0 ? $"has no command{(image.Base is null ? null : $" but that of the image {image.Base}")}"
+                : $"runs {command}, which is not a .NET program of its build context");
+        }
+
+        if (named.Length == 0 || start!.HasOtherCommands)
+        {
+            input.Note(place.Line, $"'{service.Key}' starts {Path.GetFileName(path)} directly, instead of {command}");
+        }
+
+        environment = start!.Variables.Select(static text => text.Split('=', 2))
+            .Aggregate(environment, static (all, pair) => all.SetItem(pair[0], pair[1]));
+        (string imageFolder, string workingFolder) = FoldersOf(service, image, start);
+        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") })
+        {
+            Health = image.Health,
+            ImageFolder = imageFolder,
+            WorkingFolder = workingFolder,
+        };
+    }
+
+    private ImmutableSortedDictionary<string, string> EnvironmentOf(ComposeNode service, ImmutableSortedDictionary<string, string> ofImage)
+    {
+        var fromFiles = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (ComposeNode file in service["env_file"]?.AsList() ?? [])
+        {
+            ComposeNode path = file["path"] ?? throw file.Error("this item of 'env_file' has no path");
+            if (file["required"]?.AsBoolean() != false || File.Exists(path.AsPath()))
+            {
+                bool isRaw = file["format"]?.AsOneOf(["raw"]) is not null;
+                EnvironmentFile.Read(input, path, name => variables[name], fromFiles, isRaw);
+            }
+        }
+
+        return (service["environment"]?.AsMapping() ?? []).Aggregate(
+            ofImage.SetItems(fromFiles),
+            static (all, variable) => variable.Text is null ? all.Remove(variable.Key) : all.SetItem(variable.Key, variable.Text));
+    }
+}

@@ -1,0 +1,23 @@
+using SimGraph.Hosting.Driver.Compose.Images;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+
+namespace SimGraph.Hosting.Driver.Compose;
+
+/// <summary>What a service runs, and the settings that it takes from its image.</summary>
+/// <param name="Program">Null if the service cannot be simulated.</param>
+/// <param name="Refusal">The reason why there is no program, with its place.</param>
+internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = null)
+{
+    /// <summary>The health check of the image.</summary>
+    public ComposeNode? Health { get; init; }
+
+    public string ImageFolder { get; init; } = ContainerImage.ProgramFolder;
+
+    public string? WorkingFolder { get; init; }
+
+    /// <summary>The official image for which an installed server stands in, if any.</summary>
+    public string? Image { get; init; }
+
+    public static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
+        new(null, $"{place.Line}: '{service.Key}' {reason}");
+}

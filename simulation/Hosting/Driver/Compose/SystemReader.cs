@@ -1,0 +1,163 @@
+using System.Globalization;
+using SimGraph.Hosting.Driver.Compose.Documents;
+using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Linearizability;
+
+namespace SimGraph.Hosting.Driver.Compose;
+
+/// <summary>Turns Compose files and their <c>x-simgraph</c> into a <see cref="HostedSystem"/>.</summary>
+internal sealed class SystemReader
+{
+    private readonly ComposeInput _input = new();
+    private readonly string[] _files;
+    private readonly ComposeNode _project;
+    private readonly ComposeNode _settings;
+    private readonly ServiceSelection _selection;
+    private readonly ProgramReader _programs;
+    private readonly HostedService? _tests;
+
+    private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests)
+    {
+        _tests = tests;
+        _files = ComposeFiles.Find(paths);
+        var project = new ComposeProject(_input, Path.GetDirectoryName(_files[0])!, variables);
+        _project = project.Read(_files);
+        _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
+        string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
+        ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
+        _selection = new ServiceSelection(_project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles);
+        _programs = new ProgramReader(_input, project.Variables, _selection.Defined);
+    }
+
+    public static string[] HistoryModels => [.. WorkloadModels.All.Select(static model => model.Name)];
+
+    /// <param name="paths">Files or folders.</param>
+    /// <param name="variables">The environment variables of the process.</param>
+    /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
+    /// <exception cref="FormatException">The message has the file and the line.</exception>
+    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null) =>
+        new SystemReader(paths, variables, tests).Read();
+
+    private static MachineFaultKind KindOf(ComposeNode kind)
+    {
+        kind.AsOneOf(ScriptReader.FaultNames);
+        return kind.AsEnum<MachineFaultKind>();
+    }
+
+    private static DateTimeOffset StartOf(ComposeNode start) => start.AsText() == "now" ? DateTimeOffset.UtcNow
+        : DateTimeOffset.TryParseExact(
+            start.Text?.Replace(' ', 'T'),
+            ["yyyy-MM-ddK", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ss.FFFFFFFK"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out DateTimeOffset date) && date.UtcDateTime.Year is >= 1971 and <= 8999
+            ? date : throw start.Expected("'now' or a date from 1971 to 8999, such as 2028-02-28T23:59");
+
+    private HostedSystem Read()
+    {
+        string? workload = _tests?.Name ?? (_settings["workload"] is { } name ? Use(name) : null);
+        string? check = _tests is null && _settings["check"] is { } checker ? Use(checker) : null;
+        string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(item => _selection.Find(item.AsText(), item).Key) ?? []];
+        foreach (ComposeNode entry in ((string[])["replace", "upgrade"]).SelectMany(key => _settings[key]?.AsMapping() ?? []))
+        {
+            _selection.Find(entry.IsNull ? throw entry.Expected("a build context, a project or a program") : entry.Key, entry);
+        }
+
+        var steps = new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program));
+        HostedScript[] scripts = _settings["script"] is { } script ? steps.Read(script) : [];
+        HostedService[] services = ReadServices(unreliable, hasWorkload: workload is not null);
+        var system = new HostedSystem(services, workload ?? throw _settings.Error(
+            $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n"
+            + Advice([], hasWorkload: false)));
+        system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+        system = _tests is null ? system : WithTests(system, _tests);
+        SystemProblems.Check(system, _project, steps.Places);
+        return system;
+    }
+
+    // The history and the fault time describe the workload that the tests replace.
+    private HostedSystem WithTests(HostedSystem system, HostedService tests)
+    {
+        HashSet<int> taken = [];
+        HostedService Published(HostedService service, ComposeNode node)
+        {
+            PublishedPort[] ports = PortReader.Read(node);
+            return Array.Find(ports, one => !taken.Add(one.Port)) is { } twice
+                ? throw node["ports"]!.Error($"the port {twice.Port} is published twice") : service with { Ports = ports };
+        }
+
+        HostedService[] services = [.. system.Services.Zip(_selection.Enabled, Published), tests];
+        return system with { Services = services, HistoryModel = null, FaultTime = null };
+    }
+
+    private string Use(ComposeNode name) => _selection.Use(name.AsText(), name).Key;
+
+    private ComposeNode Replaced(ComposeNode service) =>
+        _settings["replace"]?[service.Key] is { } program ? _programs.WithProgram(service, program) : service;
+
+    private HostedService[] ReadServices(string[] unreliable, bool hasWorkload)
+    {
+        ComposeNode[] services = [.. _selection.Enabled.Select(Replaced)];
+        ServiceProgram[] programs = [.. services.Select(_programs.Read)];
+        string[] refused = [.. services.Where((_, index) => programs[index].Program is null).Select(static service => service.Key)];
+        if (refused.Length > 0)
+        {
+            throw new FormatException(string.Join('\n', (string[])
+            [
+                $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated:",
+                .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
+                "Replace each by a .NET or installed program, or omit it, in the same file or in an override file:",
+                Advice(refused, hasWorkload),
+            ]));
+        }
+
+        var reader = new ServiceReader(_input, _project, _selection);
+        return
+        [
+            .. services.Zip(programs, (service, program) => reader.Read(service, program) with
+            {
+                IsUnreliable = unreliable.Contains(service.Key),
+                Upgrade = _settings["upgrade"]?[service.Key] is { } upgrade ? _programs.ReadOther(service, upgrade) : null,
+            }),
+        ];
+    }
+
+    private static string Advice(string[] refused, bool hasWorkload) => string.Join('\n', (string[])
+    [
+        $"  {ComposeKeys.Extension}:",
+        .. hasWorkload ? (string[])[] : ["    workload: SERVICE"],
+        .. refused.Length == 0 ? (string[])[] :
+        [
+            $"    replace: {{ {refused[0]}: ./FOLDER }}  # a build context, a project or a program",
+            $"    omit: [{string.Join(", ", refused)}]  # or leave them out, with the dependencies on them",
+        ],
+    ]);
+
+    private HostedSystem WithOptions(HostedSystem system) => system with
+    {
+        CheckTimeout = Time("check-timeout") ?? system.CheckTimeout,
+        FaultTime = Time("fault-time"),
+        OutageMax = Time("outage-max"),
+        Duration = Time("duration"),
+        RandomFaults = _settings["faults"]?.AsList().Select(KindOf).Distinct().ToArray(),
+        HistoryModel = _settings["history"]?.AsOneOf(HistoryModels),
+        ForbiddenOutput = Texts("forbidden-output"),
+        Environment = (_settings["environment"]?.AsMapping() ?? [])
+            .Where(static variable => variable.Text is not null)
+            .ToDictionary(static variable => variable.Key, static variable => variable.Text!),
+        Start = _settings["start"] is { } start ? StartOf(start) : null,
+        FindsRaces = _settings["races"]?.AsBoolean() ?? false,
+        IgnoredChecks = [.. _settings["ignore"]?.AsList().Select(static check => check.AsOneOf(HostedChecks.All)).Distinct() ?? []],
+        AllowedLeaks = Texts("allow-leak"),
+        AllowedCalls = Texts("allow"),
+    };
+
+    private TimeSpan? Time(string key) => _settings[key] is not { } node ? null
+        : node.AsDuration() is { Ticks: > 0 } time ? time : throw node.Expected("longer than 0");
+
+    private string[] Texts(string key) => _settings[key] is not { } list ? []
+        : list.AsTexts().Any(string.IsNullOrWhiteSpace) ? throw list.Error($"an item of '{key}' is empty") : [.. list.AsTexts().Distinct()];
+}

@@ -1,0 +1,106 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Driver.Launching;
+
+/// <summary>Starts processes for runs on the private runtime.</summary>
+/// <param name="runtime">A private runtime that matches this version of the simulator.</param>
+/// <param name="machines">The commands, in text form.</param>
+/// <param name="cancellation">Cancels the preparation.</param>
+internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
+{
+    // Each hosted process needs its own processor, and the first is reserved for the simulator.
+    private const int SpareProcessors = 9;
+
+    // The variables that the simulator and the runtime need in order to work on this machine. A container inherits no others.
+    private static readonly string[] MachineVariables =
+    [
+        "PATH", "HOME", "TMPDIR", "XDG_CACHE_HOME", "LD_LIBRARY_PATH", "TZDIR", "SSL_CERT_DIR", "SSL_CERT_FILE",
+        "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", CallLog.Variable, TrappedInstructions.TrapsCpuidVariable,
+    ];
+
+    private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
+    private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
+    private int _hasPrecompiled;
+
+    /// <summary>The folder that contains the private runtime.</summary>
+    public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
+
+    /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
+    public void Precompile(CancellationToken abort)
+    {
+        try
+        {
+            if (runtime.Compiler is { } compiler && Interlocked.Exchange(ref _hasPrecompiled, 1) == 0)
+            {
+                new PrecompiledAssemblies(Path.GetDirectoryName(runtime.Dotnet)!).CompileFrequent(compiler, Console.Error.WriteLine, abort);
+            }
+        }
+        catch (OperationCanceledException) when (abort.IsCancellationRequested)
+        {
+            // The run reports that it was stopped.
+        }
+    }
+
+    /// <summary>Executes a run in a new process.</summary>
+    public RunResult RunOnce(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run)
+    {
+        using RunProcess process = Start(request);
+
+        // Services restart often, and compiling their code again would take half of the run.
+        return run(process, request with { IsWarm = request.IsWarm || request.Plan.System.Rules.HasContainers });
+    }
+
+    public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));
+
+    /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
+    public string SettingsOf(HostedRequest request) => $"{request.Plan.FindsRaces} {string.Join('\n', StartInfoOf(request).Environment)}";
+
+    private ProcessStartInfo StartInfoOf(HostedRequest request)
+    {
+        var info = new ProcessStartInfo(runtime.Dotnet, ["exec", "--runtimeconfig", _configuration, _simulator])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (string name in request.Plan.System.Rules.HasContainers ? info.Environment.Keys.Except(MachineVariables).ToArray() : [])
+        {
+            info.Environment.Remove(name);
+        }
+
+        info.Environment["DOTNET_PROCESSOR_COUNT"] =
+            (request.Plan.System.Services.Sum(static one => one.Replicas) + SpareProcessors).ToString(CultureInfo.InvariantCulture);
+
+        // The runtime's own behavior must not depend on the speed of the machine.
+        info.Environment["DOTNET_TieredPGO"] = "0";
+        info.Environment["DOTNET_EnableDiagnostics"] = request.IsDebugged ? "1" : "0";
+
+        // Most of a run is loading and compiling. So code pages are not remapped for each method, only very hot methods are compiled
+        // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
+        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
+        info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
+
+        // Real configuration files cannot change in a run, and watching them would list every folder below the content root.
+        info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";
+        foreach (string proxy in (string[])["http_proxy", "https_proxy", "all_proxy", "no_proxy"])
+        {
+            info.Environment.Remove(proxy);
+            info.Environment.Remove(proxy.ToUpperInvariant());
+        }
+
+        foreach (string[] variable in request.Plan.Variables.Where(static text => !RunTimeZone.IsSetBy(text))
+            .Select(static text => text.Split('=', 2)))
+        {
+            info.Environment[variable[0]] = variable[1];
+        }
+
+        return info;
+    }
+}

@@ -1,0 +1,134 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Driver.Launching;
+
+/// <summary>A child process that executes runs, one at a time. The child's end of the pipes is <c>ParentChannel</c>.</summary>
+internal sealed class RunProcess : IDisposable
+{
+    private const int ErrorLinesMax = 40;
+
+    private readonly Process _process;
+    private readonly List<string> _errors = [];
+
+    public RunProcess(ProcessStartInfo start)
+    {
+        _process = Process.Start(start)!;
+        AppDomain.CurrentDomain.ProcessExit += Kill;
+        _process.ErrorDataReceived += (_, line) =>
+        {
+            if (line.Data is not null && _errors.Count < ErrorLinesMax)
+            {
+                _errors.Add(line.Data);
+            }
+        };
+        _process.BeginErrorReadLine();
+    }
+
+    public bool AcceptsMore { get; private set; }
+
+    /// <summary>Executes a run.</summary>
+    /// <param name="request">The run to execute.</param>
+    /// <param name="caller">
+    /// Receives events and supplies choices, if the request enables them. Cancelling its token kills the process.
+    /// </param>
+    /// <param name="print">Receives each line of program output.</param>
+    public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
+    {
+        AcceptsMore = false;
+
+        // The result of the tests; until that arrives, the name of the test that began last.
+        object? tests = null;
+        Violation? stuck = null;
+        using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
+        Send(RecordCodec.Encode(request));
+        while (_process.StandardOutput.ReadLine() is { } line)
+        {
+            switch (line)
+            {
+                case [ChannelMarks.Mark, ChannelMarks.Result or ChannelMarks.LastResult, .. var content, ChannelMarks.Mark]:
+                    AcceptsMore = line[1] == ChannelMarks.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
+                    return RecordCodec.Decode<RunResult>(content) with { Workload = tests };
+                case [ChannelMarks.Mark, ChannelMarks.Event, .. var content, ChannelMarks.Mark]:
+                    caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
+                    break;
+                case [ChannelMarks.Mark, ChannelMarks.Choice, .. var content, ChannelMarks.Mark]:
+                    Answer(content.Split(' ', 4), caller.Choices!);
+                    break;
+                case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
+                    stuck = RecordCodec.Decode<Violation>(content);
+                    break;
+                case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
+                    tests = RecordCodec.Decode<TestRunResult>(content);
+                    break;
+                case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
+                    tests = content;
+                    break;
+                case not [ChannelMarks.Mark, ..]:
+                    print(line);
+                    break;
+            }
+        }
+
+        // Also waits for the end of standard error, where the runtime reports a crash.
+        _process.WaitForExit();
+        string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
+        Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
+        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure) with { Workload = tests };
+    }
+
+    public void Dispose()
+    {
+        AppDomain.CurrentDomain.ProcessExit -= Kill;
+        _process.Kill();
+        _process.WaitForExit();
+        _process.StandardInput.BaseStream.Dispose();
+        _process.StandardOutput.Dispose();
+        _process.Dispose();
+    }
+
+    private void Kill(object? sender, EventArgs e) => _process.Kill();
+
+    private void Answer(string[] fields, IChoiceSource choices)
+    {
+        CultureInfo culture = CultureInfo.InvariantCulture;
+        var site = new ChoiceSite(fields[3], index: 0);
+        Send(choices.Next(site, int.Parse(fields[0], culture), ulong.Parse(fields[1], culture), uint.Parse(fields[2], culture))
+            .ToString(culture));
+    }
+
+    private void Send(string line)
+    {
+        try
+        {
+            _process.StandardInput.WriteLine(line);
+        }
+        catch (IOException)
+        {
+            // The process has ended, which the next read reports.
+        }
+    }
+
+    /// <summary>Creates the result for a run whose process died before reporting one.</summary>
+    private static RunResult ResultOf(ulong seed, Violation? violation) => new()
+    {
+        Seed = seed,
+        Hash = 0,
+        Steps = violation?.Step ?? 0,
+        EventsFired = 0,
+        VirtualTime = violation?.At ?? TimeSpan.Zero,
+        Violation = violation,
+        Stopped = violation is null,
+        Faults = new Dictionary<string, long>(),
+        Probes = new Dictionary<string, ProbeCount>(),
+        Counters = new Dictionary<string, long>(),
+        Checkpoints = [],
+    };
+}

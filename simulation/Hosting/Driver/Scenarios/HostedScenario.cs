@@ -1,0 +1,260 @@
+// Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
+// only difference is that the world runs in a child process.
+
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Sweeps;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>The scenario that runs unmodified .NET programs.</summary>
+/// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
+internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
+    : PlannedScenario<HostedPlan>, IShrinkingScenario, ISweptScenario, IProtocolSource
+{
+    public const string ScenarioName = "host";
+
+    private static readonly string TestRunner =
+        Path.Join(Path.GetDirectoryName(typeof(HostedScenario).Assembly.Location), "SimGraph.TestRunner.dll");
+
+    private readonly Lock _gate = new();
+    private readonly PresetServices _presets = new(Console.Error.WriteLine);
+    private CertificateValidity? _certificates;
+    private RunLauncher? _launcher;
+    private IReadOnlyList<string>? _probes;
+
+    public IReadOnlyList<HostedPlan> Plans => plans;
+
+    /// <summary>Builds the programs. Scenarios that share it build each project once.</summary>
+    public ProgramFiles Programs { get; init; } = new(Console.Error.WriteLine);
+
+    /// <summary>The <see cref="Name"/> in reports and recordings.</summary>
+    public string Label { get; init; } = ScenarioName;
+
+    /// <summary>The arguments of <c>simgraph host</c> that select these plans, if they come neither from files nor from machines.</summary>
+    public string? Arguments { get; init; }
+
+    public IReadOnlyList<IProtocol> Protocols { get; init; } = Preset.Protocols;
+
+    /// <summary>An existing private runtime; null to find or create one.</summary>
+    public PrivateRuntime? Runtime { get; init; }
+
+    /// <summary>Receives each line of program output, on any thread. If null, the last lines are added to the violation message.</summary>
+    public Action<string>? Print { get; init; }
+
+    /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
+    public WarmPool? Warm { get; set; }
+
+    /// <summary>Whether shrinking starts warm processes of its own if <see cref="Warm"/> is null, as after a short campaign.</summary>
+    public bool ShrinksWarm { get; set; }
+
+    /// <summary>
+    /// Whether choices come from the request's choice source, at the cost of one round trip each. Otherwise they come from the seed, so a
+    /// recording stays usable when the programs change.
+    /// </summary>
+    public bool ForwardsChoices { get; set; }
+
+    public override string Name => Label;
+
+    public override string Description => "programs as they were built";
+
+    public override IReadOnlyList<string> RequiredProbes =>
+        _probes ??= DeclaredProbes.In(BuildAll(CancellationToken.None).Select(static command => HostedCommandText.Parse(command).Program));
+
+    public override long RunsForProbes =>
+        plans.Any(static plan => plan.IgnoredChecks.Contains(HostedChecks.MissedProbe)) ? long.MaxValue : base.RunsForProbes;
+
+    bool IPlannedScenario.IsPlanRecorded => true;
+
+    BuildIdentity IScenario.Build => _presets.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None)), plans);
+
+    /// <summary>Creates the scenario from a recorded plan.</summary>
+    /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
+    public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null, string label = ScenarioName)
+    {
+        var recorded = (HostedPlan)PlanText.Read(plan, typeof(HostedPlan));
+        foreach (string machine in recorded.Machines)
+        {
+            HostedCommandText.Parse(machine);
+        }
+
+        return new HostedScenario(recorded) { Runtime = runtime, Print = print, Label = label };
+    }
+
+    /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
+    public string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
+
+    /// <summary>Names the builds of this scenario's programs that a recording has run.</summary>
+    public IEnumerable<string> BuildsIn(RunArtifact artifact) =>
+        ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None)).Concat(PresetServices.ServersIn(artifact.Build));
+
+    /// <summary>Builds the programs' projects, and creates the private runtime and the data folders that do not exist yet.</summary>
+    /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
+    /// <exception cref="FormatException">A program cannot be hosted, or the programs need conflicting runtime settings.</exception>
+    public void Prepare(CancellationToken cancellation)
+    {
+        RunLauncher launcher = GetLauncher(cancellation);
+        foreach (HostedPlan plan in plans)
+        {
+            _presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
+        }
+    }
+
+    public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan) => Run(request, plan, Warm, Print);
+
+    /// <summary>Runs a plan with other values for <see cref="Warm"/> and <see cref="Print"/>.</summary>
+    public ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    {
+        ScenarioOutcome Executed(ScenarioRequest view, HostedPlan given) => Execute(view, given, warm, print);
+        return plan.Test is null ? Executed(request, plan) : TestResults.Collect(request, plan, Executed);
+    }
+
+    private ScenarioOutcome Execute(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    {
+        var printed = new LastLines(plan);
+        RunHistory? events = null;
+        ServiceCalls? calls = null;
+        var answers = new List<uint>();
+        RunLauncher launcher = GetLauncher(request.Abort);
+        HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort)
+            with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
+        var wanted = new HostedRequest(request.Seed, built)
+        {
+            TestRunner = plan.Test is null ? null : TestRunner,
+            StopAtStep = request.StopAtStep,
+            BreakAtStep = request.BreakAtStep,
+            Variation = request.Variation,
+            SendsEvents = request.TraceListener is not null,
+            CapturesStacks = request.TraceListener is not null && request.CaptureStacks,
+            AsksForChoices = ForwardsChoices && request.Choices is not null,
+        };
+        bool isOfCampaign = print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
+
+        // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
+        bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
+        WarmPool? pool = isOfCampaign || isVariant || warm is { IsChecked: false } ? warm : null;
+        if (pool is not null || plan.System.Rules.HasContainers)
+        {
+            launcher.Precompile(request.Abort);
+        }
+
+        wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
+        RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
+        if (result.Violation is { } violation)
+        {
+            violation = violation.With(SectionKind.Output, print is null ? printed.Lines : []);
+            result = result with { Violation = violation with { Detail = FailureDetail.Of(violation, plan) } };
+        }
+
+        foreach (string line in events!.Lines)
+        {
+            request.HistoryListener?.Invoke(line);
+        }
+
+        return new ScenarioOutcome(result, List(plan)) { Details = calls?.ToList(plan, Protocols) };
+
+        RunResult RunIn(RunProcess process, HostedRequest run)
+        {
+            printed.Clear();
+            ScenarioRequest caller =
+                isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
+            events = new RunHistory(plan.EffectiveHistoryModel(), Keep);
+            caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
+            calls = plan.ListsCalls ? new ServiceCalls() : null;
+            caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
+            return events.Judge(process.Run(run, caller, events.Add));
+        }
+
+        void Keep(string line)
+        {
+            (request.Variation is null ? print : null)?.Invoke(line);
+            printed.Add(line);
+        }
+    }
+
+    public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation)
+    {
+        WarmPool? ofCampaign = Warm;
+        using WarmPool? own = ofCampaign is null && ShrinksWarm ? new WarmPool(Console.Error.WriteLine) : null;
+        Warm = ofCampaign ?? own;
+        try
+        {
+            return loop.Run(HostedPasses.PlanOf(loop).Test is null ? new HostedPasses() : new TestPasses(), cancellation);
+        }
+        finally
+        {
+            Warm = ofCampaign;
+        }
+    }
+
+    public ISweepPlanner? CreatePlanner(string profile) =>
+        profile is Profiles.Swarm or Profiles.Brutal && plans[0].Test is null ? new HostedSweepPlanner() : null;
+
+    public object AddSweep(object plan, string sweep) => HostedSweep.Parse(sweep).ApplyTo((HostedPlan)plan);
+
+    protected override HostedPlan Draw(PlanChoices choices, string profile)
+    {
+        HostedPlan plan = plans[plans.Count == 1 ? 0 : choices.Draw("system", plans.Count)];
+        return new SystemSwarm(plan, choices, profile).Draw() with
+        {
+            Folder = plan.Folder ?? Environment.CurrentDirectory,
+            Calendar = DrawCalendar(plan, choices, profile),
+            Scheduling = Scheduling.Draw(choices, profile).WithStrategyOf(plan.Scheduling, choices),
+        };
+    }
+
+    // The description of a system is long, and its variables may be secret.
+    private static IReadOnlyList<KeyValuePair<string, string>> List(HostedPlan plan)
+    {
+        IReadOnlyList<KeyValuePair<string, string>> options =
+            PlanListing.Of(plan with { Folder = null, Machines = plan.System.Rules.ListsMachines ? plan.Machines : [] });
+        return plan.System.Name is { } name ? [new(nameof(plan.System), name), .. options] : options;
+    }
+
+    private RunCalendar DrawCalendar(HostedPlan plan, PlanChoices choices, string profile)
+    {
+        _certificates ??= CertificateValidity.Of(
+            BuildAll(CancellationToken.None).Select(HostedCommandText.Parse),
+            [.. plans.SelectMany(static one => one.Variables).Distinct()],
+            DateTimeOffset.UtcNow);
+
+        // Most systems are healthy within milliseconds.
+        TimeSpan workloadStart = (plan.System.Rules.StartInterval ?? TimeSpan.Zero) * (plan.System.Services.Count - 1);
+        return plan.Calendar.Draw(choices, profile, workloadStart, _certificates);
+    }
+
+    /// <summary>Returns every command that a run can start, with its assembly.</summary>
+    private string[] BuildAll(CancellationToken cancellation) =>
+        [.. plans.SelectMany(plan => PlanPaths.CommandsOf(Programs.Resolve(plan, cancellation))).Distinct()];
+
+    private RunLauncher GetLauncher(CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            if (_launcher is null)
+            {
+                HostingPlatform.Current.Require();
+                RunHistory.CheckModels(plans);
+                string[] commands = BuildAll(cancellation);
+                PrivateRuntime runtime = Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation);
+                _launcher = new RunLauncher(runtime, commands, cancellation);
+            }
+
+            return _launcher;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+// A recording has a service as the user has described it. What the image adds depends on this machine, so it is added before the runs.
+
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>Gives the services of official images what their images would: variables, arguments and an initialised data folder.</summary>
+/// <param name="progress">Receives the name of each server, and messages about slow steps.</param>
+internal sealed class PresetServices(Action<string> progress)
+{
+    private readonly Lock _gate = new();
+    private readonly Dictionary<(string, string?, string), InstalledServer> _servers = [];
+    private readonly Dictionary<string, HostedSystem> _prepared = new(StringComparer.Ordinal);
+    private DataFolders? _folders;
+
+    /// <summary>Adds the name and version of each server, so that a replay can report another one.</summary>
+    public BuildIdentity Identify(BuildIdentity build, IEnumerable<HostedPlan> plans)
+    {
+        lock (_gate)
+        {
+            IEnumerable<KeyValuePair<string, Guid>> servers = plans.SelectMany(PlanServers.Of)
+                .Select(service => KeyValuePair.Create($"{service.Name}: {ServerOf(service).Name}", Guid.Empty));
+            return new BuildIdentity([.. build.Modules.Union(servers).OrderBy(static module => module.Key, StringComparer.Ordinal)]);
+        }
+    }
+
+    /// <summary>Returns the names and versions that <see cref="Identify"/> has added.</summary>
+    public static IEnumerable<string> ServersIn(BuildIdentity build) =>
+        build.Modules.Where(static module => module.Value == Guid.Empty).Select(static module => module.Key);
+
+    /// <param name="plan">A plan whose programs are resolved.</param>
+    /// <param name="launcher">Runs the jobs that create data folders.</param>
+    /// <param name="cancellation">Cancels those jobs.</param>
+    /// <exception cref="FormatException">A server is not installed, or its data folder cannot be initialised.</exception>
+    public HostedPlan Prepare(HostedPlan plan, RunLauncher launcher, CancellationToken cancellation)
+    {
+        if (!PlanServers.Of(plan).Any())
+        {
+            return plan;
+        }
+
+        string key = PlanText.Write(plan.System!);
+        lock (_gate)
+        {
+            _folders ??= new DataFolders(Path.Join(launcher.Cache, "data"), launcher, progress);
+            if (!_folders.MarkAsUsed())
+            {
+                _prepared.Clear();
+            }
+
+            if (!_prepared.TryGetValue(key, out HostedSystem? system))
+            {
+                _prepared[key] = system = Prepare(plan.System!, _folders, cancellation);
+            }
+
+            return plan with { System = system };
+        }
+    }
+
+    private HostedSystem Prepare(HostedSystem system, DataFolders folders, CancellationToken cancellation)
+    {
+        var setup = new ServerSetup(system, ServerOf, folders);
+        HostedSystem prepared = system with
+        {
+            Services = [.. system.Services.Select(OfService)],
+            Scripts = [.. system.Scripts.Select(script => script with { Steps = [.. script.Steps.Select(OfStep)] })],
+        };
+        _ = SystemPlan.InStartOrder(prepared);
+        return prepared;
+
+        HostedService OfService(HostedService service)
+        {
+            HostedService withData = Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
+            return withData with { Program = OfProgram(service, service.Program)!, Upgrade = OfProgram(service, service.Upgrade) };
+        }
+
+        HostedStep OfStep(HostedStep step) => step.Program is null ? step : step with
+        {
+            Program = OfProgram(
+                system.Services.First(service => SystemPlan.MachinesOf(service).Append(service.Name).Contains(step.Targets[0])),
+                step.Program),
+        };
+
+        HostedProgram? OfProgram(HostedService service, HostedProgram? program)
+        {
+            if (service.Image is null || program is null)
+            {
+                return program;
+            }
+
+            program = ServerCommand.WithSearchPath(ServerOf(service), program);
+            return Preset.OfServer(service, program) is not { } preset ? program
+                : preset.Configure(service, preset.Connect(setup, service, program));
+        }
+    }
+
+    private InstalledServer ServerOf(HostedService service)
+    {
+        (string, string?, string) key = (service.Name, service.Image, service.Program.Path);
+        if (!_servers.TryGetValue(key, out InstalledServer? server))
+        {
+            _servers[key] = server = InstalledServer.Of(service);
+            string? difference = Preset.OfServer(service)?.DescribeDifference(service);
+            progress($"{service.Name} uses {server.Describe(service.Image!)}. {difference}".TrimEnd());
+        }
+
+        return server;
+    }
+}

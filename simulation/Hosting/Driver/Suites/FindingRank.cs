@@ -1,0 +1,16 @@
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>How much a finding matters, from most to least.</summary>
+internal enum FindingRank
+{
+    /// <summary>The test fails under a schedule that any machine may produce.</summary>
+    Error,
+
+    /// <summary>The test has a leak, or fails only if a thread stalls or memory is low.</summary>
+    Warning,
+
+    /// <summary>The test fails under every seed, so it is not flaky, or the simulator differs from what it needs.</summary>
+    AlwaysFails,
+
+    NotSimulated,
+}

@@ -1,0 +1,130 @@
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>Shrinks the findings of a campaign within a bounded effort, and repeats the first ones in a new process.</summary>
+internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options, TimeProvider clock)
+{
+    /// <summary>Returns the finding with its rank, its margin, and the described result of the smallest run.</summary>
+    /// <param name="assembly">Executes the runs.</param>
+    /// <param name="finding">An error or a warning. Its seed is kept, because that is all that a user must type.</param>
+    /// <param name="limits">The effort after which the smallest run so far is described.</param>
+    /// <param name="cancellation">Ends the current run.</param>
+    public static TestFinding Shrink(ITestAssembly assembly, TestFinding finding, SuiteOptions limits, CancellationToken cancellation)
+    {
+        var passes = new TestPasses();
+        FailingCase failing = TestPlan.CaseOf(assembly.Plan, finding.Run);
+        var loop = new ShrinkLoop(assembly.Scenario, failing, new ShrinkOptions { Time = limits.ShrinkTime, Jobs = 1 })
+        {
+            RunsMax = limits.ShrinkRuns,
+            First = new ScenarioOutcome(finding.Result.World! with { Workload = finding.Result }, []),
+        };
+        TestRun smallest = TestPlan.RunOf((HostedPlan)loop.Run(passes, cancellation)!.Smallest.Plan);
+        cancellation.ThrowIfCancellationRequested();
+        TestRunResult described = assembly.Run(smallest with { IsDescribed = true }, cancellation);
+        if (!IsSame(finding.Result, described))
+        {
+            // The failure does not repeat, so the smaller runs say nothing about it.
+            return finding;
+        }
+
+        TimeSpan? margin = smallest.Interruptions!.Max(static one => one.Stall > TimeSpan.Zero ? one.Stall : (TimeSpan?)null);
+        bool isWarning = margin is not null || passes.Needed.Contains(TestChoice.Memory) || described.Verdict == TestVerdict.Leak;
+        IEnumerable<string> choices = passes.Needed.Select(TestEnvironment.Of(smallest).Describe);
+        return finding with
+        {
+            Rank = isWarning ? FindingRank.Warning : FindingRank.Error,
+            Run = finding.Run with { Tests = smallest.Tests },
+            Margin = margin,
+            Smallest = smallest,
+            Result = described with { Explanation = [.. described.Explanation, .. choices] },
+        };
+    }
+
+    /// <summary>Whether the run of a finding fails in the same way in a new process.</summary>
+    public static bool Repeats(ITestAssembly assembly, TestFinding finding, CancellationToken cancellation) =>
+        IsSame(finding.Result, assembly.Replay(finding.Run, print: null, breakAtStep: null, cancellation));
+
+    /// <summary>Replaces each finding as soon as more is known about it, so a cancellation loses nothing.</summary>
+    public void Refine(TestFinding[] findings, CancellationToken cancellation)
+    {
+        long start = clock.GetTimestamp();
+        TimeSpan? time = options.Limit / 2 < options.ShrinkTime ? options.ShrinkTime : options.Limit / 2;
+
+        // Findings with a stall come first, because shrinking decides their rank.
+        int[] flaky =
+        [
+            .. Flaky(findings).OrderBy(index => findings[index] is not { Rank: FindingRank.Warning, Result.Verdict: not TestVerdict.Leak }),
+        ];
+        void Explain(int index)
+        {
+            if (!(clock.GetElapsedTime(start) >= time))
+            {
+                findings[index] = Shrink(assembly, findings[index], options, cancellation);
+            }
+        }
+
+        void Confirm(int index)
+        {
+            bool repeats = Repeats(assembly, findings[index], cancellation);
+            cancellation.ThrowIfCancellationRequested();
+            findings[index] = findings[index] with { Repeats = repeats };
+        }
+
+        ParallelRunner.For(flaky.Length, options.Jobs, next => Explain(flaky[next]), cancellation);
+        foreach (int index in Flaky(findings).Where(index => findings[index].Rank == FindingRank.Error).Take(options.Comparisons))
+        {
+            findings[index] = findings[index] with { Passing = PassingTestRun.Find(assembly, findings[index], cancellation) };
+        }
+
+        int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Rank).Take(options.Confirmations)];
+        ParallelRunner.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
+    }
+
+    /// <summary>Gives errors and warnings their recordings, without a further run.</summary>
+    public void Record(TestFinding[] findings)
+    {
+        BuildIdentity? build = null;
+        foreach (int index in Flaky(findings))
+        {
+            build ??= assembly.Scenario.Build;
+            findings[index] = findings[index] with { Artifact = TestRecording.ArtifactOf(findings[index], assembly, build) };
+        }
+    }
+
+    /// <summary>
+    /// Returns a finding if a run differs between two new processes. A difference between warm runs proves nothing, because a warm process
+    /// cannot reset everything.
+    /// </summary>
+    public TestFinding? CompareNewProcesses(TestRun run, CancellationToken cancellation)
+    {
+        TestRunResult first = assembly.Replay(run, print: null, breakAtStep: null, cancellation);
+        TestRunResult second = assembly.Replay(run, print: null, breakAtStep: null, cancellation);
+        if (first.Hash == second.Hash || first.Verdict == TestVerdict.NotSimulated || second.Verdict == TestVerdict.NotSimulated)
+        {
+            return null;
+        }
+
+        var result = new TestRunResult
+        {
+            Verdict = TestVerdict.NotRepeatable,
+            Test = run.Tests[^1].Name,
+            Signature = "nondeterminism",
+            Message = "Two runs with the same seed differ, each in a new process. The test depends on something outside the simulation, "
+                + "such as a real file that changes, so its failures may not repeat.",
+        };
+        return new TestFinding(FindingRank.Error, Path.GetFileNameWithoutExtension(assembly.Path), run, result) { Failures = 1, Runs = 2 };
+    }
+
+    /// <summary>Leaves out further tests with the same leak, which the report lists under the first.</summary>
+    private static IEnumerable<int> Flaky(TestFinding[] findings) => Enumerable.Range(0, findings.Length)
+        .Where(index => findings[index].Rank is FindingRank.Error or FindingRank.Warning)
+        .DistinctBy(index => findings[index].Result is { Verdict: TestVerdict.Leak } leak ? (-1, leak.Signature) : (index, string.Empty));
+
+    private static bool IsSame(TestRunResult expected, TestRunResult actual) =>
+        (expected.Verdict, expected.Signature) == (actual.Verdict, actual.Signature) && (actual.Test ?? expected.Test) == expected.Test;
+}

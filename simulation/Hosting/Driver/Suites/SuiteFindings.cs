@@ -1,0 +1,93 @@
+using SimGraph.Hosting.Driver.Suites.Trials;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>Turns the failures of a campaign's trials into findings, each cause once.</summary>
+internal static class SuiteFindings
+{
+    /// <summary>Returns the findings by rank. A failure with a stall is a warning until shrinking shows that it needs none.</summary>
+    public static TestFinding[] Of(string assembly, SoloTrial[] tests, Trial[] combined, IReadOnlyList<SharedField> fields)
+    {
+        ILookup<TestMethod, PrerequisiteTrial> prerequisites = combined.OfType<PrerequisiteTrial>().ToLookup(static trial => trial.Test);
+        IEnumerable<TestFinding> alone = tests.Where(static test => test.Quiet is not null)
+            .SelectMany(test => Alone(assembly, test, prerequisites[test.Test].FirstOrDefault()?.Prerequisites));
+        IEnumerable<TestFinding> together = Together(assembly, tests, [.. combined.OfType<CombinedTrial>()], fields);
+        return [.. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).OrderBy(static finding => finding.Rank)];
+    }
+
+    private static IEnumerable<TestFinding> UnderFaults(string assembly, SoloTrial[] tests, Trial[] trials) =>
+        from trial in trials.OfType<FaultTrial>()
+        join solo in tests on trial.Test equals solo.Test
+        from failure in trial.Failures
+        where !solo.Failures.Any(alone => alone.IsSameAs(failure) && (alone.IsError || !failure.IsError))
+        select Finding(assembly, failure, trial.Runs);
+
+    private static IEnumerable<TestFinding> Alone(string assembly, SoloTrial test, IReadOnlyList<TestMethod>? prerequisites)
+    {
+        if (test.Quiet!.Verdict == TestVerdict.NotSimulated)
+        {
+            var quiet = new TestRun([test.Test], TestRun.QuietSeed);
+            return [new TestFinding(FindingRank.NotSimulated, assembly, quiet, test.Quiet with { Test = test.Test.Name }) { Runs = 1 }];
+        }
+
+        if (!test.AlwaysFails)
+        {
+            return test.Failures.Select(failure => Finding(assembly, failure, test.Runs));
+        }
+
+        TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };
+        return prerequisites is null ? [always with { Rank = FindingRank.AlwaysFails }]
+            : test.Test.IsOrdered ? []
+            : [always with { Rank = FindingRank.Error, Prerequisites = [.. prerequisites.Select(static other => other.Name)] }];
+    }
+
+    private static IEnumerable<TestFinding> Together(string assembly, SoloTrial[] tests, Trial[] trials, IReadOnlyList<SharedField> fields)
+    {
+        var alone = tests.SelectMany(static test => test.Failures.Select(failure => (test.Test.Name, failure.Result.Signature)))
+            .ToHashSet();
+
+        // An assertion belongs to its test. A leak or a failed task of one test may be noticed at the end of another.
+        bool IsShownAlone(FailureTally failure) => failure.Run.Tests.Any(test =>
+            (test.Name == failure.Result.Test || failure.Result.Verdict != TestVerdict.Failed)
+            && alone.Contains((test.Name, failure.Result.Signature)));
+
+        // One test that several others disturb is one finding, and so are several tests that one field disturbs.
+        return trials.SelectMany(trial => trial.Failures.Where(failure => !IsShownAlone(failure)).Select(failure => (trial, failure)))
+            .OrderBy(static one => (!one.failure.IsError, one.failure.Run.IsParallel, one.failure.Run.Tests.Count))
+            .GroupBy(static one => one.failure.Result.Test!)
+            .OrderBy(static victim => victim.Key, StringComparer.Ordinal)
+            .Select(victim => (Failures: victim, Field: FieldOf(victim.First().failure, fields)))
+            .GroupBy(static victim => (victim.Field, victim.Field is null ? victim.Failures.Key : null))
+            .Select(cause =>
+            {
+                (Trial Trial, FailureTally Failure)[] all = [.. cause.SelectMany(static victim => victim.Failures)];
+                FailureTally shown = all.Select(static one => one.Failure).MinBy(static one => (!one.IsError, one.Run.IsParallel))!;
+                return Finding(assembly, shown, all.Select(static one => one.Trial).Distinct().Sum(static trial => trial.Runs)) with
+                {
+                    Failures = all.Sum(static one => one.Failure.Count),
+                    Field = cause.Key.Field,
+                    OtherTests = [.. cause.Select(static victim => victim.Failures.Key).Where(name => name != shown.Result.Test)],
+                };
+            });
+    }
+
+    /// <summary>The most suspicious field that the failing test uses, and that another test of the run writes.</summary>
+    private static string? FieldOf(FailureTally failure, IReadOnlyList<SharedField> fields)
+    {
+        TestMethod[] others =
+        [
+            .. failure.Run.IsParallel ? failure.Run.Tests.Where(test => test.Name != failure.Result.Test)
+                : failure.Run.Tests.TakeWhile(test => test.Name != failure.Result.Test),
+        ];
+        TestMethod? victim = failure.Run.Tests.FirstOrDefault(test => test.Name == failure.Result.Test);
+        return fields.FirstOrDefault(field => field.Users.Contains(victim) && others.Any(field.Writers.Contains))?.Name;
+    }
+
+    private static TestFinding Finding(string assembly, FailureTally failure, int runs) =>
+        new(failure.IsError ? FindingRank.Error : FindingRank.Warning, assembly, failure.Run, failure.Result)
+        {
+            Failures = failure.Count,
+            Runs = runs,
+        };
+}

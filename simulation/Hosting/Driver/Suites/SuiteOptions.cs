@@ -1,0 +1,48 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>What a <see cref="SuiteCampaign"/> explores, and for how long.</summary>
+internal sealed record SuiteOptions
+{
+    /// <summary>Selects the tests that run.</summary>
+    public Func<TestMethod, bool> Selects { get; init; } = static _ => true;
+
+    /// <summary>The most seeds for each test, and the most combined runs for each class or static field.</summary>
+    public long? Seeds { get; init; }
+
+    /// <summary>For how long runs are started. The quiet runs always complete, and the others get at least half of this time.</summary>
+    public TimeSpan? Time { get; init; }
+
+    /// <summary>Like <see cref="Time"/>, for the CPU time of all processes.</summary>
+    public TimeSpan? CpuTime { get; init; }
+
+    /// <summary>About how long runs are started; null if only the seeds limit that.</summary>
+    public TimeSpan? Limit => Time ?? CpuTime / Jobs;
+
+    /// <summary>Whether the tests that call services also run under faults.</summary>
+    public bool InjectsFaults { get; init; }
+
+    /// <summary>The share of the passing runs that are repeated to check determinism.</summary>
+    public int RunTwicePercent { get; init; }
+
+    /// <summary>Limits the shrinking of a finding whose runs are slow.</summary>
+    public TimeSpan ShrinkTime { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The most runs that shrink one finding.</summary>
+    public int ShrinkRuns { get; init; } = 60;
+
+    public ulong FromSeed { get; init; } = 1;
+
+    public int Jobs { get; init; } = 1;
+
+    /// <summary>How many of the first findings are repeated in a new process.</summary>
+    public int Confirmations { get; init; } = 3;
+
+    /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
+    public int Comparisons { get; init; }
+
+    /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
+    public SuiteOptions Validated() => Jobs < 1 || (Seeds is null && Limit is null) || Seeds < 0 || Limit < TimeSpan.Zero
+        ? throw new ArgumentException("A campaign needs a number of seeds or a time, and at least one job.") : this;
+}

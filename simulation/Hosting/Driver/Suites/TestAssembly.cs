@@ -1,0 +1,61 @@
+using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>The hosted scenario of a built test assembly. It owns the warm processes.</summary>
+internal sealed class TestAssembly : ITestAssembly, IDisposable
+{
+    private readonly HostedScenario _scenario;
+
+    /// <param name="path">The test assembly, in the folder of its build.</param>
+    /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
+    /// <param name="cancellation">Cancels the preparation.</param>
+    /// <param name="compose">The Compose files of the services that the tests use.</param>
+    /// <exception cref="FormatException">The assembly does not exist, its settings are malformed, or a service cannot run.</exception>
+    public TestAssembly(string path, PrivateRuntime runtime, CancellationToken cancellation, params IReadOnlyList<string> compose)
+    {
+        Path = System.IO.Path.GetFullPath(path);
+        HostedService tests = TestPlan.ServiceOf(Path);
+        HostedPlan plan = TestPlan.Of(
+            compose.Count == 0 ? new([tests], tests.Name) : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests));
+
+        // A new process costs as much as hundreds of runs of a test, so the campaign confirms only its findings in one.
+        _scenario = new HostedScenario(plan) { Runtime = runtime, Print = static _ => { }, Warm = WarmPool.Unchecked() };
+        _scenario.Prepare(cancellation);
+
+        // The drawn calendar begins when the certificates of the programs are valid.
+        Plan = plan with { Calendar = ((HostedPlan)_scenario.Plan(new() { Seed = 0, Profile = Profiles.Performance })).Calendar };
+    }
+
+    public string Path { get; }
+
+    public IPlannedScenario Scenario => _scenario;
+
+    public HostedPlan Plan { get; }
+
+    public TestRunResult Run(TestRun run, CancellationToken cancellation) =>
+        ResultOf(_scenario.Run(new ScenarioRequest { Seed = run.Seed, Abort = cancellation }, PlanOf(run)), cancellation);
+
+    public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation)
+    {
+        var request = new ScenarioRequest { Seed = run.Seed, BreakAtStep = breakAtStep ?? long.MaxValue, Abort = cancellation };
+        return ResultOf(_scenario.Run(request, PlanOf(run), warm: null, print ?? _scenario.Print), cancellation);
+    }
+
+    public void Dispose() => _scenario.Warm!.Dispose();
+
+    private static TestRunResult ResultOf(ScenarioOutcome outcome, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        return TestResults.Of(outcome.Result)!;
+    }
+
+    private HostedPlan PlanOf(TestRun run) => (HostedPlan)TestPlan.CaseOf(Plan, run).Plan;
+}

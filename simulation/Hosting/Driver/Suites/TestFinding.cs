@@ -1,0 +1,52 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>One way in which a test fails.</summary>
+/// <param name="Rank">How much it matters.</param>
+/// <param name="Assembly">The file name of the test assembly, without its extension.</param>
+/// <param name="Run">The first run that has shown it.</param>
+/// <param name="Result">The result of that run; after shrinking, the described result of the smallest run.</param>
+internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Run, TestRunResult Result)
+{
+    /// <summary>The run that <see cref="Result"/> describes; null if the finding has not been shrunk.</summary>
+    public TestRun? Smallest { get; init; }
+
+    /// <summary>A run like <see cref="Smallest"/> that passes; null if none was searched for or found.</summary>
+    public PassingTestRun? Passing { get; init; }
+
+    /// <summary>The path of its page; null if none was written.</summary>
+    public string? Page { get; init; }
+
+    /// <summary>The recording of the run that <see cref="Result"/> describes, for an error or a warning.</summary>
+    public RunArtifact? Artifact { get; init; }
+
+    /// <summary>The path of <see cref="Artifact"/>; null if it was not written.</summary>
+    public string? Recording { get; init; }
+
+    public int Failures { get; init; }
+
+    public int Runs { get; init; }
+
+    /// <summary>The shortest stall that makes the test fail; null if it needs none.</summary>
+    public TimeSpan? Margin { get; init; }
+
+    /// <summary>The static field through which the tests of the run probably disturb each other; null if none is known.</summary>
+    public string? Field { get; init; }
+
+    /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
+    public IReadOnlyList<string> OtherTests { get; init; } = [];
+
+    /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
+    public IReadOnlyList<string> Prerequisites { get; init; } = [];
+
+    /// <summary>Whether the run fails in the same way in a new process; null if that was not tried.</summary>
+    public bool? Repeats { get; init; }
+
+    /// <summary>The command that repeats the run.</summary>
+    public string Command { get; init; } = string.Empty;
+
+    /// <summary>Whether the baseline lists it.</summary>
+    public bool IsAccepted { get; init; }
+}

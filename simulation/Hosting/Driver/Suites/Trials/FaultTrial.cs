@@ -1,0 +1,47 @@
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Suites.Trials;
+
+/// <summary>
+/// Runs a passing test under faults. The first run lists its calls. Then each distinct call loses its answer, then its request, and finally
+/// seeds draw faults. Threads are not interrupted, so that a failure is caused by the faults.
+/// </summary>
+internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteOptions options) : Trial(runsMax: 1)
+{
+    private const double SweepPromise = 64;
+
+    private readonly HostedFault[] _aimed = [];
+
+    public TestMethod Test => test;
+
+    public FaultTotals Totals => new(_aimed.Length, Math.Clamp(Runs - 1, 0, _aimed.Length), Runs);
+
+    protected override double Promise => Runs <= _aimed.Length ? SweepPromise : 1;
+
+    protected override TestRun RunAt(long number)
+    {
+        var quiet = new TestRun([test], TestRun.QuietSeed);
+        if (number <= _aimed.Length)
+        {
+            return number == 0 ? quiet with { IsDescribed = true } : quiet with { Faults = [_aimed[number - 1]] };
+        }
+
+        ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)(number - _aimed.Length - 1));
+        var drawn = (HostedPlan)assembly.Scenario.Plan(new ScenarioRequest { Seed = seed });
+        return quiet with { Seed = seed, Quiet = TestChoice.All, Interruptions = [], Faults = drawn.Faults };
+    }
+
+    protected override void Count(TestRun run, TestRunResult result)
+    {
+        if (!run.IsDescribed)
+        {
+            base.Count(run, result);
+            return;
+        }
+
+        RunsMax += Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
+    }
+}

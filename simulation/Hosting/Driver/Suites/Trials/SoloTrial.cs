@@ -1,0 +1,53 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites.Trials;
+
+/// <summary>Runs one test alone: first with the quiet seed, and then with others if the test can vary.</summary>
+internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
+    : Trial(Math.Min(options.Seeds ?? int.MaxValue, int.MaxValue - 1) + 1)
+{
+    /// <summary>This many failures estimate a rate to within a third.</summary>
+    private const int FailuresEnough = 10;
+
+    private const int RunsForEstimate = 32;
+    private const int BehaviorsMax = 4096;
+
+    private readonly HashSet<ulong> _behaviors = [];
+
+    /// <summary>A moving average of the share of runs with a new behavior.</summary>
+    private double _novelty = 1;
+
+    private bool _hasFailed;
+
+    public TestMethod Test => test;
+
+    /// <summary>Null until the quiet run has completed.</summary>
+    public TestRunResult? Quiet { get; private set; }
+
+    public bool AlwaysFails { get; private set; } = true;
+
+    protected override bool IsDecided => Quiet is not null
+        && (Quiet is { Usage: TestUsage.None } or { Verdict: TestVerdict.Skipped or TestVerdict.NotSimulated }
+            || (AlwaysFails ? Runs >= RunsForEstimate
+                : Failures.Any(static failure => failure is { IsError: true, Count: >= FailuresEnough })));
+
+    // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
+    // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
+    protected override double Promise => !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) : Runs < RunsForEstimate ? 16 : 0.2;
+
+    protected override TestRun RunAt(long number) =>
+        new([test], number == 0 ? TestRun.QuietSeed : unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
+
+    protected override void Count(TestRun run, TestRunResult result)
+    {
+        base.Count(run, result);
+        Quiet ??= result;
+        _hasFailed |= result is { IsFailure: true, Verdict: not TestVerdict.Leak };
+        AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated);
+        bool isNew = _behaviors.Count < BehaviorsMax ? _behaviors.Add(result.Behavior) : !_behaviors.Contains(result.Behavior);
+        _novelty += ((isNew ? 1 : 0) - _novelty) / Math.Min(Runs, 16);
+    }
+
+    // Threads have the most ways to differ. Most tests that hash a string do not depend on the order.
+    private static double WeightOf(TestUsage usage) => usage.HasFlag(TestUsage.Threads) ? 1 : usage == TestUsage.HashOrder ? 0.1 : 0.4;
+}

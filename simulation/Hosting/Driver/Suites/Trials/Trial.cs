@@ -1,0 +1,79 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites.Trials;
+
+/// <summary>
+/// A numbered series of runs with one purpose. Results count in the order of their numbers, and those after the trial's end are dropped,
+/// so the outcome does not depend on how many runs execute at once. Not thread-safe.
+/// </summary>
+/// <param name="runsMax">The length of the series.</param>
+internal abstract class Trial(long runsMax)
+{
+    private readonly Dictionary<long, (TestRun Run, TestRunResult Result, TimeSpan Elapsed)> _early = [];
+    private readonly List<FailureTally> _failures = [];
+    private long _started;
+    private TimeSpan _slowest;
+
+    public int Runs { get; private set; }
+
+    public TimeSpan Elapsed { get; private set; }
+
+    /// <summary>The distinct failures, in the order in which they first appeared.</summary>
+    public IReadOnlyList<FailureTally> Failures => _failures;
+
+    public bool HasMore => _started < RunsMax && !IsDecided;
+
+    /// <summary>The trial with the highest priority runs next, so each gets time in proportion to its promise.</summary>
+    public double Priority
+    {
+        get
+        {
+            // The slowest run is charged much less than it took, because it may have paid for starting a process or compiling code.
+            double milliseconds = (Elapsed - _slowest).TotalMilliseconds + (2 * Math.Sqrt(_slowest.TotalMilliseconds));
+            return Promise / ((milliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
+        }
+    }
+
+    protected long RunsMax { get; set; } = runsMax;
+
+    /// <summary>How much a further run is likely to show. A typical value is 1.</summary>
+    protected abstract double Promise { get; }
+
+    /// <summary>Whether further runs would not change the report.</summary>
+    protected virtual bool IsDecided => false;
+
+    public (long Number, TestRun Run) Start() => (_started, RunAt(_started++));
+
+    public void Complete(long number, TestRun run, TestRunResult result, TimeSpan elapsed)
+    {
+        _early[number] = (run, result, elapsed);
+        while (!IsDecided && _early.Remove(Runs, out (TestRun Run, TestRunResult Result, TimeSpan Elapsed) next))
+        {
+            Runs++;
+            Elapsed += next.Elapsed;
+            _slowest = next.Elapsed > _slowest ? next.Elapsed : _slowest;
+            Count(next.Run, next.Result);
+        }
+    }
+
+    protected abstract TestRun RunAt(long number);
+
+    protected virtual void Count(TestRun run, TestRunResult result)
+    {
+        if (!result.IsFailure)
+        {
+            return;
+        }
+
+        var failure = new FailureTally(run, result with { Test = result.Test ?? run.Tests[^1].Name, ReadFields = [], WrittenFields = [] });
+        int known = _failures.FindIndex(failure.IsSameAs);
+        if (known < 0)
+        {
+            _failures.Add(failure);
+        }
+        else
+        {
+            _failures[known] = _failures[known].Plus(failure);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+// Blocking disk calls of hosted programs. The machine's kernel executes each call as a separate task while the program's thread waits.
+
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Linux.Files;
+
+namespace SimGraph.Hosting.Guest.Processes;
+
+/// <summary>Accesses the disk of a process's machine.</summary>
+internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
+{
+    /// <summary>Blocks until the operation has ended. Returns 0, a count, or a negated errno.</summary>
+    public long Run(FileOperation operation)
+    {
+        if (operation.Work is null)
+        {
+            return operation.Result;
+        }
+
+        long? result = null;
+        process.Kernel.Run("disk", async _ =>
+        {
+            result = await process.Files.RunAsync(operation);
+            process.CheckWaits();
+        });
+        threads.Wait(() => result is not null, Timeout.Infinite, "the disk");
+        return result.GetValueOrDefault();
+    }
+}

@@ -1,0 +1,44 @@
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Native;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Processes;
+
+/// <summary>The native programs of one run.</summary>
+internal sealed class NativeMachines(HostedPlan plan)
+{
+    // As in a container, a program inherits nothing from the simulator's environment.
+    private static readonly string[] Defaults = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/", "TZ=UTC"];
+
+    private readonly List<NativeProgram> _programs = [];
+    private bool? _hasManagedPrograms;
+
+    public NativeActivity Activity { get; } = new();
+
+    public IEnumerable<NativeProgram> Running => _programs.Where(static program => program.IsAlive);
+
+    /// <summary>Names the process of a thread, for reports.</summary>
+    public static string NameOf(NativeThread thread) => $"{Path.GetFileName(thread.Process.Executable)} (process {thread.Process.Id}"
+        + (thread.Id == thread.Process.Id ? ")" : $", thread {thread.Id})");
+
+    public NativeProgram Add(Machine machine, IPlatform platform, SharedKernel kernel, HostedCommand command, IProgramOutput output)
+    {
+        string[] all = [.. Defaults, $"HOSTNAME={machine.Name}", .. plan.Variables, .. command.Variables];
+        string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
+        string folder = command.WorkingFolder ?? Environment.CurrentDirectory;
+        var native = new NativeCommand(command.Program, command.Arguments, environment, folder) { StopSignal = command.StopSignal };
+        _programs.RemoveAll(static program => !program.IsAlive);
+        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
+            .All(static other => ProgramKind.IsNative(other.Program));
+        _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
+        return _programs[^1];
+    }
+
+    public void CheckWaits() => _programs.ForEach(static program => program.CheckWaits());
+
+    /// <summary>Kills the real processes of the machines that are still on when the run has ended.</summary>
+    public void Release() => _programs.ForEach(static program => program.Release());
+}

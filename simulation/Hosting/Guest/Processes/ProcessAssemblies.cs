@@ -1,0 +1,178 @@
+// Each process loads its own copies of all assemblies, including the framework. Its statics, socket threads, consoles and connection pools
+// are therefore private, and end with it.
+
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Reuse;
+using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Sqlite;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Processes;
+
+/// <summary>Loads private copies of all assemblies except System.Private.CoreLib.</summary>
+internal sealed partial class ProcessAssemblies : AssemblyLoadContext
+{
+    private const string CoreName = "System.Private.CoreLib";
+    private static readonly string Framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
+    private static readonly string SharedFrameworks = Path.GetFullPath(Path.Combine(Framework, "../.."));
+    private readonly AssemblyDependencyResolver _resolver;
+    private readonly string _program;
+    private readonly string _link;
+    private readonly RewrittenAssemblies _rewritten;
+    private readonly string[] _frameworks;
+    private readonly HashSet<string> _newer;
+
+    /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
+    /// <param name="number">Unique within the operating system process.</param>
+    /// <param name="rewritten">Loads the assemblies.</param>
+    public ProcessAssemblies(string program, int number, RewrittenAssemblies rewritten)
+        : base("Default")
+    {
+        _program = program;
+        _rewritten = rewritten;
+        _resolver = new AssemblyDependencyResolver(program);
+        _link = LinkOf(number);
+        Statics = rewritten.ResetsStatics ? new UsedStatics() : null;
+        _frameworks = UsesWeb(program) ? Frameworks : Frameworks[..1];
+        string[] own = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll");
+        _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
+        IEnumerable<string> names = own.Concat(_frameworks.SelectMany(static folder => Directory.GetFiles(folder, "*.dll")))
+            .Select(static path => Path.GetFileNameWithoutExtension(path)).Distinct().Order(StringComparer.Ordinal);
+        Properties = RuntimeProperties.Of(
+            program, _frameworks, names.Select(name => PathOf(new AssemblyName { Name = name })).OfType<string>().Select(WithoutLink));
+    }
+
+    /// <summary>The framework folders of the private runtime. The first contains the core library.</summary>
+    public static string[] Frameworks { get; } = FindFrameworks();
+
+    /// <summary>Null if the assemblies cannot be reused.</summary>
+    public UsedStatics? Statics { get; }
+
+    public SqliteLibraries Sqlite { get; } = new();
+
+    /// <summary>Whether an assembly beside the program is found even if deps.json omits it, as in VSTest's test host.</summary>
+    public bool SearchesOwnFolder { get; set; }
+
+    public Assembly? Entry { get; private set; }
+
+    /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
+    public IReadOnlyDictionary<string, string> Properties { get; }
+
+    /// <summary>Makes the program the entry assembly of the running process.</summary>
+    public Assembly LoadEntry(VisibleAssemblies visible)
+    {
+        Assembly program = Entry ??= Caller.Unsimulated(() => LoadProgram(_program));
+        Assembly.SetEntryAssembly(program);
+        visible.Add(program);
+        return program;
+    }
+
+    /// <summary>Returns the exit code, or null if <c>Main</c> returns void.</summary>
+    public int? RunEntryPoint(string[] arguments, VisibleAssemblies visible)
+    {
+        MethodInfo entry = LoadEntry(visible).EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
+        object?[]? given = entry.GetParameters().Length == 0 ? null : [arguments];
+        return entry.Invoke(null, BindingFlags.DoNotWrapExceptions, null, given, null) as int?;
+    }
+
+    protected override Assembly? Load(AssemblyName assemblyName)
+    {
+        if (assemblyName.Name == CoreName)
+        {
+            return null;
+        }
+
+        // The runtime may load an assembly between a system call and the read of its errno.
+        return Caller.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
+    }
+
+    // The framework keeps its own native libraries, also in a self-contained program.
+    protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
+        unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal) ? 0 : Caller.Unsimulated(() =>
+        {
+            string? path = _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
+            path = path is null ? Sqlite.Search(unmanagedDllName, Path.GetDirectoryName(_program)!) : Sqlite.PathOfCopy(path) ?? path;
+            return path is null ? 0 : LoadUnmanagedDllFromPath(path);
+        });
+
+    private Assembly LoadProgram(string path) => LoadInto(this, path, WithoutLink(path));
+
+    private Assembly LoadPatched(AssemblyLoadContext context, string path)
+    {
+        bool isFramework = WithoutLink(path).StartsWith(SharedFrameworks, StringComparison.Ordinal);
+        return _rewritten.Load(context, path, isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!]);
+    }
+
+    private string WithoutLink(string path) =>
+        path.StartsWith(_link, StringComparison.Ordinal) ? SharedFrameworks + path[_link.Length..] : path;
+
+    private string? PathOf(AssemblyName name)
+    {
+        string file = $"{name.Name}.dll";
+        return !_newer.Contains(file) && FrameworkFileOf(file) is { } path ? _link + path[SharedFrameworks.Length..]
+            : _resolver.ResolveAssemblyToPath(name) ?? UnlistedFileOf(file);
+    }
+
+    private string? UnlistedFileOf(string file) =>
+        SearchesOwnFolder && Path.Join(Path.GetDirectoryName(_program), file) is var path && File.Exists(path) ? path : null;
+
+    private string? FrameworkFileOf(string file) =>
+        _frameworks.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
+
+    // Follows the rule of the .NET host: a package of the program replaces the framework's assembly if its version is higher.
+    private bool IsNewerThanFramework(string path)
+    {
+        if (FrameworkFileOf(Path.GetFileName(path)) is not { } other)
+        {
+            return false;
+        }
+
+        int order = Comparer<Version>.Default.Compare(
+            AssemblyName.GetAssemblyName(path).Version, AssemblyName.GetAssemblyName(other).Version);
+
+        // A self-contained program may bring a later patch of the framework, in which the simulator intercepts nothing.
+        bool isSelfContained = File.Exists(Path.Join(Path.GetDirectoryName(path), $"{CoreName}.dll"));
+        return order > 0 || (order == 0 && !isSelfContained && FileVersionOf(path) > FileVersionOf(other));
+    }
+
+    private static Version FileVersionOf(string path)
+    {
+        FileVersionInfo version = FileVersionInfo.GetVersionInfo(path);
+        return new Version(version.FileMajorPart, version.FileMinorPart, version.FileBuildPart, version.FilePrivatePart);
+    }
+
+    private static bool UsesWeb(string program)
+    {
+        string configuration = Path.ChangeExtension(program, ".runtimeconfig.json");
+        return !File.Exists(configuration)
+            || File.ReadAllText(configuration).Contains("\"Microsoft.AspNetCore.App\"", StringComparison.Ordinal);
+    }
+
+    private static string[] FindFrameworks()
+    {
+        string web = Path.Combine(SharedFrameworks, "Microsoft.AspNetCore.App");
+        return [Framework, .. Directory.Exists(web) ? Directory.GetDirectories(web).Order(StringComparer.Ordinal).Reverse() : []];
+    }
+
+    // The runtime uses precompiled code only once per file path, so each process loads the framework through its own link.
+    private static string LinkOf(int number)
+    {
+        string link = Path.Combine(Path.GetDirectoryName(SharedFrameworks)!, "links", $"{number}");
+        if (!Directory.Exists(link))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(link)!);
+            try
+            {
+                Directory.CreateSymbolicLink(link, SharedFrameworks);
+            }
+            catch (IOException) when (Directory.Exists(link))
+            {
+                // Another run created the link first.
+            }
+        }
+
+        return link;
+    }
+}

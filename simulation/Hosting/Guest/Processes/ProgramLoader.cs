@@ -1,0 +1,55 @@
+using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Processes;
+
+/// <summary>
+/// Provides each hosted process with assemblies: new copies or, in warm mode, those of an ended process with their statics reset.
+/// </summary>
+internal sealed class ProgramLoader
+{
+    private readonly RewrittenAssemblies _rewritten;
+    private readonly List<Copy> _copies = [];
+
+    public ProgramLoader(bool findsRaces, bool isWarm, bool isOfTests)
+    {
+        var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks)
+        {
+            FindsRaces = findsRaces,
+            ResetsStatics = isWarm || isOfTests,
+            KeepsFrames = isOfTests,
+        };
+        _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
+    }
+
+    public ProcessAssemblies Load(string program, Incarnation process)
+    {
+        if (_rewritten.ResetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
+        {
+            free.User = process;
+            free.Assemblies.Statics!.Reset();
+            free.Assemblies.Sqlite.Reset();
+            CoreLibrary.RemoveHandlers(free.Assemblies);
+            return free.Assemblies;
+        }
+
+        var assemblies = new ProcessAssemblies(program, _copies.Count, _rewritten);
+        _copies.Add(new Copy(program, assemblies) { User = process });
+        return assemblies;
+    }
+
+    /// <summary>Call only when no process of the finished run can execute again.</summary>
+    public void EndRun()
+    {
+        _copies.ForEach(static copy => copy.User = null);
+        CoreLibrary.ClearWaitThreads();
+    }
+
+    private sealed record Copy(string Program, ProcessAssemblies Assemblies)
+    {
+        public Incarnation? User { get; set; }
+
+        public bool IsFree => User is not { IsAlive: true } && !Assemblies.HasPlugIns;
+    }
+}

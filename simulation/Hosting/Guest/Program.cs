@@ -1,0 +1,47 @@
+// The process in which hosted programs run. RunProcess starts it on a private runtime, and sends it requests.
+
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Guest.Channel;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Reuse;
+using SimGraph.Hosting.Guest.Running;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Simulation.Kernel;
+
+// Ended programs leak native memory and pinned buffers, so a warm process is replaced once it reaches this size.
+const long MemoryBytesMax = 1L << 30;
+
+CoreStateCalls.Install();
+var parent = new ParentChannel();
+var timeZone = new RunTimeZone();
+ProgramLoader? loader = null;
+while (parent.ReadRequest() is { } request)
+{
+    loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm, isOfTests: request.Plan.Test is not null);
+
+    timeZone.Apply(request.Plan.Variables);
+
+    // For one run only: between warm runs, the kernel can move this process to a free processor.
+    using var pin = new ProcessorPin();
+    var run = new HostedRun(request, loader, parent);
+    RunResult result = run.Run();
+    bool continues = request.IsWarm && Environment.WorkingSet < MemoryBytesMax;
+    if (continues)
+    {
+        run.Release();
+        loader.EndRun();
+        FinalizerQueue.Drain();
+    }
+
+    parent.SendResult(result, isLast: !continues);
+}
+
+// Threads of hosted programs stay blocked forever, so the process cannot shut down normally.
+Native.Exit(0);
+
+internal static partial class Native
+{
+    [LibraryImport("libc", EntryPoint = "_exit")]
+    internal static partial void Exit(int code);
+}

@@ -1,0 +1,46 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Reuse;
+
+/// <summary>Answers the calls that <see cref="CoreStateStubs"/> adds. Zero and null leave the answer to the runtime.</summary>
+internal static unsafe class CoreStateCalls
+{
+    /// <summary>Call before any object is hashed, because its hash code would change.</summary>
+    public static void Install()
+    {
+        RuntimeHelpers.RunClassConstructor(typeof(ObjectHashes).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(HashSeed).TypeHandle);
+        Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
+        Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
+        Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
+        Set(CoreStateStubs.ArrayPool, (delegate*<object, object?>)&ArrayPoolOf);
+        Set(CoreStateStubs.LockObject, (delegate*<object?, object?>)&LockObjectOf);
+        Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&NamedMutexes.Answer);
+        Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
+        Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
+        Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
+    }
+
+    private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, Caller.Process?.Core);
+
+    private static int ThreadIdOf(object thread) => Caller.Process?.Core.IdOf((Thread)thread) ?? 0;
+
+    private static int NextTaskId(object? unused) => Caller.Process?.Core.NextTaskId() ?? 0;
+
+    private static object? ArrayPoolOf(object element) => Caller.Process?.Core.ArrayPoolOf((Type)element);
+
+    // Types and string literals outlive a process, and so would a lock that it holds when it crashes.
+    private static object? LockObjectOf(object? subject) =>
+        subject is string or Type && Caller.Process is { } process ? process.Core.LockObjectOf(subject) : subject;
+
+    private static bool HidesFrame(object method) => Caller.Process is not null && !StableFrames.Contains((MethodBase)method);
+
+    // Without a private runtime there is no such field, which SimulatorHook reports.
+    private static void Set(string name, void* handler) =>
+        typeof(object).Assembly.GetType(HookType.FullName)?.GetField(name, BindingFlags.Public | BindingFlags.Static)!
+            .SetValue(null, (nint)handler);
+}

@@ -1,0 +1,27 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace SimGraph.Hosting.Guest.Reuse;
+
+/// <summary>A private runtime runs no finalizers, so objects awaiting finalization would keep all earlier runs in memory.</summary>
+internal static unsafe class FinalizerQueue
+{
+    private static readonly nint TakeNext =
+        typeof(GC).GetMethod("GetNextFinalizeableObject", BindingFlags.Static | BindingFlags.NonPublic)!.MethodHandle.GetFunctionPointer();
+
+    /// <summary>Empties the queue between runs. Calls only the finalizers that free resources of the runtime itself.</summary>
+    public static void Drain()
+    {
+        object? target = null;
+        while (((delegate*<void*, nint>)TakeNext)(Unsafe.AsPointer(ref target)) is not 0 and nint finalizer)
+        {
+            Type type = target!.GetType();
+            if (type.Assembly == typeof(object).Assembly
+                && (target is Thread || type.Name == "ThreadLocal`1"
+                    || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
+            {
+                ((delegate*<object, void>)finalizer)(target);
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+// Optimized code has no frames for inlined methods, and which code is optimized depends on how long the operating system process has run.
+// Programs send stack traces in messages, whose sizes are part of a run. So a program's stack traces omit the frames of the framework and
+// of packages that the JIT compiler could remove. The simulator's own reports show all frames.
+
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Rewriting;
+
+namespace SimGraph.Hosting.Guest.Reuse;
+
+/// <summary>Selects the frames that a hosted program sees in the text of a stack trace.</summary>
+internal static class StableFrames
+{
+    private static readonly ConditionalWeakTable<Assembly, StrongBox<bool>> IsOwnCode = [];
+
+    public static bool Contains(MethodBase method) =>
+        method.MethodImplementationFlags.HasFlag(MethodImplAttributes.NoInlining)
+        || (method.Name == nameof(IAsyncStateMachine.MoveNext) && typeof(IAsyncStateMachine).IsAssignableFrom(method.DeclaringType))
+        || IsOwnCode.GetValue(method.Module.Assembly, static assembly => new StrongBox<bool>(HasSymbolFile(assembly))).Value;
+
+    private static bool HasSymbolFile(Assembly assembly) =>
+        ProcessAssemblies.Locate(assembly) is { Length: > 0 } path && !Caller.Unsimulated(() => SwitchPoints.IsPackage(path));
+}

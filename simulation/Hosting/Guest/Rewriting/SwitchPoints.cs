@@ -1,0 +1,121 @@
+// Threads of hosted programs are normally switched only where they block. A data race needs a switch between two accesses, so a switch
+// point calls the simulator before each access that another thread could observe. No switch happens in a static constructor or its callees:
+// the runtime holds an internal lock there, and the simulator could not see another thread block on it.
+
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Rewriting;
+
+/// <summary>
+/// Inserts calls at which the simulator may switch threads: before locks, interlocked operations, calls on collections, and accesses to
+/// fields and array elements.
+/// </summary>
+/// <param name="module">The module to change.</param>
+/// <param name="hook">The hook type of the runtime.</param>
+/// <param name="isPackage">Whether the module is not the program's own code. Its collections are then not checked for races.</param>
+internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool isPackage)
+{
+    private static readonly HashSet<string> Synchronization = new(StringComparer.Ordinal)
+    {
+        "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
+    };
+
+    private readonly HashSet<IMetadataScope> _missing = [];
+    private readonly AccessLabels _labels = new();
+
+    // A switch in a test framework finds nothing that its user could correct. Its static constructors are still marked.
+    private readonly bool _isTestFramework = TestFrameworks.Contains(Path.GetFileNameWithoutExtension(module.Name));
+
+    /// <summary>Whether the assembly is a copy or another version of a framework assembly. These get no switch points.</summary>
+    public static bool IsFramework(string path, string[] frameworks) =>
+        Array.Exists(frameworks, folder => File.Exists(Path.Join(folder, Path.GetFileName(path))));
+
+    /// <summary>Packages rarely ship a symbol file, so an assembly that has one is taken to be the program's own code.</summary>
+    public static bool IsPackage(string path) => !File.Exists(Path.ChangeExtension(path, ".pdb"));
+
+    public void Insert()
+    {
+        foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        {
+            method.Body.SimplifyMacros();
+            ILProcessor il = method.Body.GetILProcessor();
+            Instruction[] accesses = _isTestFramework ? [] : FindAccesses(method.Body);
+            Dictionary<Instruction, string> labels = _labels.Of(method, isPackage ? [] : accesses);
+            foreach (Instruction access in accesses)
+            {
+                Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
+                Instruction label = labels.TryGetValue(access, out string? text)
+                    ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
+                il.Precede(access, checkedPoint ?? il.Notify(hook, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch, label));
+            }
+
+            if (method is { IsConstructor: true, IsStatic: true })
+            {
+                foreach (Instruction end in method.Body.Instructions.Where(static one => one.OpCode == OpCodes.Ret).ToArray())
+                {
+                    il.Precede(end, Call(il, ThreadCall.EndInitializer));
+                }
+
+                // Inserted this way so that a jump back to the first instruction does not repeat the call.
+                Instruction first = method.Body.Instructions[0];
+                foreach (Instruction inserted in Call(il, ThreadCall.BeginInitializer))
+                {
+                    il.InsertBefore(first, inserted);
+                }
+            }
+
+            method.Body.OptimizeMacros();
+        }
+    }
+
+    // For "array[i]++" and for a field of a struct in a field, the compiler takes an address once, and then reads and writes through it.
+    private Instruction[] FindAccesses(MethodBody body)
+    {
+        bool hasSharedAddress =
+            body.Instructions.Any(one => one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && IsShared(one));
+        return [.. body.Instructions.Where(one => IsShared(one) || (hasSharedAddress && StoresIndirectly(one)))];
+    }
+
+    private static bool StoresIndirectly(Instruction instruction) =>
+        instruction.OpCode.Code is (>= Code.Stind_Ref and <= Code.Stind_R8) or Code.Stind_I or Code.Stobj;
+
+    private bool IsShared(Instruction instruction) => instruction.OpCode.Code switch
+    {
+        Code.Call or Code.Callvirt => instruction.Operand is MethodReference called
+            && (Synchronization.Contains(called.DeclaringType.FullName) || CollectionCall.Is(called)),
+        >= Code.Ldelema and <= Code.Stelem_Any => true,
+        >= Code.Ldfld and <= Code.Stsfld => IsShared((FieldReference)instruction.Operand),
+        _ => false,
+    };
+
+    // A readonly field cannot change, but the object that it refers to can, in framework code that has no switch points.
+    private bool IsShared(FieldReference reference) => Resolve(reference) is { DeclaringType: var owner } field
+        && (field.IsStatic ? !IsCompilerCache(owner) : !owner.IsValueType && !IsStateOfMethod(owner))
+        && (!field.IsInitOnly || field.FieldType is { IsValueType: false, MetadataType: not MetadataType.String });
+
+    private FieldDefinition? Resolve(FieldReference field)
+    {
+        IMetadataScope scope = field.DeclaringType.Scope;
+        try
+        {
+            return _missing.Contains(scope) ? null : field.Resolve();
+        }
+        catch (AssemblyResolutionException)
+        {
+            // An optional dependency that is missing: the instruction cannot run.
+            _missing.Add(scope);
+            return null;
+        }
+    }
+
+    // Cached delegates survive in a warm process, so the code that fills them must have no switch points.
+    private static bool IsCompilerCache(TypeDefinition type) => type.Name.StartsWith('<');
+
+    // The local variables of an asynchronous method or iterator: no other thread sees them.
+    private static bool IsStateOfMethod(TypeDefinition type) => type.Name.Contains(">d__", StringComparison.Ordinal);
+
+    private Instruction[] Call(ILProcessor il, ThreadCall call) => il.Notify(hook, call, il.Create(OpCodes.Ldnull));
+}

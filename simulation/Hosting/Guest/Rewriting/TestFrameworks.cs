@@ -1,0 +1,23 @@
+namespace SimGraph.Hosting.Guest.Rewriting;
+
+/// <summary>Recognizes the code that runs tests and checks their results, as opposed to the code under test.</summary>
+internal static class TestFrameworks
+{
+    // An engine, an adapter or an assertion library. Whole names, because "xunit.Extensions.Tests" may be the code under test.
+    private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "SimGraph.TestRunner", "xunit.abstractions", "xunit.assert", "xunit.core", "xunit.execution.dotnet", "testhost",
+        "nunit.framework", "nunit.framework.legacy", "nunit.engine", "nunit.engine.api", "nunit.engine.core", "NUnit3.TestAdapter",
+        "TUnit", "TUnit.Assertions", "TUnit.Core", "TUnit.Engine", "EnumerableAsyncProcessor",
+        "AwesomeAssertions", "FluentAssertions", "NFluent", "Shouldly",
+    };
+
+    private static readonly string[] Prefixes =
+    [
+        "xunit.runner.", "xunit.v3.", "MSTest.", "MSTestAdapter.", "Microsoft.Testing.", "Microsoft.TestPlatform.",
+        "Microsoft.VisualStudio.TestPlatform.", "Microsoft.VisualStudio.CodeCoverage.",
+    ];
+
+    public static bool Contains(string assembly) =>
+        Names.Contains(assembly) || Array.Exists(Prefixes, prefix => assembly.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
+}

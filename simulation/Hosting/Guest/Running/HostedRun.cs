@@ -1,0 +1,217 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Channel;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Suites;
+using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Guest.Systems;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Native;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Guest.Running;
+
+/// <summary>One run of hosted programs in a simulated world.</summary>
+internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, ParentChannel parent)
+{
+    private static readonly TimeSpan DebuggerPoll = TimeSpan.FromMilliseconds(100);
+
+    private readonly List<HostedProcess> _processes = [];
+    private readonly NativeMachines _natives = new(request.Plan);
+    private SystemSupervisor? _system;
+    private ThreadControl? _threads;
+    private RunVerdicts? _verdicts;
+    private SharedKernel? _kernel;
+    private TestSession? _tests;
+
+    /// <summary>Executes the run on the current thread.</summary>
+    public RunResult Run()
+    {
+        if (request.IsDebugged)
+        {
+            WaitForDebugger();
+        }
+
+        ParentChannel? choices = request.AsksForChoices ? parent : null;
+        var options = new WorldOptions
+        {
+            Seed = request.Seed,
+            Start = request.Plan.Calendar.Start(),
+            VirtualTimeMax = request.Plan.Calendar.Duration ?? RunCalendar.DurationMax,
+            Choices = request.Plan.Test is { } test ? new TestChoices(test, choices)
+                : StrategyChoices.Of(request.Plan.Scheduling, choices, request.Seed),
+            TraceListener = request.SendsEvents ? parent.SendEvent : null,
+            StopAtStep = request.StopAtStep,
+            BreakAtStep = request.BreakAtStep,
+            Variation = request.Variation,
+            Network = new NetworkOptions { Faults = request.Plan.Network },
+            HostsPrograms = true,
+        };
+        var world = new World(options);
+        using ProgramStacks? stacks = request.CapturesStacks ? new ProgramStacks() : null;
+        world.Trace.Stacks = stacks is null ? null : stacks.Capture;
+        _kernel = new SharedKernel(world, CheckWaits);
+        _threads = SimulatorHook.Install(world);
+        _threads.Scheduling = request.Plan.Scheduling;
+        _verdicts = new RunVerdicts(world, request, _processes, _natives, _threads, parent);
+        RunResult result = world.Run(SuperviseAsync) with { SwitchPlaces = [.. _threads.SwitchedPlaces] };
+        _processes.ForEach(static process => process.Descriptors.FlushConsole());
+        if (result.Stopped)
+        {
+            parent.Write(world.Now, "world", isError: false, $"stopped before step {request.StopAtStep}\n{DescribeThreads()}");
+        }
+
+        if (result.Violation is null)
+        {
+            request.Export?.Write(world.Machines[^1].Disk.Image);
+        }
+
+        result = _kernel.Refusals.Explain(_verdicts.Explain(result));
+        _natives.Release();
+        if (_tests is not null)
+        {
+            parent.SendTests(_tests.Complete(result));
+        }
+
+        return _system is null ? result : _system.Explain(result) with { BegunFaults = _system.BegunFaults };
+    }
+
+    /// <summary>Frees the threads and mappings of the run, so that this process can execute another.</summary>
+    public void Release()
+    {
+        _threads!.EndAll();
+        _processes.ForEach(static process => process.Mappings.Free());
+    }
+
+    private void CheckWaits()
+    {
+        _processes.ForEach(static process => process.CheckWaits());
+        _natives.CheckWaits();
+    }
+
+    private void WaitForDebugger()
+    {
+        // Avoids Environment.ProcessId, which would cache the real id and expose it to the programs.
+        string? id = new DirectoryInfo("/proc/self").LinkTarget;
+        parent.Write(TimeSpan.Zero, "world", isError: false, $"Attach a debugger to process {id}; waiting for it.");
+        while (!Debugger.IsAttached)
+        {
+            Thread.Sleep(DebuggerPoll);
+        }
+    }
+
+    private async Task SuperviseAsync(World world, IPlatform harness)
+    {
+        await using var system = new SystemSupervisor(request.Plan, world, harness, _verdicts!, _kernel!.Faults, parent, Boot);
+        _system = system;
+        _kernel.Names = system.Names.Resolve;
+        _kernel.PublishedPorts = system.Names.FindPublished;
+        _kernel.IsReadOnly = (machine, place) => system.Machines.ReplicaOf(machine).Volumes.IsReadOnly(place);
+        await system.RunAsync();
+    }
+
+    private Incarnation Boot(Machine machine, HostedCommand command) =>
+        machine.Boot((platform, stop) => ProgramKind.IsNative(command.Program) ? RunNativeAsync(machine, command, platform, stop)
+            : StartAsync(machine, command, platform, stop));
+
+    private async Task RunNativeAsync(Machine machine, HostedCommand command, IPlatform platform, CancellationToken stop)
+    {
+        NativeProgram program = _natives.Add(machine, platform, _kernel!, command, _system!.OutputOf(machine));
+        _system.OnStart(program);
+        OnExit(program, new HostedExit(await program.RunAsync(stop), Failure: null));
+        machine.ExitHosted(failure: null);
+
+        // The incarnation has ended, so this task must not.
+        await new TaskCompletionSource().Task;
+    }
+
+    private void OnExit(MachineProgram program, HostedExit exit)
+    {
+        bool isAccepted = _system!.OnExit(program, exit);
+        if (program == _tests?.Process)
+        {
+            _tests.OnExit(exit);
+        }
+        else if (!isAccepted)
+        {
+            _verdicts!.OnExit(program, exit);
+        }
+    }
+
+    private Task StartAsync(Machine machine, HostedCommand command, IPlatform platform, CancellationToken stop)
+    {
+        int processor = TakeProcessor();
+        ProcessAssemblies assemblies = loader.Load(command.Program, machine.Process!);
+        HostedService service = _system!.Machines.ServiceOf(machine);
+        bool checksLeaks = request.Plan.ChecksLeaks && !service.MayLeak;
+        HostedProcess? process = null;
+        process = new HostedProcess(
+            _threads!, machine, platform, _kernel!, command, processor, assemblies, _system.OutputOf(machine), checksLeaks, Ended)
+        {
+            AllowedCalls = request.Plan.AllowedCalls,
+            Races = { ChecksCollections = !request.Plan.IgnoredChecks.Contains(HostedChecks.CollectionRace) },
+            DisablesRuntimeMeter = request.Plan.System.Rules.HasContainers,
+        };
+        if (request.Plan.Test is { } test && service.Name == request.Plan.System.Workload)
+        {
+            AttachTests(test, process);
+        }
+
+        _processes.Add(process);
+        _system.OnStart(process);
+        return process.RunAsync(stop);
+
+        void Ended(HostedExit exit)
+        {
+            OnExit(process!, exit);
+            _verdicts!.CheckLeaks(process!, exit);
+        }
+    }
+
+    private void AttachTests(TestRun test, HostedProcess process)
+    {
+        process.Tests = _tests = new TestSession(test, request.TestRunner!, process);
+        process.Races.Schedule = new TestSchedule(process, _threads!, _tests);
+        bool plansFaults = request.Plan.Faults.Count + request.Plan.System.Scripts.Count > 0;
+        process.Observer = new TestObserver(_tests, _threads!, () => plansFaults && _verdicts!.HasFaults);
+        if (test.Tests.Count > 1)
+        {
+            _tests.Began += parent.SendTestBegan;
+        }
+    }
+
+    private string DescribeThreads() => string.Join(
+        Environment.NewLine,
+        _processes.Where(static process => process.IsAlive)
+            .Select(static process => process.DescribeThreads()).Concat(_natives.Running.SelectMany(NativeWaitReport.Lines)));
+
+    // Processor 0 is reserved for the simulator. A number is reused after its process has ended.
+    private int TakeProcessor()
+    {
+        foreach (HostedProcess ended in _processes.Where(static process => !process.IsAlive))
+        {
+            ended.Descriptors.FlushConsole();
+            ended.Mappings.Free();
+        }
+
+        _processes.RemoveAll(static process => !process.IsAlive);
+        for (int processor = 1; processor < CoreLibrary.ProcessorsMax; processor++)
+        {
+            if (_processes.TrueForAll(process => process.Processor != processor))
+            {
+                CoreLibrary.ClearTimers(processor);
+                return processor;
+            }
+        }
+
+        throw new InvalidOperationException($"more than {CoreLibrary.ProcessorsMax - 1} hosted programs run at once");
+    }
+}

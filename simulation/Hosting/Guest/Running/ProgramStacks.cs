@@ -1,0 +1,96 @@
+// After an await, the real stack ends at the method that has resumed, and that is often a method of the framework. The callers that wait
+// for it are found through the continuations of its task.
+
+using System.Globalization;
+using System.Reflection;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Guest.Running;
+
+/// <summary>Captures the frames of the programs' own code for the events of one run.</summary>
+internal sealed class ProgramStacks : IDisposable
+{
+    private readonly List<Code> _programs = [];
+
+    /// <summary>Returns null outside the threads of .NET programs, and if no frame belongs to the program's own code.</summary>
+    public string? Capture() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Capture(process)) : null;
+
+    public void Dispose() => _programs.ForEach(static code => code.Dispose());
+
+    private Code CodeOf(HostedProcess process)
+    {
+        Code? code = _programs.Find(known => known.Program == process.Command.Program);
+        if (code is null)
+        {
+            _programs.Add(code = new Code(process.Command.Program));
+        }
+
+        return code;
+    }
+
+    private sealed class Code : IDisposable
+    {
+        private readonly Dictionary<(nint Type, object? State), string?> _awaits = [];
+        private readonly OwnCode _own;
+        private readonly StackCapture _stacks;
+        private readonly AwaitLines _lines;
+
+        public Code(string program)
+        {
+            Program = program;
+            _own = new OwnCode(program);
+            _stacks = new StackCapture(_own.Contains);
+            _lines = new AwaitLines(program);
+        }
+
+        public string Program { get; }
+
+        public string? Capture(HostedProcess process)
+        {
+            List<string> frames = _stacks.Frames(out MethodBase? resumed);
+            frames.AddRange(Waiting(process, resumed).Select(static task => Members.Read(task, "StateMachine")).OfType<object>()
+                .Select(FrameOf).OfType<string>());
+            return _stacks.Join(frames);
+        }
+
+        public void Dispose() => _lines.Dispose();
+
+        private static IEnumerable<object> Waiting(HostedProcess process, MethodBase? resumed)
+        {
+            if (resumed?.DeclaringType is { } stateMachine)
+            {
+                Task? running = process.Activity.Latest().FirstOrDefault(task => !task.IsCompleted
+                    && task.GetType().GenericTypeArguments is [.., var type] && type.HasSameMetadataDefinitionAs(stateMachine));
+                return running is null ? [] : AsyncStack.ContinuationsOf(running);
+            }
+
+            // An asynchronous call for a file is a work item of the pool.
+            return Members.Read(ThreadControl.Self!.Work, "_source", "_continuationState") is Task caller
+                ? AsyncStack.ContinuationsOf(caller).Prepend(caller) : [];
+        }
+
+        private string? FrameOf(object stateMachine)
+        {
+            Type type = stateMachine.GetType();
+            if (!_own.Contains(type))
+            {
+                return null;
+            }
+
+            (nint, object?) place = (type.TypeHandle.Value, Members.Read(stateMachine, AwaitLines.StateField));
+            if (!_awaits.TryGetValue(place, out string? frame))
+            {
+                _awaits[place] = frame = _lines.Of(stateMachine).Split(":line ") is [var file, var line]
+                    && type.GetMethod("MoveNext", Members.OfInstance) is { } method
+                    ? StackCapture.Format(method, file, int.Parse(line, CultureInfo.InvariantCulture)) : null;
+            }
+
+            return frame;
+        }
+    }
+}

@@ -1,0 +1,56 @@
+// SQLite runs unchanged, including its own code for files, locks and shared memory. Each set of assemblies gets a private copy of the
+// library, whose calls of the C library lead to the simulator. So a process that is killed inside SQLite affects no other process.
+
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Guest.Libc;
+using SimGraph.Hosting.Guest.Processes;
+
+namespace SimGraph.Hosting.Guest.Sqlite;
+
+/// <summary>The copies of SQLite that one hosted process uses. Any library that defines SQLite's functions counts.</summary>
+internal sealed class SqliteLibraries
+{
+    private readonly Dictionary<string, LibraryCopy> _copies = new(StringComparer.Ordinal);
+
+    public SqliteHeap Heap { get; } = new();
+
+    /// <summary>The name of the first library, such as <c>e_sqlite3</c>; null until the process has loaded one.</summary>
+    public string? Name { get; private set; }
+
+    /// <summary>Whether a P/Invoke of this function calls a copy.</summary>
+    public bool Provides(string function) => Name is not null && function.StartsWith("sqlite3", StringComparison.Ordinal);
+
+    /// <summary>Searches for the library of a P/Invoke as the runtime does. Returns the path of its copy if it is SQLite.</summary>
+    public string? Search(string name, string folder) =>
+        (from place in (string[])[folder, string.Empty]
+         from file in (string[])[$"{name}.so", $"lib{name}.so", name, $"lib{name}"]
+         select PathOfCopy(Path.Combine(place, file))).FirstOrDefault(static path => path is not null);
+
+    /// <summary>Returns null unless the path, as <c>dlopen</c> takes it, refers to SQLite.</summary>
+    public string? PathOfCopy(string path) => Caller.Unsimulated(() =>
+    {
+        // The original stays loaded, so that the dynamic linker finds it, and not a copy, when it searches by name.
+        if (_copies.Values.Any(known => known.Path == path) || !NativeLibrary.TryLoad(path, out nint library))
+        {
+            return null;
+        }
+
+        if (LibraryCopy.FileThatDefines(library, "sqlite3_vfs_register") is not { } file)
+        {
+            return null;
+        }
+
+        Name ??= NativeLibraries.NameOf(file);
+        return (_copies.TryGetValue(file, out LibraryCopy? copy) ? copy : _copies[file] = new(file, SqliteImports.Find)).Path;
+    });
+
+    /// <summary>Discards all state of the previous process, which must have ended.</summary>
+    public void Reset()
+    {
+        Heap.FreeAll();
+        foreach (LibraryCopy copy in _copies.Values)
+        {
+            copy.Reset();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+// The simulated network has only the machines of the run, so all these attempts fail inside the simulator. They are recorded because a
+// test that fails after one needs a service that the run does not have.
+
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Guest.Suites.Observations;
+
+/// <summary>Explains the failure of a test by what it has tried to reach outside the run.</summary>
+/// <param name="isPublished">Whether a port of <c>localhost</c> leads to a service.</param>
+internal sealed class OutsideCalls(Func<int, bool> isPublished)
+{
+    private const int PortsMax = 1000;
+
+    private readonly List<int> _connected = [];
+    private readonly HashSet<int> _bound = [];
+    private (string Kind, string Reason)? _first;
+
+    public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}");
+
+    public void OnMissingSocket(string path) => _first ??= ("socket", $"it connects to the Unix socket {path}");
+
+    /// <summary>A port that the test binds at any time is its own: connecting too early or too late is a race.</summary>
+    public void OnBound(int port) => _bound.Add(port);
+
+    public void OnConnect((uint Address, int Port) target, int error)
+    {
+        (uint address, int port) = target;
+        if (error == ErrorNumber.HostUnreachable)
+        {
+            string host = address == MachineAddresses.UnknownV6 ? "an IPv6 address"
+                : $"{address >> 24}.{(byte)(address >> 16)}.{(byte)(address >> 8)}.{(byte)address}";
+            _first ??= ("host", $"it connects to {host}, port {port}");
+        }
+        else if (MachineAddresses.IsLoopback(address) && !isPublished(port)
+            && _connected.Count < PortsMax && !_bound.Contains(port) && !_connected.Contains(port))
+        {
+            _connected.Add(port);
+        }
+    }
+
+    public TestRunResult Judge(TestRunResult result) =>
+        result.Verdict is TestVerdict.Failed or TestVerdict.Hung or TestVerdict.UnobservedException && Find(result) is var (kind, reason)
+            ? result with
+            {
+                Verdict = TestVerdict.NotSimulated,
+                Signature = $"outside {kind}",
+                Message = $"The test needs something outside the simulation: {reason}.\n{result.Message}",
+            }
+            : result;
+
+    // The other attempts fail before they make a system call.
+    private (string Kind, string Reason)? Find(TestRunResult result) => _first
+        ?? (_connected.FindIndex(port => !_bound.Contains(port)) is >= 0 and var index
+            ? ("port", $"it connects to localhost:{_connected[index]}, on which it starts no server")
+        : Mentions(result, "Testcontainers") && Mentions(result, "Docker") ? ("container", "it needs a container engine")
+        : Mentions(result, "An error occurred trying to start process") ? ("process", "it starts a child process")
+        : Mentions(result, "System.DllNotFoundException") ? ("library", "it loads a native library")
+        : null);
+
+    private static bool Mentions(TestRunResult result, string text) => result.Message.Contains(text, StringComparison.Ordinal);
+}

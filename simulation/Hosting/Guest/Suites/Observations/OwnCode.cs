@@ -1,0 +1,44 @@
+using System.Diagnostics;
+using System.Reflection;
+using SimGraph.Hosting.Guest.Rewriting;
+
+namespace SimGraph.Hosting.Guest.Suites.Observations;
+
+/// <summary>Recognizes the user's own code: the test assembly, and the assemblies beside it that have a symbol file.</summary>
+/// <param name="program">The path of the test assembly.</param>
+internal sealed class OwnCode(string program)
+{
+    // The assemblies that create threads, timers and descriptors on behalf of their callers.
+    private static readonly string[] Primitives =
+    [
+        "SimGraph.Hosting.dll", "System.Private.CoreLib.dll", "System.Net.Sockets.dll", "System.ComponentModel.TypeConverter.dll",
+        "System.IO.FileSystem.Watcher.dll", "System.IO.Pipes.dll", "System.IO.MemoryMappedFiles.dll",
+    ];
+
+    private readonly Dictionary<string, bool> _modules = new(StringComparer.Ordinal);
+
+    public bool Contains(MemberInfo? member)
+    {
+        string name = member?.Module.ScopeName ?? string.Empty;
+        if (!_modules.TryGetValue(name, out bool isOwn))
+        {
+            string path = Path.Join(Path.GetDirectoryName(program), name);
+            _modules[name] = isOwn = name.Length > 0
+                && (path == program || (!SwitchPoints.IsPackage(path) && !TestFrameworks.Contains(Path.GetFileNameWithoutExtension(name))));
+        }
+
+        return isOwn;
+    }
+
+    /// <summary>
+    /// Returns the user's method that has created a resource. Returns null if a library has, because libraries keep pools and caches on
+    /// purpose, and for the value of a <see cref="Lazy{T}"/>, which is usually a singleton.
+    /// </summary>
+    public MethodBase? CreatorIn(StackTrace stack)
+    {
+        MethodBase[] methods = [.. stack.GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>()];
+        MethodBase? creator = Array.Find(methods, static method => !Primitives.Contains(method.Module.ScopeName));
+        return Contains(creator) && !Array.Exists(methods, static method => method.DeclaringType?.Name == typeof(Lazy<>).Name)
+            ? creator : null;
+    }
+}

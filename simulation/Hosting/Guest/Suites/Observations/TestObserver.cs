@@ -1,0 +1,163 @@
+// The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
+
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Suites.Observations;
+
+/// <summary>Watches what the tests of a run use and leak, and adds that to the result.</summary>
+internal sealed class TestObserver
+{
+    private const int GraceMilliseconds = 1000;
+    private const int ResumeMilliseconds = 100;
+
+    private readonly TestSession _session;
+    private readonly StaticFields _fields = new();
+    private readonly FailedTasks _failures;
+    private readonly TestLeaks _leaks;
+    private readonly InjectedErrors _errors = new();
+    private readonly Func<bool> _hasFaults;
+
+    // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
+    private readonly AsyncLocal<object?> _singleton = new();
+    private TestUsage _usage;
+    private bool _hasBegun;
+
+    public TestObserver(TestSession session, ThreadControl threads, Func<bool> hasFaults)
+    {
+        (_session, _hasFaults) = (session, hasFaults);
+        Outside = new OutsideCalls(port => session.Process.Shared.PublishedPorts(session.Process.Machine, port) is not null);
+        var own = new OwnCode(session.Process.Command.Program);
+        _failures = new FailedTasks(own);
+        _leaks = new TestLeaks(session, threads, own, _singleton);
+        var hangs = new TestHangs(session.Process);
+        session.Began += _ =>
+        {
+            _hasBegun = true;
+            hangs.Restart();
+        };
+        session.Finished += () =>
+        {
+            if (_hasBegun)
+            {
+                hangs.Restart();
+                threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
+                _leaks.NoteReadyMethods();
+                threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");
+                _leaks.Collect();
+            }
+        };
+        session.Process.Descriptors.Added += number => OnCreated(number);
+        session.Contribute(Complete);
+    }
+
+    public OutsideCalls Outside { get; }
+
+    private bool IsWorkOfTest => _session.IsInTest && ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
+
+    /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
+    public void OnCall(HostedThread self, ThreadCall call, object? subject)
+    {
+        if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
+        {
+            _session.Process.Races.Schedule!.Note(self, action);
+        }
+
+        switch (call)
+        {
+            case ThreadCall.UseClock:
+                _usage |= TestUsage.Clock;
+                break;
+            case ThreadCall.UseRandomness:
+                _usage |= TestUsage.Randomness;
+                break;
+            case ThreadCall.UseHashOrder:
+                _usage |= TestUsage.HashOrder;
+                break;
+            case ThreadCall.ReadStatic or ThreadCall.WriteStatic when self.Initializers == 0:
+                _fields.OnAccess((string)subject!, call == ThreadCall.WriteStatic);
+                break;
+            case ThreadCall.StaticObject when self.Initializers == 0:
+                _fields.OnValue(subject);
+                break;
+            case ThreadCall.WriteCollection when self.Initializers == 0:
+                _fields.OnChanged(subject);
+                break;
+            case ThreadCall.BeginInitializer when self.Initializers == 0:
+                _singleton.Value ??= self;
+                break;
+            case ThreadCall.EndInitializer when self.Initializers == 1 && _singleton.Value == self:
+                _singleton.Value = null;
+                break;
+            case ThreadCall.Rethrow when _hasFaults():
+                _errors.OnRethrow((Exception)subject!);
+                break;
+            case ThreadCall.InspectTask when subject is Task { IsFaulted: true } inspected:
+                _failures.OnInspected(inspected);
+                break;
+            case ThreadCall.FailTask when _hasBegun && _singleton.Value is null:
+                _failures.OnFailed((Task)subject!, _session.Current!.Name);
+                break;
+
+            // The constructor makes this call before the task has a status.
+            case ThreadCall.Resume when subject is Task { Status: TaskStatus.Created } method:
+                OnAsyncMethod(method);
+                break;
+            case ThreadCall.ChangeTimer:
+                _leaks.OnTimer(subject!, IsWorkOfTest);
+                break;
+        }
+    }
+
+    /// <param name="resource">A <see cref="HostedThread"/> that has been started, or the number of a new descriptor.</param>
+    public void OnCreated(object resource)
+    {
+        if (IsWorkOfTest)
+        {
+            _leaks.OnCreated(resource);
+        }
+    }
+
+    private static string? ActionOf(ThreadCall call, object? subject) => call switch
+    {
+        ThreadCall.UseClock => ThreadTimeline.ReadsClock,
+        ThreadCall.UseRandomness => "takes a random value",
+        ThreadCall.UseHashOrder => "uses hash codes",
+        ThreadCall.ChangeTimer => CoreLibrary.StateOfTimer(subject!) switch
+        {
+            CancellationTokenSource => "schedules the cancellation of a token (CancelAfter)",
+            Task => "begins a delay or a timeout",
+            _ => "sets a timer",
+        },
+        ThreadCall.Pulse or ThreadCall.PulseAll => "signals the threads that are waiting",
+        _ => null,
+    };
+
+    private void OnAsyncMethod(Task method)
+    {
+        if (IsWorkOfTest)
+        {
+            _leaks.OnAsyncMethod(method);
+        }
+        else if (!_hasBegun)
+        {
+            _failures.OnFixtureTask(method);
+        }
+    }
+
+    private TestRunResult Complete(TestRunResult result)
+    {
+        if (result.Verdict == TestVerdict.Passed && _hasBegun)
+        {
+            result = _failures.Judge(result) ?? _leaks.Judge(result) ?? result;
+        }
+
+        return (_hasFaults() ? _errors.Judge(result) : Outside.Judge(result)) with
+        {
+            Usage = result.Usage | _usage,
+            ReadFields = _fields.Read(),
+            WrittenFields = _fields.Written(),
+        };
+    }
+}

@@ -1,0 +1,41 @@
+// SslStream encrypts with a write to OpenSSL, and at once reads the ciphertext from a memory buffer. Both calls reach the real library.
+
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.SystemCalls;
+
+/// <summary>Records the plaintext of TLS connections for reports.</summary>
+internal static unsafe partial class TlsHandlers
+{
+    public static int SslWrite(nint session, byte* plaintext, int count, int* error, ref bool real)
+    {
+        real = true;
+        if (Caller.Process is { Machine.World.Trace.IsRecording: true } process)
+        {
+            process.Tls.Plaintext = count > 0 ? new ReadOnlySpan<byte>(plaintext, count).ToArray() : null;
+        }
+
+        return 0;
+    }
+
+    public static int BioRead(nint buffer, byte* ciphertext, int room, ref bool real)
+    {
+        if (Caller.Process is not { Tls: { Plaintext: not null } records })
+        {
+            real = true;
+            return 0;
+        }
+
+        int count = ReadCiphertext(buffer, (nint)ciphertext, room);
+        records.OnEncrypted(new ReadOnlySpan<byte>(ciphertext, Math.Max(count, 0)));
+        return count;
+    }
+
+    // The first call loads the library.
+    private static int ReadCiphertext(nint buffer, nint target, int room) => Caller.Unsimulated(() => ReadRealBuffer(buffer, target, room));
+
+    [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_BioRead")]
+    private static partial int ReadRealBuffer(nint buffer, nint target, int room);
+}

@@ -1,0 +1,96 @@
+using System.Globalization;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Systems;
+
+/// <summary>Decides which exits of a system's services are tolerated, because the service has given up after a fault.</summary>
+internal sealed class ExitRules(HostedSystem system, SystemMachines machines, RunVerdicts verdicts)
+{
+    // A service may still meet the effects of a fault after the healing, such as a dead connection.
+    private const int ExitsAfterHealingMax = 3;
+
+    /// <summary>Whether the exit is tolerated. It is then listed in the counters of the run.</summary>
+    public bool Tolerates(Replica replica, MachineProgram process, HostedExit exit)
+    {
+        string? repair = verdicts.HasFaults && exit.Code != 0 && !replica.IsCopy ? replica.Server?.PlanRepair() : null;
+        if ((repair is null ? ReasonFor(replica, process, exit) : $"repaired with `{repair}`") is not { } reason
+            || (repair is null && machines.Phase >= RunPhase.Healing && ++replica.ExitsAfterHealing > ExitsAfterHealingMax))
+        {
+            return false;
+        }
+
+        string cause = exit.Failure is { } failure ? $" by {Describe(failure).Summarize()}"
+            : string.Create(CultureInfo.InvariantCulture, $" with code {exit.Code}");
+        verdicts.Tolerate($"exit of {replica.Service.Name}{cause}, {reason}");
+        return true;
+    }
+
+    /// <summary>Judges an exit of a preset's server that is not tolerated. Returns false if the rules for all programs apply.</summary>
+    public bool JudgeServer(Replica replica, MachineProgram process, HostedExit exit)
+    {
+        if (replica.Server is not { } server || exit.Code == 0)
+        {
+            return false;
+        }
+
+        // A signal may arrive before the server handles it, and a stop may fail because of a fault.
+        if (!replica.Machine.Process!.StopRequest.IsCancellationRequested)
+        {
+            string context = !verdicts.HasFaults ? ", although there has been no fault"
+                : replica.Service.Restart == RestartPolicy.Never && FitsFault(replica, process, exit)
+                    ? " after a fault, and has no restart policy" : " after a fault";
+            string problem = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}");
+            server.Fail(ViolationClass.Safety, problem, exit.Code);
+        }
+
+        return true;
+    }
+
+    private static EscapedException Describe(Exception failure) => new(HostedChecks.Unhandled, "the program", failure);
+
+    // An exit code does not say why the program has ended, so the program must have seen an error shortly before.
+    // An abort is a failed assertion, except in the server of a preset: that is how PostgreSQL gives up after some I/O errors.
+    private static bool FitsFault(Replica replica, MachineProgram process, HostedExit exit) =>
+        exit.Failure is { } failure ? Describe(failure).FitsFault
+        : (exit.Code != 0 || process.IsServer) && (!exit.IsAbort || replica.Server is not null) && process.HasRecentError;
+
+    private string? ReasonFor(Replica replica, MachineProgram process, HostedExit exit)
+    {
+        HostedService service = replica.Service;
+        if (SystemPlan.IsTest(system, service))
+        {
+            return null;
+        }
+
+        // A service that lists its exit codes has declared how it gives up, so no other exit is tolerated.
+        if (service.ToleratedExitCodes.Count > 0)
+        {
+            return exit.Failure is null && service.ToleratedExitCodes.Contains(exit.Code) && machines.Phase >= RunPhase.Workload
+                ? "as declared" : null;
+        }
+
+        if (replica.IsCopy)
+        {
+            return exit.Failure is null || Describe(exit.Failure).FitsFault ? "as a second process" : null;
+        }
+
+        bool isStopping = replica.Machine.Process!.StopRequest.IsCancellationRequested;
+        bool hasStoppedCleanly = isStopping && exit is { Failure: null, Code: 0 or TerminationSignal.ExitCode };
+        if (hasStoppedCleanly || (isStopping && machines.Phase == RunPhase.Stop)
+            || !SystemPlan.Restarts(system, service, exit.Code) || !FitsFault(replica, process, exit))
+        {
+            return null;
+        }
+
+        return verdicts.HasFaults ? "after a fault"
+            : machines.Phase == RunPhase.Start && service.DependsOn.Any(IsStarting) ? "while a dependency starts" : null;
+    }
+
+    private bool IsStarting(ServiceDependency dependency) =>
+        machines.Of(dependency.Service).Any(machine => !machines.ReplicaOf(machine).HasBeenHealthy);
+}

@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Systems.Faults;
+
+/// <summary>Translates <see cref="HostedFault"/> and <see cref="HostedStep"/> into triggers and faults of a running system.</summary>
+internal sealed class FaultTranslation(SystemMachines machines, IReadOnlyList<string> unreliable, SystemCallFaults calls)
+{
+    public Machine[] MachinesOf(IEnumerable<string> names) => [.. names.SelectMany(machines.Of).Distinct()];
+
+    /// <param name="awaited">The event.</param>
+    /// <param name="onMessage">Called during a request or answer, before its bytes can arrive.</param>
+    public FaultTrigger TriggerOf(HostedEvent awaited, Action<ConnectionTurns>? onMessage) => new(machines.Of(awaited.Service))
+    {
+        Event = awaited.Name,
+        Skip = awaited.Number - 1,
+        Matches = ConnectionTurns.IsEvent(awaited.Name) ? ConditionOf(awaited) : null,
+        Fired = () =>
+        {
+            calls.HasTriggered = true;
+            onMessage?.Invoke(calls.Sending!);
+        },
+    };
+
+    public FaultTrigger TriggerOf(HostedFault fault, Action<ConnectionTurns>? onMessage)
+    {
+        string first = fault.Machine.Split(HostedFault.Separator)[0];
+        if (fault.Event is null)
+        {
+            return new FaultTrigger(machines.Of(first)) { From = fault.From };
+        }
+
+        string? receiver = fault.Kind is { } kind && FaultKinds.HasOtherSide(kind) ? null : fault.Other;
+        var awaited = new HostedEvent(fault.Event, first) { Number = fault.Skip + 1, To = receiver, Containing = fault.Containing };
+        return TriggerOf(awaited, onMessage) with { From = fault.From };
+    }
+
+    /// <param name="fault">The fault.</param>
+    /// <param name="kind">Its own kind, or the drawn one.</param>
+    /// <param name="source">The machine of its trigger.</param>
+    public Fault FaultOf(HostedFault fault, MachineFaultKind kind, Machine source)
+    {
+        string[] names = fault.Machine.Split(HostedFault.Separator);
+        Machine[] named = fault.Event is not null && names.Length == 1 ? [source] : MachinesOf(names);
+        Machine[] targets = FaultKinds.AffectsAll(kind) ? [.. ServiceMachines().Where(one => unreliable.Contains(one.Name))] : named;
+        return new Fault(kind, targets, fault.Duration)
+        {
+            Others = OthersOf(kind, targets, fault.Other is null ? [] : [fault.Other]),
+            IsInbound = fault.Amount > 0,
+            Amount = fault.Amount,
+            Source = fault,
+        };
+    }
+
+    /// <param name="step">A step with a fault.</param>
+    /// <param name="source">The machine of its event, if it has one.</param>
+    public Fault FaultOf(HostedStep step, Machine? source)
+    {
+        MachineFaultKind kind = step.Fault!.Value;
+        Machine[] targets = MachinesOf(step.Targets);
+        if (targets is [])
+        {
+            targets = FaultKinds.AffectsAll(kind) ? [.. ServiceMachines()] : [source!];
+        }
+
+        return new(kind, targets, step.Duration) { Others = OthersOf(kind, targets, step.Others), Amount = step.Amount, Source = step };
+    }
+
+    private Func<bool> ConditionOf(HostedEvent message)
+    {
+        IReadOnlyList<Machine> receivers = message.To is null ? machines.All : machines.Of(message.To);
+        return () => calls.Sending is { } turns && receivers.Contains(turns.Receiver)
+            && (message.Containing is null || turns.RequestContains(message.Containing));
+    }
+
+    private Machine[] OthersOf(MachineFaultKind kind, Machine[] targets, IReadOnlyList<string> named)
+    {
+        IEnumerable<Machine> all = kind == MachineFaultKind.CutFromPeers ? ServiceMachines()
+            : machines.All.Where(machine => machines.ServiceOf(machine).Name != machines.System.Check);
+        return named.Count > 0 ? MachinesOf(named) : [.. all.Except(targets)];
+    }
+
+    private IEnumerable<Machine> ServiceMachines() =>
+        machines.All.Where(machine => !SystemPlan.IsTest(machines.System, machines.ServiceOf(machine)));
+}

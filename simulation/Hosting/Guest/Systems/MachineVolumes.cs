@@ -1,0 +1,144 @@
+// The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
+// rename and delete it, and all disk faults apply to it, while the real source is only ever read.
+
+using SimGraph.Hosting.Guest.Files;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+
+namespace SimGraph.Hosting.Guest.Systems;
+
+/// <summary>The volumes of a service on the disk of one machine.</summary>
+internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
+{
+    // Each volume comes after those that contain it.
+    private readonly (string Place, ServiceVolume Volume)[] _volumes =
+    [
+        .. service.Volumes.Select(static volume => (Place: MachineFiles.PathOf(volume.Target), volume))
+            .OrderBy(static mount => mount.Place.Length),
+    ];
+
+    private DiskImage? _filled;
+
+    private DiskImage Image => disk.Image;
+
+    /// <summary>Whether a path of the simulated disk is in a read-only volume.</summary>
+    public bool IsReadOnly(string place) => _volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
+
+    /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of the next program.</summary>
+    public void Mount(HostedProgram program)
+    {
+        if (_volumes.Length == 0 && service.WorkingFolder is null)
+        {
+            return;
+        }
+
+        bool isFull = Image.IsFull;
+        Image.IsFull = false;
+        if (_filled != Image)
+        {
+            _filled = Image;
+            Array.ForEach(_volumes, mount => Fill(mount.Place, mount.Volume.Source));
+        }
+
+        if (service.WorkingFolder is not null)
+        {
+            string[] folders = [MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(service.WorkingFolder)];
+            foreach (string folder in folders.Where(folder => folder.Length > 0 && !IsInFile(folder)))
+            {
+                Image.CreateDirectory(folder);
+            }
+        }
+
+        // In a container, the program and its relative paths are in the image's folder. Here it runs where it was built.
+        string imageFolder = $"{MachineFiles.PathOf(service.ImageFolder)}/";
+        foreach (string folder in (string[])[Path.GetDirectoryName(program.Path)!, program.WorkingFolder ?? Environment.CurrentDirectory])
+        {
+            foreach ((string place, _) in _volumes.Where(mount => mount.Place.StartsWith(imageFolder, StringComparison.Ordinal)))
+            {
+                string link = DiskPath.Join(MachineFiles.PathOf(folder), place[imageFolder.Length..]);
+                if (!IsInFile(link) && Image.FindDirectory(link) is null && !IsWithin(MachineFiles.PathOf(program.Path), link))
+                {
+                    Image.Preload(link, []).LinkTarget = MachineFiles.Decode($"/{place}");
+                }
+            }
+        }
+
+        Image.IsFull = isFull;
+    }
+
+    /// <summary>Deletes everything outside the volumes, as replacing a container does. No process may be using the disk.</summary>
+    public void DiscardOtherFiles()
+    {
+        Discard(string.Empty);
+        ReplacedFiles.Of(Image).RemoveWhere(place => !_volumes.Any(mount => IsWithin(place, mount.Place)));
+    }
+
+    private static bool IsWithin(string path, string folder) =>
+        path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');
+
+    private bool IsInFile(string place) => place.Length > 0 && (Image.Find(place) is not null || IsInFile(DiskPath.DirectoryOf(place)));
+
+    private void Fill(string target, string? source)
+    {
+        // A volume hides what an enclosing volume has at its place.
+        for (string above = target; above.Length > 0; above = DiskPath.DirectoryOf(above))
+        {
+            Remove(above, isRecursive: above == target);
+        }
+
+        if (source is null)
+        {
+            Image.CreateDirectory(target);
+        }
+
+        foreach ((string path, string real, RealFiles.Status status) in source is null ? [] : VolumeContent.Of(source))
+        {
+            string place = MachineFiles.PathOf($"/{target}{path}");
+            if (status.Type == NodeStatus.Folder)
+            {
+                Image.CreateDirectory(place);
+                Image.FindDirectory(place)!.Mode = status.Permissions;
+            }
+            else
+            {
+                DiskInode file = Image.Preload(place, VolumeContent.Read(real, status));
+                (file.Mode, file.LinkTarget) = (status.Permissions, status.Type == NodeStatus.Link ? new FileInfo(real).LinkTarget : null);
+            }
+        }
+
+        Image.FindDirectory(target)?.IsVolume = true;
+    }
+
+    private void Discard(string folder)
+    {
+        foreach (string place in EntriesOf(folder).Where(place => !_volumes.Any(mount => mount.Place == place)))
+        {
+            if (Image.FindDirectory(place) is not null && _volumes.Any(mount => IsWithin(mount.Place, place)))
+            {
+                Discard(place);
+            }
+            else
+            {
+                Remove(place, isRecursive: true);
+            }
+        }
+    }
+
+    private void Remove(string place, bool isRecursive)
+    {
+        if (Image.Find(place) is not null)
+        {
+            Image.Delete(place);
+            Image.FindDirectory(DiskPath.DirectoryOf(place))!.Flush(Image.NamesMark);
+        }
+        else if (isRecursive && Image.FindDirectory(place) is not null)
+        {
+            Array.ForEach(EntriesOf(place), inner => Remove(inner, isRecursive: true));
+            Image.MoveDirectory(place, target: null);
+        }
+    }
+
+    private string[] EntriesOf(string folder) => [.. Image.FindDirectory(folder)!.Visible.Keys.Select(name => DiskPath.Join(folder, name))];
+}

@@ -1,0 +1,66 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Systems;
+
+/// <summary>One machine of a service, and its supervision state.</summary>
+internal sealed class Replica(HostedService service, Machine machine)
+{
+    // The back-off of Docker: the delay doubles with each restart, unless the process has run for a while.
+    private static readonly TimeSpan FirstRestartDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RestartDelayMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(10);
+
+    private TimeSpan _restartDelay;
+
+    public HostedService Service => service;
+
+    public Machine Machine => machine;
+
+    /// <summary>Whether this is a second process on the disk of another replica.</summary>
+    public bool IsCopy { get; init; }
+
+    public MachineVolumes Volumes { get; init; } = new(service, machine.Disk);
+
+    /// <summary>Null unless the service is the server of a preset.</summary>
+    public RunningServer? Server { get; } = Preset.OfServer(service) is { } preset ? new RunningServer(preset, machine) : null;
+
+    /// <summary>The program that the next start runs.</summary>
+    public HostedProgram Program { get; set; } = service.Program;
+
+    /// <summary>True from a start until the program is stopped for good, or ends and is not to be restarted.</summary>
+    public bool ShouldRun { get; set; }
+
+    /// <summary>The faults that keep the machine off.</summary>
+    public List<object> Holds { get; } = [];
+
+    /// <summary>The latest process, which may have ended.</summary>
+    public MachineProgram? Process { get; private set; }
+
+    public TimeSpan StartedAt { get; private set; }
+
+    /// <summary>How <see cref="Process"/> has exited; null while it runs, and if it was killed.</summary>
+    public HostedExit? Exit { get; set; }
+
+    /// <summary>The process whose exit code a script judges.</summary>
+    public Incarnation? Awaited { get; set; }
+
+    /// <summary>Whether the program has done its work, and has ended with the exit code 0.</summary>
+    public bool HasCompleted { get; set; }
+
+    public bool HasBeenHealthy { get; set; }
+
+    public int ExitsAfterHealing { get; set; }
+
+    public bool HasEnded => !ShouldRun && !machine.IsOn;
+
+    public void OnStart(MachineProgram process) => (Process, StartedAt, Exit) = (process, machine.World.Now, null);
+
+    public TimeSpan NextRestartDelay() => _restartDelay =
+        _restartDelay == TimeSpan.Zero || machine.World.Now - StartedAt >= StableTime ? FirstRestartDelay
+        : TimeSpan.FromTicks(Math.Min(2 * _restartDelay.Ticks, RestartDelayMax.Ticks));
+
+    public void ResetRestartDelay() => _restartDelay = TimeSpan.Zero;
+}

@@ -1,0 +1,51 @@
+// A waiting task has no stack. Its logical callers are found by following the chain of continuations, through private fields of
+// System.Private.CoreLib that exist in all supported runtime versions.
+
+using System.Collections;
+using System.Reflection;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Threads;
+
+/// <summary>The asynchronous methods that wait for a task.</summary>
+internal static class AsyncStack
+{
+    private const int FramesMax = 12;
+    private const int LinksMax = 48;
+    private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
+    private static readonly FieldInfo Continuation = typeof(Task).GetField("m_continuationObject", Private)!;
+
+    /// <summary>Returns the method names, innermost first.</summary>
+    public static IEnumerable<string> Of(Task task) =>
+        ContinuationsOf(task).OfType<Task>().Select(static waiting => MethodOf(waiting.GetType())).OfType<string>().Take(FramesMax);
+
+    /// <summary>Returns the tasks and other objects that the completion of a task leads to, in that order.</summary>
+    public static IEnumerable<object> ContinuationsOf(Task task)
+    {
+        object? next = Continuation.GetValue(task);
+        for (int links = 0; next is not null && links < LinksMax; links++)
+        {
+            yield return next;
+            next = next switch
+            {
+                Task waiting => Continuation.GetValue(waiting),
+                Delegate action => action.Target,
+                IList several => several.Cast<object?>().FirstOrDefault(static one => one is not null),
+
+                // The continuation is wrapped for a synchronization context or a scheduler.
+                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task"),
+            };
+        }
+    }
+
+    /// <summary>Returns the name of the async method that a state machine implements.</summary>
+    /// <remarks>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</remarks>
+    public static string NameOf(Type stateMachine) =>
+        stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method).Replace('-', '.') : stateMachine.Name;
+
+    private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
+
+    /// <summary>Returns the async method whose state machine the task holds, or null for other tasks.</summary>
+    private static string? MethodOf(Type box) =>
+        box.IsGenericType && box.GenericTypeArguments[^1].GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method) : null;
+}

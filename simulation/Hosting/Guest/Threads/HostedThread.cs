@@ -1,0 +1,77 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Threads;
+
+/// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker.</summary>
+internal sealed class HostedThread(string name)
+{
+    private int _waits;
+
+    public string Name => name;
+
+    /// <summary>The process whose code the thread runs.</summary>
+    public HostedProcess? Process { get; set; }
+
+    /// <summary>The task under which the thread's continuations are scheduled.</summary>
+    public SimulatedTask? Task { get; set; }
+
+    /// <summary>Signaled when the thread may run.</summary>
+    public NativeSemaphore NativeSemaphore { get; } = new();
+
+    /// <summary>The work item assigned to a pool worker.</summary>
+    public object? Work { get; set; }
+
+    /// <summary>What the thread is running; null unless the process runs tests.</summary>
+    public Strand? Strand { get; set; }
+
+    public bool HasEnded { get; set; }
+
+    /// <summary>Whether the current or next interruptible wait throws.</summary>
+    public bool IsInterrupted { get; set; }
+
+    /// <summary>The nesting depth of static constructors on this thread.</summary>
+    public int Initializers { get; set; }
+
+    /// <summary>The stack that started the thread; null unless leak checks are enabled.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>The wait condition; null while the thread is not waiting.</summary>
+    public Func<bool>? Until { get; private set; }
+
+    /// <summary>A description of the wait condition, for reports.</summary>
+    public string WaitsFor { get; private set; } = string.Empty;
+
+    /// <summary>The virtual time at which the last wait began.</summary>
+    public TimeSpan WaitingSince { get; set; }
+
+    /// <summary>Whether the last wait has a timeout.</summary>
+    public bool HasTimeout { get; set; }
+
+    /// <summary>Whether the last wait timed out.</summary>
+    public bool TimedOut { get; private set; }
+
+    /// <summary>Begins a wait and returns its number.</summary>
+    public int BeginWait(Func<bool> until, string what)
+    {
+        WaitsFor = what;
+        Until = until;
+        TimedOut = false;
+        return ++_waits;
+    }
+
+    /// <summary>Times out the wait with this number, if it is still in progress.</summary>
+    public bool TryTimeOut(int wait)
+    {
+        if (_waits != wait || Until is null)
+        {
+            return false;
+        }
+
+        TimedOut = true;
+        Until = null;
+        return true;
+    }
+
+    public void EndWait() => Until = null;
+}

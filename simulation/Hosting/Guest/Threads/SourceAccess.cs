@@ -1,0 +1,46 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Guest.Threads;
+
+/// <summary>An access to shared state, in the words of <see cref="AccessLabels"/>.</summary>
+/// <param name="Strand">The thread or work item.</param>
+/// <param name="Verb">"read", "wrote", "used" or "called".</param>
+/// <param name="Target">The field, method or collection.</param>
+/// <param name="Line">The file name and the line, such as "Cart.cs:31".</param>
+internal sealed record SourceAccess(Strand Strand, string Verb, string Target, string Line)
+{
+    /// <summary>Its event; null until the thread has made the access.</summary>
+    public ThreadEvent? Event { get; set; }
+
+    /// <summary>The access in the present tense, as a story has it.</summary>
+    public string Action => Verb switch
+    {
+        "wrote" => "writes",
+        "used" => "uses",
+        "changed" => "changes",
+        "called" => "calls",
+        _ => "reads",
+    } + $" {Target} at {Line}";
+
+    public static SourceAccess Parse(Strand strand, string label)
+    {
+        int verb = label.IndexOf(' ', StringComparison.Ordinal);
+        int at = label.IndexOf(" at ", StringComparison.Ordinal);
+        return new SourceAccess(strand, label[..verb], label[(verb + 1)..at], label[(at + " at ".Length)..]);
+    }
+
+    /// <summary>Returns the innermost line of the tested code on the calling thread's stack, if there is one. This is slow.</summary>
+    public static string? LineOfCaller() => Caller.Unsimulated(static () => new StackTrace(fNeedFileInfo: true).GetFrames()
+        .Where(static frame => frame.GetFileName() is not null && frame.GetMethod()?.Module.Assembly is { } assembly
+            && ProcessAssemblies.Of(assembly) is not null && !TestFrameworks.Contains(assembly.GetName().Name!))
+        .Select(static frame => $"{frame.GetFileName()!.Split('/', '\\')[^1]}:{frame.GetFileLineNumber()}")
+        .FirstOrDefault());
+
+    /// <summary>Whether the order of the two accesses can matter. Only names are compared, so the objects may differ.</summary>
+    public bool ConflictsWith(SourceAccess other) => Target == other.Target && (Verb != "read" || other.Verb != "read");
+
+    public override string ToString() => $"{Verb} {Target} at {Line}";
+}

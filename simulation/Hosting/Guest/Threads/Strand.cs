@@ -1,0 +1,25 @@
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Hosting.Guest.Threads;
+
+/// <summary>
+/// A thread or a work item in a run of tests. Its identity comes from the strand that has created it, and not from the order in which
+/// strands run. So a point keeps its number when an earlier interruption is removed.
+/// </summary>
+internal sealed class Strand(ulong id)
+{
+    private ulong _children;
+    private ulong _points;
+
+    public bool IsCreatedInTest { get; init; }
+
+    /// <summary>Whether it has reached an access of a test, which the threads of test frameworks never do.</summary>
+    public bool HasAccessed { get; set; }
+
+    /// <summary>The number of the point that it has reached last.</summary>
+    public long Point => (long)(StableHash.Combine(~id, _points) >> 1);
+
+    public void Advance() => _points++;
+
+    public ulong NextChildId() => StableHash.Combine(id, ++_children);
+}

@@ -1,0 +1,81 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Verdicts;
+
+/// <summary>An exception that the program has left to its framework, which only logs it.</summary>
+/// <param name="Check">The name of the check that judges it.</param>
+/// <param name="Source">The code that threw, for reports.</param>
+/// <param name="Exception">The exception.</param>
+internal sealed record EscapedException(string Check, string Source, Exception Exception)
+{
+    private static readonly string[] FaultTypes =
+    [
+        "System.IO.IOException", "System.Net.Sockets.SocketException", "System.Net.Http.HttpRequestException", "System.Net.WebException",
+        "System.Net.WebSockets.WebSocketException", "System.TimeoutException", "System.OperationCanceledException",
+    ];
+
+    /// <summary>Whether the client has sent a bad request, or has left.</summary>
+    public bool IsCausedByClient { get; init; }
+
+    /// <summary>Whether a fault of the network, a disk or a machine can cause an exception of this kind.</summary>
+    public bool FitsFault => Fits(Exception) && !HasNullReference(Exception);
+
+    /// <summary>
+    /// Returns null unless a framework has caught the exception where it awaits the program. The stack trace of an exception ends at the
+    /// method that has caught it.
+    /// </summary>
+    public static EscapedException? OfRethrown(Exception exception)
+    {
+        var trace = new StackTrace(exception);
+        Type? catcher = trace.GetFrame(trace.FrameCount - 1)?.GetMethod()?.DeclaringType;
+        bool IsIn(string method) => catcher.Name.Contains(method, StringComparison.Ordinal);
+        return catcher?.Namespace switch
+        {
+            // A cancellation without a timeout is how a background service stops.
+            "Microsoft.Extensions.Hosting.Internal" when IsIn("<TryExecuteBackgroundServiceAsync>")
+                && exception is not OperationCanceledException { InnerException: not TimeoutException } =>
+                new(HostedChecks.BackgroundException, "a background service", exception),
+            "Grpc.AspNetCore.Server.Internal.CallHandlers" when IsIn("AwaitHandleCall")
+                && !Members.Is(exception, "Grpc.Core.RpcException") => OfCall("a gRPC method", exception),
+            "Microsoft.AspNetCore.SignalR.Internal" when (IsIn("ExecuteInvocation") || IsIn("<StreamAsync>"))
+                && !Members.Is(exception, "Microsoft.AspNetCore.SignalR.HubException") => OfCall("a hub method", exception),
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns the type of the exception, and the innermost method of the program that it has passed.</summary>
+    public string Summarize()
+    {
+        StackFrame[] frames = new StackTrace(Exception, fNeedFileInfo: true).GetFrames();
+        StackFrame? own = frames.FirstOrDefault(static frame => frame.GetFileName() is not null)
+            ?? frames.FirstOrDefault(static frame =>
+                frame.GetMethod()?.DeclaringType?.FullName is { } name && !StackText.IsFramework(name));
+        string line = own?.GetFileName() is not { } file ? string.Empty
+            : string.Create(CultureInfo.InvariantCulture, $" ({Path.GetFileName(file)}:{own.GetFileLineNumber()})");
+        string place = own?.GetMethod() is { DeclaringType: not null } method ? CallSites.NameOf(method) + line : "the framework";
+        return $"{Exception.GetType().Name} in {place}";
+    }
+
+    // These frameworks do not reveal whether the client has cancelled the call, so the exceptions that a cancellation causes are tolerated.
+    private static EscapedException OfCall(string source, Exception exception) => new(HostedChecks.HandlerException, source, exception)
+    {
+        IsCausedByClient = exception is OperationCanceledException { InnerException: not TimeoutException }
+            || (exception is IOException or InvalidOperationException
+                && exception.Source is "Grpc.AspNetCore.Server" or "Microsoft.AspNetCore.Server.Kestrel.Core" or "System.IO.Pipelines"),
+    };
+
+    public static bool Fits(Exception? exception) => exception is AggregateException several
+        ? several.InnerExceptions.Count > 0 && several.InnerExceptions.All(Fits)
+        : exception is not null
+            && (FaultTypes.Any(type => Members.Is(exception, type)) || DatabaseErrors.FitsFault(exception)
+                || Fits(exception.InnerException));
+
+    private static bool HasNullReference(Exception? exception) => exception is AggregateException several
+        ? several.InnerExceptions.Any(HasNullReference)
+        : exception is NullReferenceException || (exception is not null && HasNullReference(exception.InnerException));
+}

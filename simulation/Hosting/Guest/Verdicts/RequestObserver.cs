@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Verdicts;
+
+/// <summary>
+/// Finds the exceptions of request handlers in the diagnostic events of ASP.NET Core, which do not depend on the program's logging.
+/// </summary>
+internal sealed class RequestObserver(List<EscapedException> escaped) : IObserver<object>, IObserver<KeyValuePair<string, object?>>
+{
+    private const string Framework = "Microsoft.AspNetCore";
+    private const string EndRequest = $"{Framework}.Hosting.EndRequest";
+    private const string Unhandled = $"{Framework}.Hosting.UnhandledException";
+    private const string DeveloperPage = $"{Framework}.Diagnostics.UnhandledException";
+    private const int ServerError = 500;
+
+    /// <summary>Subscribes to the events of a process, if ASP.NET Core is among the callers.</summary>
+    public static bool TryAttach(AssemblyLoadContext assemblies, List<EscapedException> escaped)
+    {
+        if (!new StackTrace().GetFrames().Any(static frame =>
+            frame.GetMethod()?.DeclaringType?.Namespace?.StartsWith(Framework, StringComparison.Ordinal) == true))
+        {
+            return false;
+        }
+
+        var listeners = (IObservable<object>)assemblies.LoadFromAssemblyName(new AssemblyName("System.Diagnostics.DiagnosticSource"))
+            .GetType("System.Diagnostics.DiagnosticListener", throwOnError: true)!.GetProperty("AllListeners")!.GetValue(null)!;
+
+        // The subscription ends with the process.
+        _ = listeners.Subscribe(new RequestObserver(escaped));
+        return true;
+    }
+
+    void IObserver<object>.OnNext(object value) => Caller.Unsimulated(() => Subscribe(value));
+
+    void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> value) =>
+        Caller.Unsimulated(() => Examine(value.Key, value.Value));
+
+    public void OnCompleted()
+    {
+    }
+
+    public void OnError(Exception error)
+    {
+    }
+
+    private object? Subscribe(object listener)
+    {
+        Predicate<string> isEnabled = static name => name is EndRequest or Unhandled or DeveloperPage;
+        return Members.Read(listener, "Name") is not Framework ? null : listener.GetType()
+            .GetMethod("Subscribe", [typeof(IObserver<KeyValuePair<string, object?>>), typeof(Predicate<string>)])!
+            .Invoke(listener, [this, isEnabled]);
+    }
+
+    private bool Examine(string name, object? payload)
+    {
+        // An event that another subscriber has enabled arrives here too.
+        object? context = name is EndRequest or Unhandled or DeveloperPage ? Members.Read(payload, "httpContext") : null;
+        if (context is null || (name == EndRequest ? HandledIn(context) : Members.Read(payload, "exception")) is not Exception exception)
+        {
+            return false;
+        }
+
+        string request = $"{Members.Read(context, "Request", "Method")} {Members.Read(context, "Request", "Path", "Value")}";
+        escaped.Add(new EscapedException(HostedChecks.HandlerException, $"the handler of {request}", exception)
+        {
+            IsCausedByClient = Members.Is(exception, $"{Framework}.Http.BadHttpRequestException")
+                || Members.Is(exception, $"{Framework}.Connections.ConnectionResetException")
+                || Members.Is(exception, $"{Framework}.Connections.ConnectionAbortedException"),
+        });
+        return true;
+    }
+
+    // An exception that UseExceptionHandler turns into a status such as 400 or 404 is the program's way to answer.
+    private static object? HandledIn(object context) =>
+        Members.Read(context, "Response", "StatusCode") is >= ServerError
+        && Members.Read(context, "Features") is IEnumerable<KeyValuePair<Type, object>> features
+            ? Members.Read(features.FirstOrDefault(static feature => feature.Key.Name == "IExceptionHandlerFeature").Value, "Error")
+            : null;
+}

@@ -1,0 +1,17 @@
+namespace SimGraph.Hosting.Model.Channel;
+
+/// <summary>The guest sends lines of program output, and messages: a mark, the kind, the content and another mark.</summary>
+internal static class ChannelMarks
+{
+    public const char Mark = '\u0001';
+    public const char Event = 'e';
+    public const char Choice = 'c';
+    public const char Result = 'r';
+    public const char LastResult = 'l';
+    public const char Stuck = 's';
+    public const char Tests = 't';
+    public const char TestBegan = 'b';
+
+    /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
+    public const char MayBeEvent = '\u0002';
+}

@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Model.Channel;
+
+/// <summary>Asks a child process to execute one run.</summary>
+/// <param name="Seed">Determines the run's choices, unless <see cref="AsksForChoices"/> is set.</param>
+/// <param name="Plan">The configuration of the run.</param>
+internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
+{
+    public long StopAtStep { get; init; } = long.MaxValue;
+
+    /// <summary>If set, the run waits for a debugger before it starts.</summary>
+    public long BreakAtStep { get; init; } = long.MaxValue;
+
+    public RunVariation? Variation { get; init; }
+
+    public bool SendsEvents { get; init; }
+
+    /// <summary>Whether the events carry the frames of the programs' own code.</summary>
+    public bool CapturesStacks { get; init; }
+
+    /// <summary>The number of the event whose text is replaced by the stack of the program; 0 for none.</summary>
+    public long StackAtEvent { get; init; }
+
+    /// <summary>Whether the parent process supplies each choice.</summary>
+    public bool AsksForChoices { get; init; }
+
+    /// <summary>Whether the process keeps its assemblies for more runs.</summary>
+    public bool IsWarm { get; init; }
+
+    /// <summary>The files to keep after the run, if any.</summary>
+    public DiskExport? Export { get; init; }
+
+    /// <summary>The path of the assembly that executes <see cref="HostedPlan.Test"/>.</summary>
+    public string? TestRunner { get; init; }
+
+    public bool IsDebugged => BreakAtStep != long.MaxValue;
+}

@@ -1,0 +1,33 @@
+namespace SimGraph.Hosting.Model.Description;
+
+/// <summary>The names of the checks that a user can switch off. The name of each violation starts with that of its check.</summary>
+internal static class HostedChecks
+{
+    public const string Unhandled = "unhandled";
+    public const string ExitCode = "hosted.exit-code";
+    public const string ServerExit = "hosted.server-exit";
+    public const string HandlerException = "hosted.handler-exception";
+    public const string BackgroundException = "hosted.background-exception";
+    public const string Hang = "hosted.hang";
+    public const string Leak = "hosted.leak";
+    public const string CollectionRace = "hosted.collection-race";
+    public const string MissedProbe = "hosted.missed-probe";
+
+    /// <summary>Starts the names of the counters of exceptions that were not violations. The rest describes the exception.</summary>
+    public const string ToleratedPrefix = "tolerated ";
+
+    public static IReadOnlyList<string> All { get; } =
+        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe];
+
+    /// <summary>Returns the error message for the first unknown name, or null.</summary>
+    public static string? FindUnknown(IEnumerable<string> names) => names.Except(All)
+        .Select(static unknown => $"there is no check '{unknown}'; there are: {string.Join(", ", All)}").FirstOrDefault();
+
+    /// <summary>Selects the tolerated exceptions from the counters of a run or a campaign, the most frequent first.</summary>
+    public static IReadOnlyList<KeyValuePair<string, long>> ToleratedIn(IReadOnlyDictionary<string, long> counters) =>
+    [
+        .. counters.Where(static counter => counter.Key.StartsWith(ToleratedPrefix, StringComparison.Ordinal))
+            .OrderByDescending(static counter => counter.Value).ThenBy(static counter => counter.Key, StringComparer.Ordinal)
+            .Select(static counter => KeyValuePair.Create(counter.Key[ToleratedPrefix.Length..], counter.Value)),
+    ];
+}

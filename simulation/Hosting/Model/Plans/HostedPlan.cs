@@ -1,0 +1,104 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Model.Plans;
+
+/// <summary>The configuration of a run of hosted programs.</summary>
+internal sealed record HostedPlan : IJsonOnDeserialized
+{
+    private IReadOnlyList<HostedFault>? _faults;
+
+    /// <summary>The <see cref="System"/> as a <see cref="MachineList"/>. Setting it replaces the system.</summary>
+    /// <exception cref="FormatException">A text is malformed.</exception>
+    [KeptInShrinking]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWriting)]
+    public IReadOnlyList<string> Machines { get => MachineList.Of(System); init => System = MachineList.ToSystem(value); }
+
+    /// <summary>The current folder of the command that drew the plan. A replay in another folder moves the paths accordingly.</summary>
+    [KeptInShrinking]
+    public string? Folder { get; init; }
+
+    /// <summary>The CPU time that one step may take. See <see cref="Guest.Verdicts.RunLimits"/>.</summary>
+    [KeptInShrinking]
+    [JsonPropertyName("RunLimit")] // The name in recordings.
+    public TimeSpan RunTimeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    public RunCalendar Calendar { get; init; } = new();
+
+    /// <summary>Names of the machines that may fail and recover.</summary>
+    public IReadOnlyList<string> Unreliable { get; init; } = [];
+
+    /// <summary>The faults that times and events trigger.</summary>
+    [AllowNull]
+    public IReadOnlyList<HostedFault> Faults { get => _faults ?? []; init => _faults = value; }
+
+    /// <summary>What a power loss does to unflushed writes.</summary>
+    [KeptInShrinking]
+    public PowerLossPolicy PowerLoss { get; init; }
+
+    /// <summary>Whether all programs are signaled to stop at the end of the run, and checked for leaks.</summary>
+    [KeptInShrinking]
+    public bool ChecksLeaks { get; init; }
+
+    /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Violations.Leftover.Matches"/>.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> AllowedLeaks { get; init; } = [];
+
+    /// <summary>Whether exits of servers, exceptions of handlers and background services, and hangs are violations.</summary>
+    [KeptInShrinking]
+    public bool ChecksServices { get; init; }
+
+    /// <summary>The <see cref="Description.HostedChecks"/> that are switched off.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> IgnoredChecks { get; init; } = [];
+
+    /// <summary>The model that judges the history of each run; null for that of the <see cref="System"/>, if any.</summary>
+    [KeptInShrinking]
+    public string? HistoryModel { get; init; }
+
+    /// <summary>Additional environment variables of all programs, as <c>NAME=VALUE</c>.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
+    /// <summary>Native libraries and unsupported calls that reach the real system instead of ending the run.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> AllowedCalls { get; init; } = [];
+
+    /// <summary>Whether threads are also switched between accesses to shared state.</summary>
+    [KeptInShrinking]
+    public bool FindsRaces { get; init; }
+
+    /// <summary>Whether the outcome lists the calls between the machines. It does not change the run, and is not recorded.</summary>
+    internal bool ListsCalls { get; init; }
+
+    public Scheduling Scheduling { get; init; } = new();
+
+    /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>
+    public bool HasClockFaults { get; init; }
+
+    public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
+
+    /// <summary>What runs. Listings omit it. Older recordings have <see cref="Machines"/>, followed by null here.</summary>
+    [JsonInclude]
+    internal HostedSystem System { get; init => field = value ?? field; } = MachineList.ToSystem([]);
+
+    /// <summary>The tests that run in place of the <c>Main</c> of the workload, or null. Listings omit it.</summary>
+    [JsonInclude]
+    internal TestRun? Test { get; init; }
+
+    /// <summary>Where the threads of <see cref="Test"/> are interrupted; null if its seed decides.</summary>
+    public IReadOnlyList<Interruption>? Interruptions { get; init; }
+
+    // Older recordings of machines imply their recurring faults.
+    void IJsonOnDeserialized.OnDeserialized() =>
+        _faults ??= System.Rules.ListsMachines ? [.. Unreliable.Select(static machine => HostedFault.Recurring(machine))] : [];
+
+    /// <summary>Returns the model of the options or else that of the system; null if the run has no history.</summary>
+    public string? EffectiveHistoryModel() => HistoryModel ?? System.HistoryModel;
+}

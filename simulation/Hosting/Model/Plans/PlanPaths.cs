@@ -1,0 +1,73 @@
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Model.Plans;
+
+/// <summary>Lists and replaces the real paths in a plan.</summary>
+internal static class PlanPaths
+{
+    /// <summary>Returns the command of each machine, followed by those that upgrades and scripts start.</summary>
+    public static IEnumerable<string> CommandsOf(HostedPlan plan) =>
+    [
+        .. plan.Machines,
+        .. plan.System.Services.Where(static service => service.Upgrade is not null)
+            .Select(static service => HostedCommandText.Format(service.Upgrade!.ToCommand($"{service.Name}.upgrade"))),
+        .. plan.System.Scripts.SelectMany(static script => script.Steps).Where(static step => step.Program is not null)
+            .Select(static step => HostedCommandText.Format(step.Program!.ToCommand($"{string.Join('+', step.Targets)}.script"))),
+    ];
+
+    /// <param name="plan">The plan to copy.</param>
+    /// <param name="program">Replaces the path of a program.</param>
+    /// <param name="other">Replaces the path of a working folder, a volume or a Compose file.</param>
+    public static HostedPlan Replace(HostedPlan plan, Func<string, string> program, Func<string, string> other)
+    {
+        HostedProgram? Replaced(HostedProgram? one) => one is null ? null
+            : one with { Path = program(one.Path), WorkingFolder = one.WorkingFolder is null ? null : other(one.WorkingFolder) };
+
+        HostedService OfService(HostedService service) => service with
+        {
+            Program = Replaced(service.Program)!,
+            Upgrade = Replaced(service.Upgrade),
+            Volumes = [.. service.Volumes.Select(volume => volume with { Source = volume.Source is null ? null : other(volume.Source) })],
+        };
+
+        HostedScript OfScript(HostedScript script) =>
+            script with { Steps = [.. script.Steps.Select(step => step with { Program = Replaced(step.Program) })] };
+
+        return plan with
+        {
+            System = plan.System with
+            {
+                Services = [.. plan.System.Services.Select(OfService)],
+                Scripts = [.. plan.System.Scripts.Select(OfScript)],
+                Files = [.. plan.System.Files.Select(other)],
+            },
+        };
+    }
+
+    /// <summary>
+    /// Adapts a recorded plan to another clone. If a folder has all programs and Compose files at their recorded relative paths, the plan
+    /// uses those. Otherwise only the paths that no longer exist are looked for there.
+    /// </summary>
+    public static HostedPlan MoveTo(HostedPlan plan, string folder)
+    {
+        plan = PlanServers.Relocate(plan);
+        if (plan.Folder is not { } recorded || recorded == folder)
+        {
+            return plan;
+        }
+
+        string Moved(string path) => Path.IsPathRooted(path) ? Path.GetFullPath(Path.GetRelativePath(recorded, path), folder) : path;
+        List<string> needed = [.. plan.System.Files];
+        Replace(plan, Collect, static path => path);
+        needed.RemoveAll(path => PlanServers.Of(plan).Any(service => service.Program.Path == path));
+        bool isClone = needed.TrueForAll(path => Path.Exists(Moved(path)));
+        string Found(string path) => (isClone || !Path.Exists(path)) && Path.Exists(Moved(path)) ? Moved(path) : path;
+        return Replace(plan, Found, Found) with { Folder = isClone ? folder : recorded };
+
+        string Collect(string path)
+        {
+            needed.Add(path);
+            return path;
+        }
+    }
+}

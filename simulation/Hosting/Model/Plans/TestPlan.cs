@@ -1,0 +1,51 @@
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration.Shrinking;
+
+namespace SimGraph.Hosting.Model.Plans;
+
+/// <summary>Translates between runs of tests and the plans of hosted runs.</summary>
+internal static class TestPlan
+{
+    public const string MachineName = "test";
+
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>The workload that runs the tests of an assembly.</summary>
+    public static HostedService ServiceOf(string assembly) =>
+        new(MachineName, new HostedProgram(assembly) { WorkingFolder = Path.GetDirectoryName(assembly) });
+
+    /// <summary>Returns the plan that lists the tests of a system's workload. The plans of all other runs derive from it.</summary>
+    /// <exception cref="FormatException">The system is invalid.</exception>
+    public static HostedPlan Of(HostedSystem system)
+    {
+        var options = new HostedPlan
+        {
+            Folder = Environment.CurrentDirectory,
+            RunTimeout = RunTimeout,
+            FindsRaces = true,
+            Test = new TestRun([], TestRun.QuietSeed),
+
+            // Tests provoke these on purpose.
+            IgnoredChecks = [HostedChecks.ServerExit, HostedChecks.HandlerException, HostedChecks.BackgroundException],
+        };
+        var rules = new SystemRules { HasContainers = false, EndsWithWorkload = true };
+        return SystemPlan.Of(system with { Rules = rules }, options) with { ChecksLeaks = false };
+    }
+
+    /// <summary>Returns the case of a run.</summary>
+    /// <param name="plan">The plan of any run of the same system.</param>
+    /// <param name="run">The run.</param>
+    public static FailingCase CaseOf(HostedPlan plan, TestRun run) => FailingCase.Of(run.Seed, TestEnvironment.Of(run).ApplyTo(plan) with
+    {
+        Test = run with { Faults = [], Interruptions = null },
+        Faults = run.Faults,
+        Interruptions = run.Interruptions,
+    });
+
+    public static TestRun RunOf(HostedPlan plan) => plan.Test! with { Faults = plan.Faults, Interruptions = plan.Interruptions };
+
+    /// <summary>Returns the path of the test assembly; null if the workload is a program.</summary>
+    public static string? AssemblyOf(HostedPlan plan) =>
+        plan.Test is null ? null : plan.System.Services.First(service => service.Name == plan.System.Workload).Program.Path;
+}

@@ -1,0 +1,20 @@
+namespace SimGraph.Hosting.Model.Programs;
+
+/// <summary>A program and its arguments, for one machine.</summary>
+/// <param name="Machine">The machine name, which is also its host name.</param>
+/// <param name="Program">The full path of the assembly.</param>
+/// <param name="Arguments">The arguments passed to <c>Main</c>.</param>
+internal sealed record HostedCommand(string Machine, string Program, IReadOnlyList<string> Arguments)
+{
+    /// <summary>Additional environment variables of this machine, as <c>NAME=VALUE</c>. The last value of a name applies.</summary>
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
+    /// <summary>The full path of the folder in which the program starts; null for the simulator's working folder.</summary>
+    public string? WorkingFolder { get; init; }
+
+    /// <summary>The folder that has the program's files in its container; null outside a container. The text form lacks it.</summary>
+    public string? ImageFolder { get; init; }
+
+    /// <summary>The signal that asks a native program to stop. The text form lacks it.</summary>
+    public int StopSignal { get; init; } = 15;
+}

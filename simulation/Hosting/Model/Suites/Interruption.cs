@@ -1,0 +1,11 @@
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>A place at which a thread of a test loses its processor.</summary>
+/// <param name="Point">The number of the point: a hash of its thread or work item, and of its position there.</param>
+/// <param name="Stall">For how long; zero for a switch that takes no time.</param>
+internal sealed record Interruption(long Point, TimeSpan Stall)
+{
+    public override string ToString() => Stall > TimeSpan.Zero
+        ? FormattableString.Invariant($"a stall of {Stall.TotalMilliseconds:0.###} ms at point {Point:x}")
+        : FormattableString.Invariant($"a thread switch at point {Point:x}");
+}

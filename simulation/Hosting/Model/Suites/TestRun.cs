@@ -1,0 +1,31 @@
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Faults;
+
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>One run of tests. Equal values give equal runs.</summary>
+/// <param name="Tests">The tests, in their order. With none, the run lists the tests of the assembly.</param>
+/// <param name="Seed">Determines the schedule and all other choices. Seed 0 is quiet: an ideal machine without interruptions.</param>
+internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
+{
+    public const ulong QuietSeed = 0;
+
+    /// <summary>Whether the tests run at the same time, instead of one after the other.</summary>
+    public bool IsParallel { get; init; }
+
+    /// <summary>Replaces the interruptions that the seed would choose; null to keep those.</summary>
+    [JsonIgnore] // A plan has these lists itself.
+    public IReadOnlyList<Interruption>? Interruptions { get; init; }
+
+    [JsonIgnore]
+    public IReadOnlyList<HostedFault> Faults { get; init; } = [];
+
+    /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
+    public TestChoice Quiet { get; init; }
+
+    /// <summary>Whether the result has events, stacks and source lines. This is slow, and does not change the run.</summary>
+    [JsonIgnore]
+    public bool IsDescribed { get; init; }
+
+    public bool IsQuiet(TestChoice choice) => Seed == QuietSeed || Quiet.HasFlag(choice);
+}

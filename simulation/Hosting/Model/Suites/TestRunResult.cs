@@ -1,0 +1,61 @@
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>What a <see cref="TestRun"/> has shown.</summary>
+internal sealed record TestRunResult
+{
+    /// <summary>The most serious verdict of the run.</summary>
+    public TestVerdict Verdict { get; init; }
+
+    /// <summary>The <see cref="TestMethod.Name"/> of the test that the verdict is about; null if all have passed.</summary>
+    public string? Test { get; init; }
+
+    /// <summary>Identifies the failure across seeds and edits: no values, paths or line numbers.</summary>
+    public string Signature { get; init; } = string.Empty;
+
+    /// <summary>The failure in the user's terms, with only the user's stack frames.</summary>
+    public string Message { get; init; } = string.Empty;
+
+    /// <summary>The full name of the type of the exception that has failed the test.</summary>
+    public string? ExceptionType { get; init; }
+
+    /// <summary>The number of data rows, or of tests without rows, that have been executed.</summary>
+    public int Rows { get; init; }
+
+    public ulong Hash { get; init; }
+
+    /// <summary>The step before the failing test begins, at which a debugger should stop.</summary>
+    public long Step { get; init; }
+
+    /// <summary>The tests that a listing run has found.</summary>
+    public IReadOnlyList<TestMethod> Found { get; init; } = [];
+
+    public TestUsage Usage { get; init; }
+
+    /// <summary>A hash of the order in which the threads ran. A campaign uses it to see whether seeds still differ.</summary>
+    public ulong Behavior { get; init; }
+
+    /// <summary>The static fields that the tests have read, outside class constructors.</summary>
+    public IReadOnlyList<string> ReadFields { get; init; } = [];
+
+    /// <summary>The static fields that they have written, or whose objects they have changed.</summary>
+    public IReadOnlyList<string> WrittenFields { get; init; } = [];
+
+    public IReadOnlyList<Interruption> Interruptions { get; init; } = [];
+
+    /// <summary>What the threads did around the interruptions, with source lines. Empty unless the run is described.</summary>
+    public IReadOnlyList<string> Explanation { get; init; } = [];
+
+    /// <summary>What the tests and their threads did, in order. Empty unless the run is described.</summary>
+    public IReadOnlyList<ThreadEvent> Timeline { get; init; } = [];
+
+    /// <summary>The trace of a described run. The parent process collects it.</summary>
+    public IReadOnlyList<TraceRecord> Events { get; init; } = [];
+
+    /// <summary>The result of the whole run. The parent process adds it.</summary>
+    public RunResult? World { get; init; }
+
+    public bool IsFailure => Verdict is not (TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.NotSimulated or TestVerdict.Excused);
+}

@@ -1,0 +1,29 @@
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>How a run of tests has ended.</summary>
+internal enum TestVerdict
+{
+    Passed,
+    Skipped,
+
+    /// <summary>The framework reports a failure, or the process has crashed.</summary>
+    Failed,
+
+    Hung,
+    CollectionRace,
+
+    /// <summary>A task has failed, and no code has observed its exception.</summary>
+    UnobservedException,
+
+    /// <summary>A task, thread, timer, socket or file outlives its test.</summary>
+    Leak,
+
+    /// <summary>The test needs something that the simulator does not have, such as a container or an outside host.</summary>
+    NotSimulated,
+
+    /// <summary>The test has failed with the error of an injected fault, which shows no defect.</summary>
+    Excused,
+
+    /// <summary>Two runs with the same seed differ, even in new processes.</summary>
+    NotRepeatable,
+}

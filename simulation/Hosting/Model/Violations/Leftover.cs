@@ -1,0 +1,16 @@
+using System.Text.RegularExpressions;
+
+namespace SimGraph.Hosting.Model.Violations;
+
+/// <summary>A resource that a program has leaked.</summary>
+/// <param name="Type">One of <see cref="Types"/>.</param>
+/// <param name="Text">Its description, and the stack that created it if that is known.</param>
+internal sealed record Leftover(string Type, string Text)
+{
+    public static IReadOnlyList<string> Types { get; } = ["thread", "timer", "delay", "socket", "file", "view", "watcher"];
+
+    /// <summary>Whether an exemption names the type of the leak, or occurs in its text as whole words.</summary>
+    public bool Matches(string exemption) => Types.Contains(exemption, StringComparer.OrdinalIgnoreCase)
+        ? string.Equals(exemption, Type, StringComparison.OrdinalIgnoreCase)
+        : Regex.IsMatch(Text, $@"(?<!\w){Regex.Escape(exemption)}(?!\w)");
+}

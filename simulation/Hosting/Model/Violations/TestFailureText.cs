@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Model.Violations;
+
+/// <summary>Describes failures of tests in the user's terms.</summary>
+internal static class TestFailureText
+{
+    private const int FramesMax = 12;
+    private const int MessageLengthMax = 4000;
+
+    private static readonly string[] Libraries =
+    [
+        "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
+        "SimGraph.TestRunner.", "Xunit.", "NUnit.Framework.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
+        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+    ];
+
+    /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
+    public static (string Signature, string Message) Of(Exception exception)
+    {
+        Exception cause = exception.GetBaseException();
+        return cause == exception ? Of(exception.GetType().FullName, exception.Message, exception.StackTrace) : Of(
+            exception.GetType().FullName, $"{exception.Message}\n ---> {cause.GetType().FullName}: {cause.Message}",
+            $"{cause.StackTrace}\n{exception.StackTrace}");
+    }
+
+    /// <summary>The signature consists of the exception's type and the user's innermost method.</summary>
+    public static (string Signature, string Message) Of(string? type, string? message, string? stack)
+    {
+        string[] frames = UserFrames(stack);
+        string text = (message ?? string.Empty).Trim();
+        text = text.Length > MessageLengthMax ? $"{text[..MessageLengthMax]}..." : text;
+        string place = frames is [var first, ..] ? $" {WithoutOrdinals(first.Trim().Split('(')[0])}" : string.Empty;
+        return ($"{type ?? "failure"}{place}", string.Join('\n', frames.Prepend(type is null ? text : $"{type}: {text}")));
+    }
+
+    /// <summary>Reduces the stacks in the message of a violation to the user's frames, and omits the waits of the framework.</summary>
+    public static string WithUserFrames(string message)
+    {
+        List<List<string>> blocks = [];
+        foreach (string line in message.Split('\n'))
+        {
+            if (blocks is [] || !IsFrame(line))
+            {
+                blocks.Add([]);
+            }
+
+            blocks[^1].Add(line);
+        }
+
+        bool showsUser = blocks.Exists(HasUserFrame);
+        return string.Join('\n', blocks.Where((block, index) => index == 0 || block is [_] || HasUserFrame(block) || !showsUser)
+            .SelectMany(static block => UserFrames(string.Join('\n', block.Skip(1))).Prepend(block[0])));
+    }
+
+    /// <summary>Removes the frames of .NET, the simulator, test frameworks and assertion libraries.</summary>
+    public static string[] UserFrames(string? stack) =>
+    [
+        .. (stack ?? string.Empty).Split('\n', StringSplitOptions.TrimEntries).Where(IsUserFrame).Distinct().Take(FramesMax)
+            .Select(static frame => $"   {frame}"),
+    ];
+
+    public static TestVerdict VerdictOf(Violation violation) => violation switch
+    {
+        { Name: HostedChecks.CollectionRace } => TestVerdict.CollectionRace,
+        { Name: UnfinishedRun.Stuck or UnfinishedRun.EndlessRun } => TestVerdict.NotSimulated,
+        { Class: ViolationClass.Liveness } => TestVerdict.Hung,
+        { Class: ViolationClass.Leak } => TestVerdict.Leak,
+        { Class: ViolationClass.Harness, Name: not UnfinishedRun.EndedWithoutResult } => TestVerdict.NotSimulated,
+        _ => TestVerdict.Failed,
+    };
+
+    private static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
+
+    private static bool HasUserFrame(List<string> block) => block.Exists(static line => IsUserFrame(line.Trim()));
+
+    // The user's own code may be in a namespace such as Microsoft.Extensions. It has a source file, and that of a package is elsewhere.
+    private static bool IsUserFrame(string line) => line.StartsWith("at ", StringComparison.Ordinal)
+        && (!Array.Exists(Libraries, library => line.AsSpan(3).StartsWith(library, StringComparison.Ordinal))
+            || (line.Split('.')[0] is "at System" or "at Microsoft" && line.Contains(":line ", StringComparison.Ordinal)
+                && !line.Contains(" in /_/", StringComparison.Ordinal)));
+
+    // The compiler numbers lambdas and closures by their position in the class.
+    private static string WithoutOrdinals(string method) => method.Contains('<', StringComparison.Ordinal)
+        ? string.Concat(method.Where(static character => !char.IsAsciiDigit(character))) : method;
+}

@@ -1,0 +1,45 @@
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Model.Violations;
+
+/// <summary>
+/// Writes a violation for a test report: with the user's frames only, and without the test's machine or the options of <c>host</c>.
+/// </summary>
+internal static class ViolationText
+{
+    public static string Of(Violation violation)
+    {
+        IEnumerable<ViolationSection> sections = violation.Without(SectionKind.Hint, SectionKind.Tasks).Sections;
+        if (StatementFor(violation) is { } statement)
+        {
+            sections = sections.SkipWhile(IsOfStatement).Prepend(new(SectionKind.Statement, statement));
+        }
+
+        // The waits of a stress test's many threads explain nothing.
+        if (violation.Name == UnfinishedRun.EndlessRun)
+        {
+            sections = sections.TakeWhile(IsOfStatement);
+        }
+
+        return TestFailureText.WithUserFrames(string.Concat(sections.Select(section => section switch
+        {
+            { Kind: SectionKind.Subject } when violation.Machine is null or TestPlan.MachineName => "The test ",
+            { Kind: SectionKind.Wait, Machine: TestPlan.MachineName } => $"\n- {section.Text}",
+            _ => section.ToString(),
+        })));
+    }
+
+    private static bool IsOfStatement(ViolationSection section) => section.Kind is SectionKind.Subject or SectionKind.Statement;
+
+    private static string? StatementFor(Violation violation) => violation switch
+    {
+        { Name: "liveness.deadlock" } => "The test never ends: all threads and tasks wait, and no timer is set.",
+        { Class: ViolationClass.Harness } when violation.Frames.Any(StartsProcess) =>
+            "The test starts a child process, which is not simulated",
+        _ => null,
+    };
+
+    private static bool StartsProcess(CodeFrame frame) =>
+        frame.Method.StartsWith("System.Diagnostics.Process.Start", StringComparison.Ordinal);
+}

@@ -1,0 +1,158 @@
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>
+/// The calls that patched code makes to the simulator, and their arguments. The numbers are compiled into private runtimes: never renumber
+/// them.
+/// </summary>
+internal enum ThreadCall
+{
+    /// <summary><c>Thread.StartCore</c>: the thread object.</summary>
+    Start = 0,
+
+    /// <summary>First instruction of <c>Thread.StartHelper.Run</c>.</summary>
+    Begin = 1,
+
+    /// <summary>Last instruction of <c>Thread.StartHelper.Run</c>.</summary>
+    End = 2,
+
+    /// <summary><c>Thread.Sleep</c>: milliseconds.</summary>
+    Sleep = 3,
+
+    /// <summary><c>Thread.Join</c>: the thread object, milliseconds.</summary>
+    Join = 4,
+
+    /// <summary><c>WaitHandle.WaitOneNoCheck</c>: the handle, milliseconds.</summary>
+    WaitOne = 5,
+
+    /// <summary><c>Monitor.Enter_Slowpath</c> and <c>TryEnter_Slowpath</c>: the lock object, milliseconds.</summary>
+    EnterLock = 6,
+
+    /// <summary><c>Monitor.Wait</c>: the lock object, milliseconds.</summary>
+    WaitForPulse = 7,
+
+    /// <summary><c>Monitor.Pulse</c>: the lock object.</summary>
+    Pulse = 8,
+
+    /// <summary><c>Monitor.PulseAll</c>: the lock object.</summary>
+    PulseAll = 9,
+
+    /// <summary>
+    /// <c>ThreadPoolWorkQueue.Enqueue</c> and <c>EnqueueAtHighPriority</c>: the work item, and 1 for the global queue, 0 for the local
+    /// queue or -1 for high priority.
+    /// </summary>
+    QueueWork = 10,
+
+    /// <summary><c>TimerQueue.SetTimer</c>: the timer queue, milliseconds.</summary>
+    SetTimer = 11,
+
+    /// <summary><c>Environment.Exit</c>: the exit code.</summary>
+    Exit = 12,
+
+    /// <summary>Before a program accesses state that another thread could observe.</summary>
+    Switch = 13,
+
+    /// <summary>First instruction of a class constructor.</summary>
+    BeginInitializer = 14,
+
+    /// <summary>Last instruction of a class constructor.</summary>
+    EndInitializer = 15,
+
+    /// <summary><c>WaitHandle.WaitMultiple</c> and <c>WaitAnyMultiple</c>: an array of the handles, milliseconds.</summary>
+    WaitAny = 17,
+
+    /// <summary>A multiple wait with <c>waitAll</c> set. The patch computes this value as <see cref="WaitAny"/> + 1.</summary>
+    WaitAll = 18,
+
+    /// <summary><c>Thread.SpinWait</c> and <c>Thread.Yield</c>.</summary>
+    Spin = 19,
+
+    /// <summary><c>Thread.Interrupt</c>: the thread object.</summary>
+    Interrupt = 20,
+
+    /// <summary><c>PortableThreadPool.WaitThread.RegisterWaitHandle</c>: the wait thread.</summary>
+    RegisterWait = 21,
+
+    /// <summary><c>Environment.FailFast</c>: the message.</summary>
+    FailFast = 23,
+
+    /// <summary>Like <see cref="Switch"/>, in a package.</summary>
+    SwitchInPackage = 60,
+
+    /// <summary>Before a program reads a collection that may not be thread-safe: the collection.</summary>
+    ReadCollection = 61,
+
+    /// <summary>Before a program changes such a collection: the collection.</summary>
+    WriteCollection = 62,
+
+    /// <summary><c>Environment.ProcessorCount</c>, except for callers in the core library.</summary>
+    ProcessorCount = 63,
+
+    /// <summary><c>ThreadPool.ThreadCount</c>.</summary>
+    ThreadCount = 64,
+
+    /// <summary><c>ThreadPool.PendingWorkItemCount</c>.</summary>
+    PendingWork = 65,
+
+    /// <summary><c>ThreadPool.CompletedWorkItemCount</c>.</summary>
+    CompletedWork = 66,
+
+    /// <summary><c>ThreadPool.GetMinThreads</c>: the index of the wanted result.</summary>
+    GetMinThreads = 67,
+
+    /// <summary><c>ThreadPool.GetMaxThreads</c>: the index of the wanted result.</summary>
+    GetMaxThreads = 68,
+
+    /// <summary><c>ThreadPool.GetAvailableThreads</c>: the index of the wanted result.</summary>
+    GetAvailableThreads = 69,
+
+    /// <summary><c>ThreadPool.SetMinThreads</c>: the number of completion port threads, the number of workers.</summary>
+    SetMinThreads = 70,
+
+    /// <summary><c>ThreadPool.SetMaxThreads</c>: the number of completion port threads, the number of workers.</summary>
+    SetMaxThreads = 71,
+
+    /// <summary><c>ThreadPool.NotifyThreadBlocked</c>, which <c>Task.Wait</c> calls.</summary>
+    BeginBlocking = 72,
+
+    /// <summary><c>ThreadPool.NotifyThreadUnblocked</c>.</summary>
+    EndBlocking = 73,
+
+    /// <summary><c>ThreadPool.TryPopCustomWorkItem</c>: the task that a thread wants to run inline.</summary>
+    TakeBackWork = 74,
+
+    /// <summary><c>ThreadPool.NotifyWorkItemProgress</c>, which could make the real pool start a thread.</summary>
+    ReportProgress = 75,
+
+    /// <summary>An async method is suspended for the first time, or resumes: its task.</summary>
+    Resume = 90,
+
+    /// <summary>An await is about to throw the exception of its task: the exception.</summary>
+    Rethrow = 91,
+
+    /// <summary>Before a program reads a clock, or uses a timer or a timeout. This call and all later ones only observe.</summary>
+    UseClock = 120,
+
+    /// <summary>Before a program uses a source of random numbers.</summary>
+    UseRandomness = 121,
+
+    /// <summary>Before a program uses a hash code, or a table whose order depends on hash codes.</summary>
+    UseHashOrder = 122,
+
+    /// <summary>After a program has read one of its static fields: the name.</summary>
+    ReadStatic = 123,
+
+    /// <summary>After a program has written one of its static fields, or taken its address: the name.</summary>
+    WriteStatic = 124,
+
+    /// <summary>Follows <see cref="ReadStatic"/> for a field of a reference type: the value.</summary>
+    StaticObject = 125,
+
+    /// <summary>Before a program asks whether a task has failed: the task.</summary>
+    InspectTask = 126,
+
+    /// <summary><c>Task.AddException</c>: the task.</summary>
+    FailTask = 127,
+
+    /// <summary><c>TimerQueueTimer.Change</c>: the timer.</summary>
+    ChangeTimer = 128,
+}

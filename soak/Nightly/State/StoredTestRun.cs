@@ -1,0 +1,68 @@
+using System.Text.Json;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>The run in which a test has failed. The state keeps it as JSON in the place of the path of a recording.</summary>
+/// <param name="Tests">The names of its tests, in their order.</param>
+/// <param name="IsParallel">Whether they run at the same time.</param>
+/// <param name="Command">The command that repeats it.</param>
+internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Command)
+{
+    private const string ScenarioPrefix = "tests:";
+
+    public static string ScenarioOf(string assembly) => ScenarioPrefix + Path.GetFileNameWithoutExtension(assembly);
+
+    /// <summary>Null if the failure is not one of a test.</summary>
+    public static StoredTestRun? Of(SoakFailure failure) =>
+        failure is { Artifact: ['{', ..] json } && failure.Scenario.StartsWith(ScenarioPrefix, StringComparison.Ordinal)
+            ? JsonSerializer.Deserialize<StoredTestRun>(json) : null;
+
+    public static RunSummaryViolation ViolationOf(TestFinding finding) => new()
+    {
+        Class = TestResults.ClassOf(finding.Result.Verdict),
+        Name = NameOf(finding),
+        Message = TestOutcome.Describe(finding),
+        Seed = finding.Run.Seed,
+        Runs = finding.Failures,
+        Artifact = JsonSerializer.Serialize(
+            new StoredTestRun([.. finding.Run.Tests.Select(static test => test.Name)], finding.Run.IsParallel, finding.Command)),
+    };
+
+    /// <summary>Runs the seeds of a turn with a build of any commit, until the failure occurs.</summary>
+    /// <exception cref="FormatException">The tests cannot be listed.</exception>
+    public TurnResult Repeat(SoakFailure failure, Turn turn, ITestAssembly assembly, CancellationToken cancellation)
+    {
+        ILookup<string, TestMethod> listed = SuiteCampaign.List(assembly, cancellation).ToLookup(static test => test.Name);
+        TestMethod[] tests = [.. Tests.SelectMany(name => listed[name].Take(1))];
+
+        // A failure of the quiet run does not depend on the schedule, so further seeds prove nothing.
+        long seeds = tests.Length < Tests.Length ? 0 : turn.FromSeed == TestRun.QuietSeed ? 1 : turn.Seeds ?? 1;
+        for (long done = 0; done < seeds; done++)
+        {
+            var run = new TestRun(tests, turn.FromSeed + (ulong)done) { IsParallel = IsParallel };
+            TestRunResult result = assembly.Run(run, cancellation);
+            if (result.IsFailure && NameOf(new TestFinding(FindingRank.Error, string.Empty, run, result)) == failure.Name)
+            {
+                var violation = new RunSummaryViolation
+                {
+                    Class = failure.Class,
+                    Name = failure.Name,
+                    Message = failure.Message,
+                    Seed = run.Seed,
+                    Runs = 1,
+                    Artifact = failure.Artifact,
+                };
+                return TurnResult.Empty with { Runs = done + 1, Violations = [violation] };
+            }
+        }
+
+        return TurnResult.Empty with { Runs = seeds };
+    }
+
+    private static string NameOf(TestFinding finding) => $"{TestOutcome.TestOf(finding)} ({finding.Result.Signature})";
+}

@@ -1,0 +1,33 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Results;
+
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>What the runs of a turn did and found.</summary>
+internal sealed record TurnResult(
+    long Runs, TimeSpan VirtualTime, TimeSpan CpuTime, IReadOnlyList<RunSummaryViolation> Violations, IReadOnlyList<string> ProbesHit,
+    IReadOnlyList<string> ProbesMissed)
+{
+    public static TurnResult Empty { get; } = new(0, TimeSpan.Zero, TimeSpan.Zero, [], [], []);
+
+    /// <summary>Seeds of a guided turn that have shown new behaviour.</summary>
+    public IReadOnlyList<ulong> NovelSeeds { get; init; } = [];
+
+    public static TurnResult Of(CampaignReport report) => new(
+        report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
+        [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed);
+
+    public TurnResult Plus(TurnResult next) => new(
+        Runs + next.Runs,
+        VirtualTime + next.VirtualTime,
+        CpuTime + next.CpuTime,
+        [
+            .. Violations.Concat(next.Violations).GroupBy(static violation => (violation.Class, violation.ToSignature()))
+                .Select(static group => group.First() with { Runs = group.Sum(static violation => violation.Runs) }),
+        ],
+        [.. ProbesHit.Union(next.ProbesHit)],
+        [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
+    {
+        NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
+    };
+}

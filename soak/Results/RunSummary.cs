@@ -1,0 +1,81 @@
+// Written by `run --summary FILE`, so that other programs need not parse the text output. Null values are omitted, and readers ignore
+// unknown members.
+
+using System.Text.Json;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Soak.Results;
+
+/// <summary>A campaign as JSON.</summary>
+internal sealed record RunSummary
+{
+    public required string Scenario { get; init; }
+
+    public required string Profile { get; init; }
+
+    public required ulong FromSeed { get; init; }
+
+    public required int Jobs { get; init; }
+
+    public required long Runs { get; init; }
+
+    /// <summary>Runs that repeated a seed with additional faults. They are not part of <see cref="Runs"/>.</summary>
+    public long Sweeps { get; init; }
+
+    /// <summary>The hash of all events of all runs, in hexadecimal. Equal for the same seeds and build.</summary>
+    public string? Hash { get; init; }
+
+    public required long RunsTwice { get; init; }
+
+    public required long Steps { get; init; }
+
+    public required double VirtualSeconds { get; init; }
+
+    public required double WallSeconds { get; init; }
+
+    public required double CpuSeconds { get; init; }
+
+    public required bool Interrupted { get; init; }
+
+    public required int ExitCode { get; init; }
+
+    public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
+
+    /// <summary>Ordered by first seed.</summary>
+    public required IReadOnlyList<RunSummaryViolation> Violations { get; init; }
+
+    public static RunSummary Of(CampaignReport report, ExplorerOptions options) => new()
+    {
+        Scenario = report.Scenario,
+        Profile = report.Profile,
+        FromSeed = report.FromSeed,
+        Jobs = options.Jobs,
+        Runs = report.Runs,
+        Sweeps = report.Sweeps,
+        Hash = $"{report.Hash:x16}",
+        RunsTwice = report.RunsTwice,
+        Steps = report.Steps + report.RepeatedSteps,
+        VirtualSeconds = report.VirtualTime.TotalSeconds,
+        WallSeconds = report.WallTime.TotalSeconds,
+        CpuSeconds = report.CpuTime.TotalSeconds,
+        Interrupted = report.Interrupted,
+        ExitCode = report.ExitCode,
+        RequiredProbesMissed = report.RequiredProbesMissed,
+        Violations = [.. report.Violations.Select(RunSummaryViolation.Of)],
+    };
+
+    public void WriteTo(Stream file) => JsonSerializer.Serialize(file, this, SoakJson.Default.RunSummary);
+
+    /// <summary>Returns null if the file is missing or is not a complete summary.</summary>
+    public static RunSummary? TryRead(string path)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(File.ReadAllText(path), SoakJson.Default.RunSummary);
+        }
+        catch (Exception exception) when (exception is IOException or JsonException)
+        {
+            return null;
+        }
+    }
+}

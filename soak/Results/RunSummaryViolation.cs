@@ -1,0 +1,45 @@
+using System.Text.Json.Serialization;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Variants;
+
+namespace SimGraph.Soak.Results;
+
+/// <summary>One kind of violation in a <see cref="RunSummary"/>.</summary>
+internal sealed record RunSummaryViolation
+{
+    public required ViolationClass Class { get; init; }
+
+    public required string Name { get; init; }
+
+    public required string Message { get; init; }
+
+    /// <summary>The smallest seed that shows the violation.</summary>
+    public required ulong Seed { get; init; }
+
+    public required long Runs { get; init; }
+
+    public string? Artifact { get; init; }
+
+    /// <summary>What distinguishes it from other failures of its check, such as the task, or the service and method.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Detail { get; init; }
+
+    /// <summary>For a sweep: the value of <c>run --variant</c> that adds its faults to the seed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Sweep { get; init; }
+
+    public string ToSignature() => ViolationSignature.Join(Name, Detail);
+
+    public static RunSummaryViolation Of(ViolationGroup group) => new()
+    {
+        Class = group.First.Class,
+        Name = group.First.Name,
+        Message = group.First.Message,
+        Detail = ViolationSignature.DetailOf(group.First),
+        Seed = group.FirstSeed,
+        Sweep = Variant.OfSweep(group.Case)?.ToString(),
+        Runs = group.Runs,
+        Artifact = group.ArtifactPath,
+    };
+}

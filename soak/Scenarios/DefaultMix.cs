@@ -1,0 +1,18 @@
+namespace SimGraph.Soak.Scenarios;
+
+/// <summary>How <c>run</c> divides its time if no scenario is named. Decision 35 has the measurements.</summary>
+internal static class DefaultMix
+{
+    public const string Main = "cluster";
+
+    /// <summary>The consensus cores alone complete fifty times as many runs, and reach rare orders of elections and changes.</summary>
+    public const string Second = "consensus";
+
+    public const double SecondShare = 0.1;
+    public const double MainShare = 1 - SecondShare;
+
+    /// <summary>Divides the time among scenarios equally, except that the main one alone stands for the mix.</summary>
+    public static (string Scenario, double Share)[] SharesOf(IReadOnlyList<string> scenarios) => scenarios is [Main]
+        ? [(Main, MainShare), (Second, SecondShare)]
+        : [.. scenarios.Select(scenario => (scenario, 1.0 / scenarios.Count))];
+}

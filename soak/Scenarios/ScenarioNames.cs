@@ -1,0 +1,29 @@
+using SimGraph.Properties.Interleavings;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Demo;
+
+namespace SimGraph.Soak.Scenarios;
+
+/// <summary>Finds and lists scenarios by their names.</summary>
+internal static class ScenarioNames
+{
+    public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
+        scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name)
+        ?? throw new UsageException($"there is no scenario '{name}'; there are: {Join(scenarios)}");
+
+    /// <summary>The names for an error message.</summary>
+    public static string Join(IReadOnlyList<IScenario> scenarios) =>
+        string.Join(", ", Rows(scenarios, listsAll: false).Select(static row => row.Name));
+
+    public static List<(string Name, string Description)> Rows(IReadOnlyList<IScenario> scenarios, bool listsAll)
+    {
+        List<(string Name, string Description)> rows =
+            [.. scenarios.Where(one => listsAll || one is not InterleavingScenario).Select(static one => (one.Name, one.Description))];
+        if (scenarios.Count - rows.Count is > 0 and int grouped)
+        {
+            rows.Add(("interleavings-...", $"{grouped} small programs with known races, and their repairs (scenarios --all lists them)"));
+        }
+
+        return rows;
+    }
+}

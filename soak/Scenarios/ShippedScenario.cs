@@ -1,0 +1,56 @@
+using System.Globalization;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Properties.Tracing;
+using SimGraph.Shipped;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Processes;
+
+namespace SimGraph.Soak.Scenarios;
+
+/// <summary>Connects the option <c>--shipped</c> to the systems in <c>properties/Shipped</c>.</summary>
+internal static class ShippedScenario
+{
+    public const string ShippedName = "shipped";
+    private static readonly TimeSpan DefaultRunTimeout = TimeSpan.FromMinutes(10);
+
+    /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
+    public static HostedScenario Create(Action<string>? print, WarmPool? warm = null, TimeSpan? runLimit = null)
+    {
+        TimeSpan runTimeout = runLimit ?? DefaultRunTimeout;
+        Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
+            ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
+        var options = new HostedPlan { RunTimeout = runTimeout };
+        try
+        {
+            var cluster = new ShippedCluster(checkout.Root, "Release");
+            return new HostedScenario([.. cluster.DescribeAll().Select(system => SystemPlan.Of(system, options))])
+            {
+                Label = ShippedName,
+                Arguments = runTimeout == DefaultRunTimeout ? "--shipped"
+                    : string.Create(CultureInfo.InvariantCulture, $"--shipped --run-limit {runTimeout.TotalSeconds:0}s"),
+                Protocols = DatabaseProtocols.All,
+                Print = print,
+                Warm = warm,
+            };
+        }
+        catch (FileNotFoundException exception)
+        {
+            throw new UsageException(exception.Message);
+        }
+    }
+
+    /// <summary>Refuses a recording without a system, whose scripts and faults would be skipped silently.</summary>
+    /// <exception cref="UsageException">The recording is such a run of <c>--shipped</c>.</exception>
+    public static void CheckRecording(RunArtifact artifact)
+    {
+        if (artifact.Scenario == ShippedName
+            && artifact.Plan?.Contains($"\"{nameof(HostedPlan.System)}\":{{", StringComparison.Ordinal) != true)
+        {
+            throw new UsageException(
+                "this run of --shipped was recorded by an earlier version, whose plans and seeds differ from those of this one. "
+                    + "Replay it with that version, or search again with `simgraph host --shipped`");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Globalization;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Faults;
+using SimGraph.Simulation.Reports;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>The text of a finding in the terminal, in report files and in <c>soak</c>: what failed, why, and the story.</summary>
+internal static class FindingText
+{
+    private const int NamesMax = 5;
+
+    /// <param name="finding">The finding.</param>
+    /// <param name="linesMax">Limits the message and the explanation, each by itself.</param>
+    public static IEnumerable<string> Lines(TestFinding finding, int linesMax) =>
+    [
+        .. TestText.Lines(finding.Result.Message, linesMax),
+        .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
+            .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
+        .. new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines(),
+    ];
+
+    public static string List(IReadOnlyList<string> names) =>
+        $"{string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : string.Empty)}";
+
+    private static IEnumerable<string> Conditions(TestFinding finding)
+    {
+        string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Except([TestOutcome.TestOf(finding)])];
+        if (others.Length > 0)
+        {
+            yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";
+        }
+
+        foreach (HostedFault fault in (finding.Smallest ?? finding.Run).Faults)
+        {
+            yield return $"the run has the fault {fault}";
+        }
+
+        if (finding.Field is not null)
+        {
+            yield return $"the tests share static state, probably {finding.Field}";
+        }
+
+        if (finding.Prerequisites.Count > 0)
+        {
+            yield return $"it depends on the order, and passes after {List(finding.Prerequisites)}";
+        }
+
+        // An explanation has the margin too.
+        if (finding is { Margin: { } margin, Result.Explanation: [] })
+        {
+            yield return string.Create(CultureInfo.InvariantCulture, $"fails if a thread is {margin.TotalMilliseconds:0.###} ms late");
+        }
+
+        if (finding.Repeats == false)
+        {
+            yield return "a new process did not repeat this failure, so the test may depend on something outside the simulation";
+        }
+    }
+}

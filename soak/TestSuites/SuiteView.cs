@@ -1,0 +1,149 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Soak.Rendering;
+using Spectre.Console;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>Prints the report of <c>simgraph test</c>. Text from tests is never parsed as markup, and never wrapped.</summary>
+internal static class SuiteView
+{
+    private const int MessageLinesMax = 10;
+    private const int FramesMax = 3;
+
+    public static void Write(SuiteReport report, Terminal terminal)
+    {
+        ILookup<FindingRank, TestFinding> ranks = WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted))
+            .ToLookup(static one => one.Rank);
+        foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
+        {
+            string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
+                : $"in {Quantity.Count(finding.Failures)} of "
+                    + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")
+                    + (finding.Run.Faults.Count > 0 ? " under faults" : null);
+            WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
+            if (finding.OtherTests.Count > 0)
+            {
+                terminal.Out.WriteLine($"  Also: {TestText.Line(FindingText.List(finding.OtherTests))}");
+            }
+
+            terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
+            if (finding is { Recording: { } recording, Run.Faults: [] })
+            {
+                terminal.Out.WriteLine($"  Recording: {TestText.Line(recording)}");
+            }
+
+            if (finding.Page is { } page)
+            {
+                terminal.Out.WriteLine($"  Page: {TestText.Line(page)}");
+            }
+        }
+
+        WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
+        WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
+        WriteSummary(report, ranks, terminal);
+    }
+
+    /// <summary>Prints the failure of a single run, with its whole message.</summary>
+    public static void WriteRun(TestFinding finding, Terminal terminal) =>
+        WriteFinding(finding, $"with seed {finding.Run.Seed}", int.MaxValue, terminal);
+
+    private static void WriteSummary(SuiteReport report, ILookup<FindingRank, TestFinding> ranks, Terminal terminal)
+    {
+        (long Count, string Text)[] extras =
+        [
+            (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
+            (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
+            (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
+            (report.Tests.Count(static test => test.Quiet == TestVerdict.Excused), "ended by a scripted fault"),
+            (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
+        ];
+        string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
+        string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
+        terminal.Out.WriteLine();
+        WriteFaults(report.Tests, terminal.Out);
+        terminal.Out.WriteLine(
+            $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
+            + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
+            + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
+    }
+
+    private static void WriteFaults(IReadOnlyList<TestTotals> tests, TextWriter output)
+    {
+        FaultTotals[] listed = [.. tests.Select(static test => test.Faults).Where(static faults => faults.Runs > 0)];
+        if (listed.Length == 0)
+        {
+            return;
+        }
+
+        int tried = listed.Sum(static faults => faults.Tried), aimed = listed.Sum(static faults => faults.Aimed);
+        int drawn = listed.Sum(static faults => faults.Runs) - listed.Length - tried;
+        output.WriteLine($"Faults in {listed.Count(static faults => faults.Aimed > 0)} of {Quantity.Count(tests.Count, "test")}: "
+            + $"{tried} of {aimed} lost requests and answers were tried, and random faults in {Quantity.Count(drawn, "run")}.");
+    }
+
+    private static void WriteFinding(TestFinding finding, string frequency, int linesMax, Terminal terminal)
+    {
+        (string label, Color color) = finding.Rank switch
+        {
+            FindingRank.Warning => ("warning", Color.Yellow),
+            FindingRank.NotSimulated => ("note", Color.Yellow),
+            _ => ("error", Color.Red),
+        };
+        terminal.Out.WriteLine();
+        terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
+        terminal.Out.WriteLine($": {TestText.Line(NameOf(finding))} {VerbOf(finding.Result.Verdict)} {frequency}");
+        foreach (string line in FindingText.Lines(finding, linesMax))
+        {
+            terminal.Out.WriteLine($"  {line}");
+        }
+    }
+
+    /// <summary>One object that is never disposed can outlive every test of a class.</summary>
+    private static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
+        .GroupBy(
+            static one => (one.Item.Assembly, one.Item.Result.Signature, one.Item.Result.Verdict == TestVerdict.Leak ? -1 : one.Index),
+            static one => one.Item)
+        .Select(static same => same.First() with { OtherTests = [.. same.First().OtherTests, .. same.Skip(1).Select(NameOf)] });
+
+    /// <summary>Keeps the first frames of each stack, so that a message with several stacks shows all of them.</summary>
+    private static TestRunResult Shortened(TestRunResult result)
+    {
+        string[] lines = result.Message.Split('\n');
+        bool IsFrame(int index) => index >= 0 && lines[index].TrimStart().StartsWith("at ", StringComparison.Ordinal);
+        IEnumerable<string> kept = lines.Where((_, index) => !Enumerable.Range(index - FramesMax, FramesMax + 1).All(IsFrame));
+        return result with { Message = string.Join('\n', kept) };
+    }
+
+    /// <summary>Tests with the same reason are listed together, since one missing service can affect hundreds.</summary>
+    private static void WriteApart(string heading, IEnumerable<TestFinding> findings, TextWriter output)
+    {
+        IGrouping<string, TestFinding>[] reasons =
+            [.. findings.GroupBy(static finding => TestText.Lines(finding.Result.Message, 1).FirstOrDefault("No reason is known."))];
+        if (reasons.Length > 0)
+        {
+            output.WriteLine();
+            output.WriteLine(heading);
+        }
+
+        foreach (IGrouping<string, TestFinding> reason in reasons)
+        {
+            output.WriteLine($"  {TestText.Line(FindingText.List([.. reason.Select(NameOf)]))}");
+            output.WriteLine($"    {reason.Key}");
+        }
+    }
+
+    private static string NameOf(TestFinding finding) => finding.Result.Test ?? finding.Run.Tests[^1].Name;
+
+    private static string VerbOf(TestVerdict verdict) => verdict switch
+    {
+        TestVerdict.Hung => "hangs",
+        TestVerdict.CollectionRace => "uses a collection without synchronization",
+        TestVerdict.UnobservedException => "ignores a failed task",
+        TestVerdict.Leak => "leaks a resource",
+        TestVerdict.NotSimulated => "cannot be simulated",
+        TestVerdict.NotRepeatable => "runs differently",
+        _ => "fails",
+    };
+}

@@ -1,0 +1,287 @@
+// Defects are planted in a plain copy of the checkout's files, not in a git worktree. This includes uncommitted changes, and leaves the
+// checkout and its repository untouched even if this process is killed.
+
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Tools.Mutants.Compilation;
+using static SimGraph.Soak.Processes.ChildCommand;
+
+namespace SimGraph.Soak.Tools.Mutants;
+
+/// <summary>A copy of a checkout, with the program built from it.</summary>
+internal sealed class Workspace : IDisposable
+{
+    private const int DeleteAttempts = 20;
+    private const string RewriteTargets = "CoyoteRewrite.targets";
+    private static readonly TimeSpan DeleteInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
+
+    private static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
+
+    /// <summary>
+    /// A defect is usually found in one of the first runs. Quick JIT with early optimization halves the time of those runs.
+    /// </summary>
+    private static readonly Dictionary<string, string?> ShortRuns = new()
+    {
+        ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TC_CallCountingDelayMs"] = "10", ["DOTNET_TieredPGO"] = "0",
+    };
+
+    private readonly bool _isKept;
+    private readonly TextWriter _error;
+    private readonly Dictionary<string, string?> _environment;
+
+    private Workspace(string folder, bool isKept, TextWriter error)
+    {
+        Folder = folder;
+        _isKept = isKept;
+        _error = error;
+        string recorder = Path.Combine(Directory.CreateDirectory(CompilerCalls).FullName, "record.targets");
+        File.WriteAllText(recorder, CompilerCall.Recorder(CompilerCalls));
+        _environment = new Dictionary<string, string?>
+        {
+            // Git must treat the copy as a plain folder, even inside another working tree or when called from a hook.
+            ["GIT_CEILING_DIRECTORIES"] = folder,
+            ["GIT_DIR"] = null,
+            ["GIT_WORK_TREE"] = null,
+            ["GIT_INDEX_FILE"] = null,
+
+            // A CI build needs a repository root, which the copy lacks.
+            ["CI"] = null,
+
+            // No build process may outlive the build.
+            ["MSBUILDDISABLENODEREUSE"] = "1",
+            ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
+
+            // A warm compiler is several times faster. Each copy has its own compiler server, which stops with it.
+            ["SharedCompilationId"] = CompilerServer,
+            ["ProvideCommandLineArgs"] = "true",
+
+            // Many defects make a test hang, and the tests that are tried against them need seconds.
+            ["TEST_LIMIT_MINUTES"] = "2",
+            ["CustomAfterMicrosoftCommonTargets"] = recorder,
+        };
+    }
+
+    public string Folder { get; }
+
+    /// <summary>The root of the copy.</summary>
+    public string Tree => Path.Combine(Folder, "tree");
+
+    /// <summary>The compiler makes a file of this name in the temporary folder, where the workspace usually is, too.</summary>
+    private string CompilerServer => $"{Path.GetFileName(Folder)}-compiler";
+
+    /// <summary>The program built from the unchanged system.</summary>
+    public string Unchanged => Path.Combine(Folder, "unchanged");
+
+    /// <summary>The most recently built program.</summary>
+    public string Built => Path.Combine(Tree, "soak", BuildOutput);
+
+    /// <summary>The folder with the recorded compiler invocations of this copy's builds.</summary>
+    public string CompilerCalls => Path.Combine(Folder, "calls");
+
+    public static Workspace Create(string? keepFolder, TextWriter error)
+    {
+        try
+        {
+            if (keepFolder is null)
+            {
+                return new Workspace(Directory.CreateTempSubdirectory("simgraph-mutants-").FullName, isKept: false, error);
+            }
+
+            if (File.Exists(keepFolder) || (Directory.Exists(keepFolder) && Directory.EnumerateFileSystemEntries(keepFolder).Any()))
+            {
+                throw new UsageException($"--keep: {keepFolder} exists and is not an empty folder");
+            }
+
+            return new Workspace(Directory.CreateDirectory(keepFolder).FullName, isKept: true, error);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new UsageException($"the copy of the checkout cannot be made: {exception.Message}");
+        }
+    }
+
+    public async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
+    {
+        IReadOnlyList<string> files = await checkout.FilesAsync(cancellation);
+        try
+        {
+            foreach (string file in files)
+            {
+                cancellation.ThrowIfCancellationRequested();
+                string from = Path.Combine(checkout.Root, file);
+                string to = Path.Combine(Tree, file);
+
+                // Git still lists a file that was deleted and not committed, and a repository within this one as a folder.
+                if (File.Exists(from))
+                {
+                    Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+                    File.Copy(from, to);
+                }
+            }
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new UsageException($"{checkout.Root} cannot be copied to {Folder}: {exception.Message}");
+        }
+    }
+
+    /// <exception cref="UsageException">The SDK is missing or has the wrong version.</exception>
+    public async Task CheckSdkAsync(CancellationToken cancellation)
+    {
+        ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitTimeout), cancellation);
+        if (!version.Succeeded)
+        {
+            throw new UsageException($"the .NET SDK that global.json asks for is missing: {version.Explanation}");
+        }
+    }
+
+    public Task<ChildResult> BuildAsync(int jobs, CancellationToken cancellation) => BuildAsync("soak", jobs, cancellation);
+
+    /// <summary>Builds without analyzers and allows warnings, because a planted defect need not be clean code.</summary>
+    public async Task<ChildResult> BuildAsync(string project, int jobs, CancellationToken cancellation)
+    {
+        string[] arguments =
+        [
+            "build", project, "-c", "Release", "-v", "q", "-nologo", "-nodeReuse:false",
+            string.Create(CultureInfo.InvariantCulture, $"-maxCpuCount:{jobs}"),
+            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false", "-p:Precompile=false",
+        ];
+        return await RunInTreeAsync(Dotnet, arguments, BuildTimeout, cancellation);
+    }
+
+    public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
+        new ChildCommand(
+            Dotnet,
+            ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"],
+            call.ProjectFolder,
+            BuildTimeout) { Environment = _environment },
+        cancellation);
+
+    /// <summary>Saves the current build as the program of the unchanged system.</summary>
+    public void KeepUnchanged() => CopyFolder(Built, Unchanged);
+
+    public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
+        ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitTimeout) { Environment = _environment }, cancellation);
+
+    public Task<ChildResult> RunProgramAsync(
+        string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) => ChildProcess.RunAsync(
+        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, timeout)
+        {
+            Environment = new Dictionary<string, string?>(ShortRuns) { [ChildTool.VerdictOnlyName] = "1" },
+        },
+        cancellation);
+
+    /// <summary>The project of a test class, found by the name of its source file; null if there is no such file.</summary>
+    public string? FindTestProject(string testClass)
+    {
+        string? source = TestProgram.FilesIn(Tree, $"{testClass}.cs").FirstOrDefault();
+        for (string? folder = Path.GetDirectoryName(source); folder is not null && folder != Tree; folder = Path.GetDirectoryName(folder))
+        {
+            if (Directory.EnumerateFiles(folder, "*.csproj").FirstOrDefault() is { } project)
+            {
+                return project;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Rewrites the assemblies in a folder for Coyote, as the build of a test project does. Most projects need no rewriting, and assemblies
+    /// that are already rewritten stay unchanged.
+    /// </summary>
+    public Task<ChildResult> RewriteAsync(string project, string folder, CancellationToken cancellation) =>
+        File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
+            ? RunInTreeAsync(
+                Dotnet, ["msbuild", project, "-nologo", "-t:CoyoteRewrite", "-p:Configuration=Release", $"-p:OutDir={folder}/"],
+                BuildTimeout, cancellation)
+            : Task.FromResult(new ChildResult(0, TimedOut: false, [], []));
+
+    /// <summary>Runs one test of a project, given as its class and its name.</summary>
+    public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan timeout, CancellationToken cancellation) =>
+        RunTestsAsync(project, folder, ["-method", $"*.{test}"], timeout, cancellation);
+
+    public Task<ChildResult> RunTestsAsync(
+        string project, string folder, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation)
+    {
+        string program = Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(project)}.dll");
+        return ChildProcess.RunAsync(
+            new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, timeout) { Environment = _environment },
+            cancellation);
+    }
+
+    public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(project)!, BuildOutput);
+
+    public string PathInTree(string path) => Path.Combine(Tree, path);
+
+    public string PatchOf(PlantedDefect defect) => Path.Combine(Checkout.PlantedFolderIn(Tree), defect.Patch + PlantedIndex.PatchEnding);
+
+    /// <summary>Creates a folder for a defect's trial. It is inside the copy, so that tests find the files of the checkout.</summary>
+    public string NewTrialFolder(PlantedDefect defect) =>
+        Directory.CreateDirectory(Path.Combine(Tree, "obj", "trials", defect.Patch)).FullName;
+
+    /// <summary>Deletes a trial folder, unless the copy is kept.</summary>
+    public void EndTrial(string folder)
+    {
+        if (!_isKept)
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+    }
+
+    /// <summary>Removes the copy, unless it is to be kept.</summary>
+    public void Dispose()
+    {
+        StopCompiler();
+        for (int attempt = 1; !_isKept && Directory.Exists(Folder); attempt++)
+        {
+            try
+            {
+                Directory.Delete(Folder, recursive: true);
+            }
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            {
+                // A killed process may still be exiting, and still be using its files.
+                if (attempt == DeleteAttempts)
+                {
+                    _error.WriteLine($"simgraph: the copy {Folder} could not be removed: {exception.Message}");
+                    return;
+                }
+
+                Thread.Sleep(DeleteInterval);
+            }
+        }
+    }
+
+    /// <summary>Copies a folder recursively, overwriting existing files.</summary>
+    public static void CopyFolder(string source, string target)
+    {
+        foreach (string from in Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories))
+        {
+            string to = Path.Combine(target, Path.GetRelativePath(source, from));
+            Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+            File.Copy(from, to, overwrite: true);
+        }
+    }
+
+    /// <summary>Runs a command in an environment that treats the copy as a separate checkout.</summary>
+    public Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation) =>
+        ChildProcess.RunAsync(command with { Environment = _environment }, cancellation);
+
+    private void StopCompiler()
+    {
+        if (CompilerCall.FindCompiler(CompilerCalls) is { } compiler)
+        {
+            string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
+            using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);
+            stop.WaitForExit(GitTimeout);
+        }
+    }
+
+    private Task<ChildResult> RunInTreeAsync(
+        string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) =>
+        RunAsync(new ChildCommand(program, arguments, Tree, timeout), cancellation);
+}
