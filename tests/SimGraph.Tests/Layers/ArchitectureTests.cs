@@ -1,0 +1,157 @@
+using System.Reflection;
+using Xunit;
+
+namespace SimGraph.Tests.Layers;
+
+/// <summary>Checks the dependency rules of docs/architecture.md.</summary>
+public sealed class ArchitectureTests
+{
+    // The layer of the files in the root folder of Hosting.
+    private const string EntryPoints = "";
+
+    private static readonly (string Project, string[] MayUse)[] Dependencies =
+    [
+        ("SimGraph.Runtime", []),
+        ("SimGraph.ZeroMq", ["SimGraph.Runtime"]),
+        ("SimGraph.Storage", ["SimGraph.Runtime"]),
+        ("SimGraph.Cluster", ["SimGraph.Runtime", "SimGraph.Storage"]),
+        ("SimGraph.Replication", ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster"]),
+        ("SimGraph.Query", ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication"]),
+        ("SimGraph.Http",
+        ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication", "SimGraph.Query", "SimGraph.Transfer"]),
+        ("SimGraph.Transfer", ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication"]),
+        ("SimGraph.Simulation", ["SimGraph.Runtime"]),
+        ("SimGraph.Properties",
+        ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication", "SimGraph.Query", "SimGraph.Http",
+        "SimGraph.Simulation"]),
+        ("SimGraph.Hosting.Linux", ["SimGraph.Runtime", "SimGraph.Simulation"]),
+        ("SimGraph.Hosting.Native", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux"]),
+        ("SimGraph.Hosting", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native"]),
+    ];
+
+    private static readonly Dictionary<string, string[]> HostingLayers = new()
+    {
+        ["Model"] = ["Model"],
+        ["Patching"] = ["Model", "Patching"],
+        ["Guest"] = ["Model", "Patching", "Guest"],
+        ["Driver"] = ["Model", "Patching", "Driver"],
+        [EntryPoints] = ["Model", "Patching", "Driver", EntryPoints],
+    };
+
+    // Patched code and native callbacks pass no context, and a warm process keeps counters and caches between its runs.
+    private static readonly Dictionary<string, string[]> TypesWithStaticState = new()
+    {
+        ["SimGraph.Hosting"] =
+        [
+            "Caller", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls", "ThreadControl",
+            "VolumeContent",
+        ],
+    };
+
+    public static TheoryData<string> Projects => [.. Dependencies.Select(rule => rule.Project)];
+
+    [Theory]
+    [MemberData(nameof(Projects))]
+    public void Projects_reference_only_their_allowed_dependencies(string project)
+    {
+        string[] mayUse = Dependencies.Single(rule => rule.Project == project).MayUse;
+
+        IEnumerable<string> used = Assembly.Load(project).GetReferencedAssemblies()
+            .Select(reference => reference.Name!)
+            .Where(name => name.StartsWith("SimGraph", StringComparison.Ordinal));
+
+        Assert.Empty(used.Except(mayUse));
+    }
+
+    [Theory]
+    [MemberData(nameof(Projects))]
+    [InlineData("simgraph")]
+    public void No_static_field_can_change(string project)
+    {
+        IEnumerable<string> mutable = Assembly.Load(project).GetTypes()
+            .SelectMany(
+                type => type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly))
+            .Where(field => !field.IsInitOnly && !field.IsLiteral && !field.Name.Contains('<', StringComparison.Ordinal))
+            .Where(field => field.DeclaringType!.FullName?.Contains('<', StringComparison.Ordinal) is false)
+            .Select(field => field.DeclaringType!.Name);
+
+        Assert.Equal(TypesWithStaticState.GetValueOrDefault(project, []), mutable.Distinct().Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public void The_layers_of_Hosting_use_only_the_layers_below_them()
+    {
+        TypeUse[] uses = TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting");
+        Assert.Equivalent(HostingLayers.Keys, uses.Select(static use => LayerOf(use.User)).Distinct(), strict: true);
+
+        IEnumerable<string> wrongUses = uses.Where(static use => !MayUse(use.User, LayerOf(use.Used))).Select(static use => $"{use}");
+
+        // The compiler copies constants, so only an import shows their use. The namespace Patching also has a public type of the model.
+        IEnumerable<string> wrongImports =
+            from type in SourceType.AllIn("simulation/Hosting")
+            from import in type.Imports
+            let layer = import.Split('.') is ["SimGraph", "Hosting", var name, ..] ? name : null
+            where layer is "Driver" or "Guest" && !MayUse(type, layer)
+            select $"{type.Name} imports {layer}";
+
+        // The public method HostedSystem.Load reads Compose files.
+        Assert.Equal(["HostedSystem uses SystemReader", "HostedSystem imports Driver"], wrongUses.Concat(wrongImports));
+    }
+
+    [Fact]
+    public void The_command_does_not_use_the_guest() => AssertNone(
+        from type in SourceType.AllIn("soak")
+        from import in type.Imports
+        where import.StartsWith("SimGraph.Hosting.Guest", StringComparison.Ordinal)
+        select $"{type.Name} imports {import}");
+
+    [Fact]
+    public void Only_the_list_of_presets_uses_the_code_of_a_server() => Assert.Equal(
+        ["Preset"],
+        TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting")
+            .Where(static use => use.Used.Folders is ["Model", "Servers", var server, ..] && !use.User.Folders.Contains(server))
+            .Select(static use => use.User.Name).Distinct().Order(StringComparer.Ordinal));
+
+    [Theory]
+    [InlineData("simulation/Core", "SimGraph.Simulation")]
+    [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Hosting", "SimGraph.Hosting")]
+    [InlineData("soak", "simgraph")]
+    public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
+    {
+        IEnumerable<(string, string)> exempt =
+            from line in File.ReadLines(RepositoryFiles.Find("tests", "SimGraph.Tests", "Layers", "cycles.txt"))
+            let words = line.Split([": ", " -> ", ", "], StringSplitOptions.None)
+            where words[0] == project
+            from used in words[2..]
+            select (words[1], used);
+        TypeUse[] uses = TypeUse.AllIn(project, assembly);
+        var graph = new FolderGraph(uses, [.. exempt]);
+
+        Assert.NotEmpty(uses);
+        AssertNone(graph.Cycles.Concat(graph.OutdatedExemptions));
+    }
+
+    [Theory]
+    [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Hosting", "SimGraph.Hosting")]
+    [InlineData("soak", "SimGraph.Soak")]
+    public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
+        from type in SourceType.AllIn(project)
+        let expected = string.Join('.', type.Folders.Prepend(root))
+        where type is { IsBesidePublicType: false, Namespace: not "" } && type.Namespace != expected
+        select $"{type.Name} belongs in {expected}");
+
+    private static string LayerOf(SourceType type) => type.Folders.FirstOrDefault(EntryPoints);
+
+    private static bool MayUse(SourceType type, string layer) => HostingLayers[LayerOf(type)].Contains(layer);
+
+    // Assert.Empty would cut the lines short.
+    private static void AssertNone(IEnumerable<string> problems)
+    {
+        string text = string.Join('\n', problems);
+        Assert.True(text.Length == 0, text);
+    }
+}
