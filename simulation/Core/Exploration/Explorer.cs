@@ -158,7 +158,7 @@ public sealed class Explorer
         }
 
         Count(digest);
-        _queue.Complete(run, digest with { Elapsed = _clock.Elapsed - run.BegunAt });
+        _queue.Complete(run, digest);
         Monitor.PulseAll(_gate);
         return true;
     }

@@ -20,9 +20,6 @@ internal sealed record RunDigest(RunCase Case)
     /// <summary>What the scenario threw, if that is the violation.</summary>
     public Exception? Exception { get; init; }
 
-    /// <summary>The real time of the run and its repetition.</summary>
-    public TimeSpan Elapsed { get; init; }
-
     /// <summary>Steps of the second run; -1 when there was none.</summary>
     public long RepeatedSteps { get; init; } = -1;
 

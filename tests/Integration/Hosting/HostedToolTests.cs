@@ -6,9 +6,6 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
-using SimGraph.Soak.Processes;
-using SimGraph.Tests.Simulation;
-using SimGraph.Tests.Soak.Nightly;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -16,11 +13,11 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Shrinks, replays and soaks a system whose server saves a repeated order twice.</summary>
 public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
+    private readonly HostedTool _tool = new(fixture);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose() => _tool.Dispose();
 
     [Fact]
     public async Task A_failure_shrinks_in_warm_processes_to_a_case_that_a_test_can_replay()
@@ -53,7 +50,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         string output = await RunAsync(2, "soak", "--compose", ".", "--time", "1ms");
         Assert.Contains("New: hosted.forbidden-output (m) in host-compose", output, StringComparison.Ordinal);
         Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
-        string test = await File.ReadAllTextAsync(Path.Join(_folder.Path, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
+        string test = await File.ReadAllTextAsync(Path.Join(_tool.Folder, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
         Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
     }
 
@@ -71,30 +68,17 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     [InlineData("/bin/false", "simulation\thost\terror\tSafety hosted.exit-code (me, exit code 1)", 7)]
     public async Task Host_has_the_exit_codes_and_result_files_of_other_searches(string program, string accepted, int code)
     {
-        await File.WriteAllTextAsync(Path.Join(_folder.Path, "known"), $"# SimGraph baseline 1\n{accepted}", Cancellation);
+        await File.WriteAllTextAsync(Path.Join(_tool.Folder, "known"), $"# SimGraph baseline 1\n{accepted}", Cancellation);
         await RunAsync(
             code, "host", "--machine", $"me={program}", "--seeds", "1", "--shrink-time", "0", "--baseline", "known", "--junit", "junit");
-        Assert.Equal(code != 0, XElement.Load(Path.Join(_folder.Path, "junit")).Descendants("failure").Any());
+        Assert.Equal(code != 0, XElement.Load(Path.Join(_tool.Folder, "junit")).Descendants("failure").Any());
     }
 
-    private async Task<string> RunAsync(int exitCode, params string[] words)
-    {
-        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
-        Directory.CreateSymbolicLink(Path.Join(_folder.Path, "simgraph"), cache);
-        string[] arguments = ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. words, "--jobs", "1"];
-        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder.Path, RealTime.NoTimeout)
-        {
-            Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = _folder.Path },
-        };
-        ChildResult result = await ChildProcess.RunAsync(command, Cancellation);
-        string output = string.Join('\n', result.Out.Concat(result.Error));
-        Assert.True(result.ExitCode == exitCode, output);
-        return output;
-    }
+    private Task<string> RunAsync(int exitCode, params string[] words) => _tool.RunAsync(exitCode, [.. words, "--jobs", "1"]);
 
     private string WriteCompose(string settings)
     {
-        string file = Path.Join(_folder.Path, "compose.yaml");
+        string file = Path.Join(_tool.Folder, "compose.yaml");
         File.WriteAllText(file, $$"""
             services:
               db: { build: "{{BuiltPrograms.Hosted}}", command: [orders, /simgraph-orders] }
