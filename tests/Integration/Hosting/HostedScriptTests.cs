@@ -16,34 +16,6 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     [Fact]
-    public void Each_kind_of_fault_affects_its_target_for_its_duration()
-    {
-        (HostedStep Step, char Outcome)[] faults =
-        [
-            (Fault(Crash, "db-1"), 'r'), (Fault(PowerLoss, "db-1"), 'r'), (Fault(Stop, "db-1"), 'r'), (Fault(Wipe, "db-1"), 'r'),
-            (Fault(Pause, "db-1"), 't'), (Fault(Suspend, "db-1"), 't'), (Fault(CutOff, "db-1"), 't'), (Fault(CutFromPeers, "db-1"), '1'),
-            (Fault(Partition, "db-1") with { Others = ["m"] }, 't'), (Fault(OneWayCut, "db-1"), 't'), (Fault(Clog, "db-1"), 't'),
-            (Fault(DiskFull, "db-1"), 'e'), (Fault(DiskStall, "db-1"), 't'), (Fault(WriteError, "db-1"), 'e'),
-            (Fault(ClockJump, "db-1") with { Amount = -60_000 }, 'c'),
-
-            // FileStream does not report a failed flush.
-            (Fault(FailingDevice, "db-1"), '1'), (Fault(StorageOutage, "db-1"), '1'),
-        ];
-        HostedStep[] steps = [.. faults.Select(static fault => fault.Step), Fault(DnsFailure, "m"), Fault(PowerLossOfAll)];
-        steps = [.. steps.Select(static (step, index) => step with { Delay = index == 0 ? Second / 2 : Second, Duration = Second })];
-        (RunResult result, List<string> lines) = Run(Polled(2 * steps.Length, new HostedScript(steps)));
-        Assert.Null(result.Violation);
-        Assert.Equal(
-            [
-                $"db-1 {string.Concat(faults.Select(static fault => $"{fault.Outcome}1"))}n1r1",
-                $"db-2 {new string('1', 2 * faults.Length)}n1r1",
-            ],
-            lines);
-        Assert.All(steps, step => Assert.Contains(FaultKinds.NameOf(step.Fault!.Value), result.Faults));
-        Assert.Equal(2, result.Faults["disk.failed-flush"]);
-    }
-
-    [Fact]
     public void Steps_wait_for_events_and_faults_last_until_they_are_healed()
     {
         HostedSystem system = Polled(

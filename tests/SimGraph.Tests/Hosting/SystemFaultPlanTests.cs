@@ -4,6 +4,7 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 using Xunit;
@@ -85,6 +86,8 @@ public sealed class SystemFaultPlanTests
             (crash with { After = new("request", "shop") { To = "bank" } }, "there is no service or replica 'bank'"),
             (crash with { After = new("flush", "shop") { To = "cache" } }, "the event 'flush' has no receiver"),
             (crash with { After = new("flush", "shop") { Number = 0 } }, "events are counted from 1"),
+            (crash with { After = new("flush", "shop") { Containing = "a" } }, "only a request, an answer and a message"),
+            (crash with { After = new("answer", "shop") { Containing = "" } }, "the text that a request contains"),
             (crash with { Fault = null }, "it does not name the kind"),
             (crash with { Fault = Clone }, "the fault clone is not supported"),
             (crash with { Fault = ClockJump }, "a clock jump needs an amount"),
@@ -99,6 +102,21 @@ public sealed class SystemFaultPlanTests
             $"step 2 of the script: {invalid.Problem}",
             Assert.ThrowsAny<FormatException>(() => SystemPlan.Of(Shop with { Scripts = [new(crash, invalid.Step)] }, new())).Message,
             StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(""", "System": null, "Faults": null""", 1)]
+    [InlineData(""", "System": null, "Faults": []""", 0)]
+    public void An_older_plan_of_machines_becomes_a_system_with_the_faults_that_it_implies(string rest, int recurring)
+    {
+        HostedPlan plan =
+            Read(PlanText.Write(Read($$"""{"Machines": ["db=A=1 db.dll 'x y'", "m=m.dll"], "Unreliable": ["db"]{{rest}}}""")));
+        Assert.Equal(["db=A=1 db.dll 'x y'", "m=m.dll"], plan.Machines);
+        Assert.Equal(("m", SystemRules.OfMachines), (plan.System.Workload, plan.System.Rules));
+        Assert.Equal(Enumerable.Repeat(HostedFault.Recurring("db"), recurring), plan.Faults);
+
+        static HostedPlan Read(string text) => (HostedPlan)PlanText.Read(text, typeof(HostedPlan));
     }
 
     private static HostedPlan[] Plans(HostedSystem system, string profile = Profiles.Swarm)
