@@ -31,6 +31,12 @@ internal sealed class DiskStalls
     /// <summary>Ends the stalls, and completes the calls at once, in their order.</summary>
     public void End(IReadOnlyList<DiskOperation> calls, Scheduler scheduler)
     {
+        // After a stall has expired, a call is in flight only because of its own latency.
+        if (Math.Max(_untilTicks, _folderUntilTicks) <= scheduler.NowTicks)
+        {
+            return;
+        }
+
         Clear();
         for (int i = 0; i < calls.Count; i++)
         {

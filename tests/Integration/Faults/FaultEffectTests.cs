@@ -89,7 +89,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         StopOnHungDisk => "once a:slow-stop, once a:start",
         StopWhileStarting => "lasting m:refused, once a:stop, twice a:start",
         Wipe => "missing a:alive, once a:start, once a:empty",
-        StartTwice => "lasting a-copy1:alive, never a-copy1:empty, once a:start",
+        StartTwice => "once a-copy1:locked, once a:start",
         Upgrade => "once a:stop, once a:upgraded",
         Pause => "lasting m:timeout, missing a:alive, never a:start, never a:late-timer",
         Suspend => "lasting m:timeout, missing a:alive, never a:start, once a:late-timer",

@@ -32,6 +32,19 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
     public async Task RunAsync(CancellationToken stop)
     {
         report("start");
+        try
+        {
+            await using IAsyncDisposable owned = await platform.Disk.LockAsync("lock", CancellationToken.None);
+            await ObserveAsync(stop);
+        }
+        catch (DiskException failure) when (failure.Error == DiskError.InUse)
+        {
+            report("locked");
+        }
+    }
+
+    private async Task ObserveAsync(CancellationToken stop)
+    {
         await using (var scope = new TaskScope(platform.Tasks, "witness"))
         {
             Repeat(scope, "ticker", TickAsync);
@@ -188,9 +201,12 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
     private async Task ExchangeHeartbeatsAsync(IConnection connection, CancellationToken token)
     {
         bool isOpen = true;
-        while (isOpen && await TryAsync("silence", "reset", Interval + Timeout, BeatAsync, token))
+        while (isOpen)
         {
-            await Clock.DelayAsync(Interval, token);
+            // A side that receives nothing still sends often enough for the other one.
+            long began = Clock.GetTimestamp();
+            isOpen = await TryAsync("silence", "reset", Interval + Timeout, BeatAsync, token) && isOpen;
+            await Clock.DelayAsync(Clock.GetElapsedTime(began) > Interval + (Timeout / 2) ? TimeSpan.Zero : Interval, token);
         }
 
         async Task BeatAsync(CancellationToken limited)
