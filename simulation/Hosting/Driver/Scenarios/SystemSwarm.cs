@@ -200,7 +200,8 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         if (_system.FaultTime is not { } time)
         {
             int first = _table.FirstOctaveEvents << (band * _table.OctavesPerBand);
-            return fault with { Skip = _draws.Spread("fault.skip", first, (first << _table.OctavesPerBand) - 1) - _table.FirstOctaveEvents };
+            int number = _draws.Spread("fault.skip", first, (first << _table.OctavesPerBand) - 1);
+            return fault with { Skip = number - _table.FirstOctaveEvents };
         }
 
         // An event may never occur, so only the faults that depend on their exact moment wait for one.

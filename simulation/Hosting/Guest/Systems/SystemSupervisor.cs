@@ -189,6 +189,12 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         // Upgrades and the jobs of scripts may need a healthy system to finish.
         await faults;
         _faults.ReportSkippedSteps(_output);
+        if (Machines.Phase == RunPhase.Stop)
+        {
+            await ended;
+            return;
+        }
+
         await Task.WhenAll(Machines.All.Except(workload)
             .Select(machine => Machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None)));
         await Task.WhenAll(workload.Select(machine => Machines.StopAsync(machine)));
