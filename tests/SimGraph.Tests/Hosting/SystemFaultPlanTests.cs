@@ -1,6 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -64,7 +64,7 @@ internal static class ComposeKeys
         ["/x-simgraph/replace/*"] = "build image command entrypoint environment",
         ["/x-simgraph/upgrade"] = "*",
         ["/x-simgraph/script"] = $"phase steps {Step}",
-        ["/x-simgraph/script/after"] = "request answer message from to event on number",
+        ["/x-simgraph/script/after"] = "request answer message from to containing event on number",
         ["/x-simgraph/script/steps"] = Step,
     };
 
