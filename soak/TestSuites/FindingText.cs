@@ -31,7 +31,8 @@ internal static class FindingText
             yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";
         }
 
-        foreach (HostedFault fault in (finding.Smallest ?? finding.Run).Faults)
+        // The story of a shrunk run shows its only fault.
+        foreach (HostedFault fault in finding.Smallest is { Faults: [_] } ? [] : (finding.Smallest ?? finding.Run).Faults)
         {
             yield return $"the run has the fault {fault}";
         }

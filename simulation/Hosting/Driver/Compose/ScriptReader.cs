@@ -6,7 +6,8 @@ namespace SimGraph.Hosting.Driver.Compose;
 /// <summary>Reads the key <c>script</c> of <c>x-simgraph</c>.</summary>
 /// <param name="selection">Checks the names of services.</param>
 /// <param name="programOf">Returns the program that a value of <c>program</c> gives a service.</param>
-internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode, ComposeNode, HostedProgram> programOf)
+/// <param name="tests">The name of the machine that runs existing tests, which no file defines; null if there is none.</param>
+internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode, ComposeNode, HostedProgram> programOf, string? tests)
 {
     private const string DropAnswer = "drop-answer";
 
@@ -111,7 +112,11 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
 
     private string Machine(ComposeNode name)
     {
-        selection.UseMachine(name);
+        if (name.AsText() != tests)
+        {
+            selection.UseMachine(name);
+        }
+
         return name.AsText();
     }
 }

@@ -66,7 +66,7 @@ internal sealed class SystemReader
             _selection.Find(entry.IsNull ? throw entry.Expected("a build context, a project or a program") : entry.Key, entry);
         }
 
-        var steps = new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program));
+        var steps = new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program), _tests?.Name);
         HostedScript[] scripts = _settings["script"] is { } script ? steps.Read(script) : [];
         HostedService[] services = ReadServices(unreliable, hasWorkload: workload is not null);
         var system = new HostedSystem(services, workload ?? throw _settings.Error(

@@ -65,12 +65,16 @@ internal static class TestResults
     };
 
     // The process has died or was stuck in one step, or a service has failed before the tests began.
-    private static TestRunResult OfLostSession(RunResult world, TestRun run) => new()
+    private static TestRunResult OfLostSession(RunResult world, TestRun run)
     {
-        Verdict = TestFailureText.VerdictOf(world.Violation!),
-        Test = world.Workload as string ?? (run.Tests is [var first, ..] ? first.Name : null),
-        Signature = world.Violation!.Name,
-        Message = ViolationText.Of(world.Violation),
-        Step = world.Violation.Step,
-    };
+        Violation violation = world.Violation ?? new Violation(ViolationClass.Harness, "not-run", "A script has ended the test's machine.");
+        return new TestRunResult
+        {
+            Verdict = TestFailureText.VerdictOf(violation),
+            Test = world.Workload as string ?? (run.Tests is [var first, ..] ? first.Name : null),
+            Signature = violation.Name,
+            Message = ViolationText.Of(violation),
+            Step = violation.Step,
+        };
+    }
 }

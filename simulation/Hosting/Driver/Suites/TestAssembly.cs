@@ -25,6 +25,10 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         HostedService tests = TestPlan.ServiceOf(Path);
         HostedPlan plan = TestPlan.Of(
             compose.Count == 0 ? new([tests], tests.Name) : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests));
+        foreach (string note in plan.System.Notes)
+        {
+            Console.Error.WriteLine(note);
+        }
 
         // A new process costs as much as hundreds of runs of a test, so the campaign confirms only its findings in one.
         _scenario = new HostedScenario(plan) { Runtime = runtime, Print = static _ => { }, Warm = WarmPool.Unchecked() };

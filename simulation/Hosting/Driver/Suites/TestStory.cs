@@ -111,7 +111,7 @@ internal sealed class TestStory
         { Kind: ThreadEventKind.Begin } => _finding.Result.Rows <= 2 ? Weight.Essential : Weight.Related,
 
         // Under faults, the messages explain the failure.
-        _ when (_finding.Smallest ?? _finding.Run).Faults.Count > 0 => Weight.None,
+        _ when _finding.Result is { HasFaults: true, Interruptions: [] } => Weight.None,
         { Kind: ThreadEventKind.End or ThreadEventKind.Resume or ThreadEventKind.Call } => Weight.Related,
         { Kind: ThreadEventKind.Start } one => _interrupted.Contains(one.Target) ? Weight.Related : Weight.Context,
         { } one => _contested.Contains(one.Target) || IsSharedField(one.Target!) ? Weight.Related : Weight.Context,

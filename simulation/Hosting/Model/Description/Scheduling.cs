@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -56,6 +57,7 @@ public sealed record Scheduling
     internal static IReadOnlyList<string> Strategies { get; } = [.. StrategyCatalog.Names.Except([StrategyCatalog.DepthFirst])];
 
     /// <summary>See <see cref="Guest.Threads.PoolSize.IsLowOnMemory"/>. Only runs of tests have it.</summary>
+    [JsonInclude]
     internal bool IsLowOnMemory { get; init; }
 
     /// <summary>Takes the strategy that the user has chosen. Of the portfolio, each seed draws one.</summary>

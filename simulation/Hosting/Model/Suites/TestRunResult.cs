@@ -32,6 +32,9 @@ internal sealed record TestRunResult
     /// <summary>The tests that a listing run has found.</summary>
     public IReadOnlyList<TestMethod> Found { get; init; } = [];
 
+    /// <summary>Whether a fault of the plan or of a script has occurred.</summary>
+    public bool HasFaults { get; init; }
+
     public TestUsage Usage { get; init; }
 
     /// <summary>A hash of the order in which the threads ran. A campaign uses it to see whether seeds still differ.</summary>

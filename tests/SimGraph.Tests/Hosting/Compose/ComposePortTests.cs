@@ -38,7 +38,7 @@ public sealed class ComposePortTests
             services:
               api: { build: "{{program}}", ports: [{{ports}}] }
               load: { image: unknown }
-            x-simgraph: { workload: load }
+            x-simgraph: { workload: load, script: [{ after: { request: 1, from: test, to: api }, fault: drop-answer }] }
             """);
         return SystemReader.Read([folder.Path], static _ => null, TestPlan.ServiceOf(program));
     }

@@ -183,6 +183,14 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
+    public void A_test_that_always_fails_under_a_scripted_fault_is_an_error()
+    {
+        var suite = new ScriptedSuite([A], static _ => Failed(A) with { HasFaults = true });
+
+        Assert.Equal(FindingRank.Error, Assert.Single(suite.Explore(Seeds).Findings).Rank);
+    }
+
+    [Fact]
     public void A_limit_of_CPU_time_ends_a_campaign_but_not_its_first_pass()
     {
         var suite = new ScriptedSuite([A, B, C], static _ => Passed);

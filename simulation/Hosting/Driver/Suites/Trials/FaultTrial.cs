@@ -1,5 +1,7 @@
+using SimGraph.Hosting.Driver.Sweeps;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 
@@ -13,7 +15,7 @@ internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteO
 {
     private const double SweepPromise = 64;
 
-    private readonly HostedFault[] _aimed = [];
+    private HostedFault[] _aimed = [];
 
     public TestMethod Test => test;
 
@@ -42,6 +44,16 @@ internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteO
             return;
         }
 
-        RunsMax += Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
+        // Shared fixtures make their calls before the test begins and after it has ended.
+        long[] marks = [.. result.Timeline.Where(static one => one.Kind is ThreadEventKind.Begin or ThreadEventKind.End)
+            .Select(static one => one.Step)];
+        ServiceCall[] calls =
+        [
+            .. ServiceCalls.In(result.Events, assembly.Plan, Preset.Protocols)
+                .Where(call => call.Step >= marks.FirstOrDefault() && call.Step <= marks.LastOrDefault())
+                .DistinctBy(static call => call.Shape),
+        ];
+        _aimed = [.. calls.Select(static call => call.LostAnswer).OfType<HostedFault>(), .. calls.Select(static call => call.LostRequest)];
+        RunsMax += calls.Length == 0 ? 0 : _aimed.Length + Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
     }
 }

@@ -43,6 +43,9 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
         base.Count(run, result);
         Quiet ??= result;
         _hasFailed |= result is { IsFailure: true, Verdict: not TestVerdict.Leak };
+
+        // Every seed has the faults of a script, so a failure under them is a finding even if no seed passes.
+        AlwaysFails &= !result.HasFaults;
         AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated);
         bool isNew = _behaviors.Count < BehaviorsMax ? _behaviors.Add(result.Behavior) : !_behaviors.Contains(result.Behavior);
         _novelty += ((isNew ? 1 : 0) - _novelty) / Math.Min(Runs, 16);

@@ -155,6 +155,7 @@ internal sealed class TestObserver
 
         return (_hasFaults() ? _errors.Judge(result) : Outside.Judge(result)) with
         {
+            HasFaults = _hasFaults(),
             Usage = result.Usage | _usage,
             ReadFields = _fields.Read(),
             WrittenFields = _fields.Written(),

@@ -1,0 +1,66 @@
+using System.Globalization;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
+using SimGraph.Soak.Processes;
+using SimGraph.Tests.Simulation;
+using SimGraph.Tests.Soak.Nightly;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Runs the commands of a user on tests/Programs/DatabaseTests.</summary>
+public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_retry_after_a_lost_answer_to_COMMIT_is_found_recorded_shrunk_and_replayed()
+    {
+        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
+        Directory.CreateSymbolicLink(Path.Join(_folder.Path, "simgraph"), cache);
+        string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
+        string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
+
+        // The repaired test has the same faults, and both tests fail with the injected error when they read the balance.
+        string report = await RunAsync(2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1");
+        Assert.Matches(@"(?s)error: \S+\.Deposits fails .*Actual: +60.*happened.*COMMIT.*FAULT.*INSERT INTO deposits.* repro ", report);
+        Assert.Matches(@"Faults in 2 of 2 tests: (\d\d) of \1 lost .*\n.*: 1 error, 0 warnings\.", report);
+
+        // The campaign has shrunk its finding, so the command gets a further fault to remove.
+        string path = Assert.Single(Directory.GetFiles(Path.Join(_folder.Path, "artifacts"), "*.simgraph"));
+        RunArtifact found = RunArtifact.Load(path);
+        HostedFault lost = Assert.Single(PlanOf(found).Faults);
+        Assert.Equal((MachineFaultKind.LoseInFlight, "answer", "COMMIT"), (lost.Kind, lost.Event, lost.Containing));
+        HostedFault needless = new(MachineFaultKind.Pause, "db", TimeSpan.FromMilliseconds(50));
+        (found with { Plan = PlanText.Write(PlanOf(found) with { Faults = [needless, lost] }) }).SaveAs(path);
+        await RunAsync(0, "shrink", path, "--jobs", "1", "--time", "1h");
+        string shrunk = Assert.Single(Directory.GetFiles(Path.GetDirectoryName(path)!, "*-shrunk.simgraph"));
+        Assert.Equal([lost], PlanOf(RunArtifact.Load(shrunk)).Faults);
+
+        string replay = await RunAsync(2, "repro", shrunk);
+        Assert.Contains("every step is as recorded", replay, StringComparison.Ordinal);
+        Assert.Contains(found.Hash.ToString("x16", CultureInfo.InvariantCulture), replay, StringComparison.Ordinal);
+    }
+
+    private static HostedPlan PlanOf(RunArtifact recording) => (HostedPlan)PlanText.Read(recording.Plan!, typeof(HostedPlan));
+
+    private async Task<string> RunAsync(int exitCode, params string[] arguments)
+    {
+        string tool = Path.Join(AppContext.BaseDirectory, "simgraph.dll");
+        var command = new ChildCommand(ChildCommand.Dotnet, ["exec", tool, .. arguments], _folder.Path, RealTime.NoTimeout)
+        {
+            Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = _folder.Path },
+        };
+        ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
+        string output = string.Join('\n', result.Out.Concat(result.Error));
+        Assert.True(result.ExitCode == exitCode, output);
+        return output;
+    }
+}

@@ -1,0 +1,27 @@
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration.Shrinking;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class TestPlanTests
+{
+    [Fact]
+    public void A_recorded_plan_has_every_field_that_the_process_of_its_run_receives()
+    {
+        HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll") with { Ports = [new(80, 81)] }], TestPlan.MachineName));
+        for (ulong seed = 0; seed < 100; seed++)
+        {
+            var run = new TestRun([ScriptedSuite.Test("Cart.Adds")], seed)
+            {
+                Quiet = TestChoice.Randomness | TestChoice.HashOrder,
+                Interruptions = seed % 2 == 0 ? null : [new(long.MinValue, TimeSpan.FromTicks(7))],
+            };
+            object plan = TestPlan.CaseOf(listing, run).Plan;
+
+            Assert.Equal(RecordCodec.Encode(plan), RecordCodec.Encode(PlanText.Read(PlanText.Write(plan), typeof(HostedPlan))));
+        }
+    }
+}
