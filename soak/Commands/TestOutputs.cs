@@ -9,7 +9,7 @@ namespace SimGraph.Soak.Commands;
 internal sealed class TestOutputs
 {
     private readonly ResultArguments _results = new("run only its part of the test classes");
-    private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for the recordings, and the pages of the first errors.");
+    private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, and pages of the first errors.");
 
     public IEnumerable<Option> Options => [.. _results.Options, _artifacts];
 

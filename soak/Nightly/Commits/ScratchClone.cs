@@ -89,7 +89,8 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
 
         try
         {
-            return TestAssemblySchedule.RunInClone(failure, turn, options.Tests.Select(path => Path.Join(_folder, path)), cancellation).Violations;
+            return TestAssemblySchedule.RunInClone(failure, turn, options.Tests.Select(path => Path.Join(_folder, path)), cancellation)
+                .Violations;
         }
         catch (UsageException exception)
         {
