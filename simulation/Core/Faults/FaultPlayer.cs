@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
@@ -86,7 +87,7 @@ internal abstract class FaultPlayer(World world, TimeProvider clock)
         _active.AddRange(begun);
         if (fault.Kind == Stop)
         {
-            await Task.WhenAll(fault.Targets.Select(StopAsync));
+            await Join.AllAsync([.. fault.Targets.Select(StopAsync)]);
         }
 
         if (fault.Duration is not { } duration)

@@ -12,7 +12,9 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
     private const string Unlabelled = "an access without a source line";
 
     // Packages have many more points than the program. They are counted separately, so that they do not use up its switches.
-    private readonly SwitchRate _inProgram = new(machine, "hosted.switch", rates: 6) { IsEager = threads.Scheduling.SwitchPlaces is not null };
+    private readonly SwitchRate _inProgram =
+        new(machine, "hosted.switch", rates: 6) { IsEager = threads.Scheduling.SwitchPlaces is not null };
+
     private readonly SwitchRate _inPackages = new(machine, "hosted.package-switch", rates: 8);
     private readonly SortedSet<string>? _places = threads.Scheduling.SwitchPlaces is { } only ? new(only, StringComparer.Ordinal) : null;
 
