@@ -1,4 +1,4 @@
-using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
