@@ -10,6 +10,8 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Soak.Tools.Coyote;
 
+#pragma warning disable VSTHRD002 // The engine has its own thread, and no caller has a synchronization context.
+
 /// <summary>Runs whose choices Coyote's engine makes, for a campaign with one thread that ends at its first violation.</summary>
 internal sealed class CoyoteSource : ICaseSource, IDisposable
 {
