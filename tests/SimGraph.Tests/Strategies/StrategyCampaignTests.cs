@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Strategies;
 
 public sealed class StrategyCampaignTests
 {
-    private const int VersionOffset = 8;
+    private const int LayoutOffset = 12;
 
     public static TheoryData<string> Strategies => [.. StrategyCatalog.Names];
 
@@ -87,7 +87,7 @@ public sealed class StrategyCampaignTests
         string artifact = Assert.Single(Directory.GetFiles(Path.Combine(folder.Path, strategy), "*.simgraph"));
         Assert.True(File.Exists(Path.ChangeExtension(artifact, ".html")));
         Assert.Contains($"repro {artifact}", explored.Out, StringComparison.Ordinal);
-        Assert.Equal(strategy == StrategyCatalog.BasicPos ? 1 : 2, File.ReadAllBytes(artifact)[VersionOffset]);
+        Assert.Equal(strategy == StrategyCatalog.BasicPos ? 1 : 2, File.ReadAllBytes(artifact)[LayoutOffset]);
         CommandRun replayed = CommandRun.Of(InterleavingScenarios.Broken, "repro", artifact, "--twice", "--no-events");
         Assert.Equal(2, replayed.ExitCode);
         Assert.Contains("Came back: interleavings.lost-wake-up", replayed.Out, StringComparison.Ordinal);
