@@ -40,6 +40,11 @@ internal sealed class CallTable
 
     public ValueTask<long> AnswerAsync(SystemCall call)
     {
+        if (PathDescriptors.Refuses(call))
+        {
+            return new(-ErrorNumber.BadDescriptor);
+        }
+
         bool isKnown = call.Number >= 0 && call.Number < _general.Length;
         var handlers = isKnown ? _ofFiles[call.Number] : null;
         OpenFile? file = handlers is null ? null : call.Process.Descriptors.Get<OpenFile>((int)call.A);

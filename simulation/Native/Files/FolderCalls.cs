@@ -17,6 +17,7 @@ internal static class FolderCalls
         table.Add("getcwd", GetWorkingFolder);
         table.Add("getdents64", static call => NativeFiles.Of(call, call.A) switch
         {
+            { Place: var place } when RemovedFolders.Contains(place) => -ErrorNumber.NoSuchFile,
             { File: HostedFile { Inode: null } folder } => List(call, folder),
             { Error: var error } => -(error != 0 ? error : ErrorNumber.NotDirectory),
         });
@@ -38,6 +39,11 @@ internal static class FolderCalls
 
     private static long GetWorkingFolder(SystemCall call)
     {
+        if (RemovedFolders.Contains(call.Process.WorkingFolder))
+        {
+            return -ErrorNumber.NoSuchFile;
+        }
+
         byte[] bytes = Encoding.UTF8.GetBytes($"{call.Process.WorkingFolder}\0");
         if ((ulong)bytes.Length > (ulong)call.B)
         {

@@ -59,7 +59,7 @@ internal static class NameCalls
             : flags == 0 && MemoryFiles.Covers(name.Place) ? FileOperation.Ends(files.Memory.Unlink(name.Place))
             : flags == 0 ? call.Program.Files.Unlink(name.Place)
             : Path.GetFileName(path.TrimEnd('/')) == "." ? FileOperation.Ends(ErrorNumber.InvalidArgument)
-            : call.Program.Files.RemoveFolder(name.Place);
+            : RemoveFolder(call, name.Place);
     }
 
     private static FileOperation Rename(SystemCall call, Target source, Target target, int flags)
@@ -81,11 +81,33 @@ internal static class NameCalls
         return FileOperation.Ends(source.Place == target.Place ? 0 : memory.Unlink(source.Place));
     }
 
-    // Open files and working folders are known by their paths, which must follow the folder.
+    private static FileOperation RemoveFolder(SystemCall call, string place) => FileOperation.Waits(async () =>
+    {
+        long result = await call.RunAsync(call.Program.Files.RemoveFolder(place));
+        if (result == 0)
+        {
+            MovePaths(call.Program, place, RemovedFolders.PlaceOf(place));
+        }
+
+        return result;
+    });
+
     private static FileOperation MoveFolder(SystemCall call, string source, string target) => FileOperation.Waits(async () =>
     {
         long result = await call.RunAsync(call.Program.Files.Rename(source, target));
-        foreach (NativeProcess process in result == 0 ? call.Program.Processes : [])
+        if (result == 0 && source != target)
+        {
+            MovePaths(call.Program, target, RemovedFolders.PlaceOf(target));
+            MovePaths(call.Program, source, target);
+        }
+
+        return result;
+    });
+
+    // Open files and working folders are known by their paths, which must follow the folder.
+    private static void MovePaths(NativeProgram program, string source, string target)
+    {
+        foreach (NativeProcess process in program.Processes)
         {
             process.WorkingFolder = MachineFiles.Decode($"/{Moved(MachineFiles.PathOf(process.WorkingFolder))}");
             foreach (HostedFile file in process.Descriptors.Numbers().Select(process.Descriptors.Get<HostedFile>).OfType<HostedFile>())
@@ -94,11 +116,9 @@ internal static class NameCalls
             }
         }
 
-        return result;
-
         string Moved(string place) =>
             $"{place}/".StartsWith($"{source}/", StringComparison.Ordinal) ? target + place[source.Length..] : place;
-    });
+    }
 
     private static FileOperation Link(SystemCall call, Target source, Target target)
     {

@@ -110,6 +110,7 @@ internal sealed class NativeFiles
         NativeLowerFiles lower = Of(process.Program).Lower;
         lower.Self = process;
         string full = path is [] or ['/', ..] ? path : $"{folder}/{path}";
-        return new Target(MachineFiles.Resolve(process.Program.Machine, lower, full, followsLast, out string place), place);
+        int error = MachineFiles.Resolve(process.Program.Machine, lower, full, followsLast, out string place);
+        return new Target(RemovedFolders.IsInside(place) ? ErrorNumber.NoSuchFile : error, place);
     }
 }

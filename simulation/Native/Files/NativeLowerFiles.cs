@@ -36,7 +36,8 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     public override int CheckFolder(string place) =>
         Find(place) is not { } node ? ErrorNumber.NoSuchFile : node.IsFolder ? 0 : ErrorNumber.NotDirectory;
 
-    public LowerNode? Find(string place) => IsInVolume(place) || Temporary.Hides(place) ? null
+    public LowerNode? Find(string place) => RemovedFolders.Contains(place) ? RemovedFolders.NodeAt(place)
+        : IsInVolume(place) || Temporary.Hides(place) ? null
         : MemoryFiles.Covers(place) ? memory.Find(place)
         : SystemFiles.Covers(place) ? SystemFiles.Find(Self, place)
         : _real.TryGetValue(place, out LowerNode? known) ? known
@@ -46,6 +47,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     public IEnumerable<string> Names(string place)
     {
         IEnumerable<string> names = SystemFiles.Names(Self, place).Concat(memory.Names(place));
+        names = place == DefaultLocale.Folder ? names.Append(DefaultLocale.Name) : names;
         if (!TemporaryFolders.Places.Contains(place) && Find(place) is { IsFolder: true, Real: not null })
         {
             var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
@@ -81,7 +83,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
         string path = MachineFiles.Decode($"/{place}");
         if (RealFiles.StatusOf(path, followsLink: false) is not { Type: NodeStatus.Regular or NodeStatus.Folder or NodeStatus.Link } real)
         {
-            return null;
+            return place == DefaultLocale.Place ? DefaultLocale.Link() : null;
         }
 
         (long, long) identity = (real.Device, real.Inode);

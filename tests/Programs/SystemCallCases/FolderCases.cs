@@ -78,6 +78,63 @@ internal static class FolderCases
         Show(Call("getdents64", outer, new byte[8], 8));
     }
 
+    public static void RemovedWhileOpen()
+    {
+        Must("mkdir", "folder", FolderMode);
+        long removed = Must("open", "folder", OnlyFolder);
+        Must("rmdir", "folder");
+        Must("mkdir", "folder", FolderMode);
+        long replaced = Must("open", "folder", OnlyFolder);
+        Must("mkdir", "other", FolderMode);
+        Create("other/file");
+        Must("rename", "other", "folder");
+        foreach (long folder in Longs(removed, replaced))
+        {
+            Show(Call("openat", folder, "file", ReadOnly));
+            Show(Call("openat", folder, "new", WriteOnly | Creating, PlainMode));
+            Show(Call("mkdirat", folder, "new", FolderMode));
+            Show(Call("renameat", WorkingFolder, "folder/file", folder, "new"));
+            Show(Call("unlinkat", folder, "file", 0));
+            Show(Call("getdents64", folder, new byte[256], 256));
+            Show(Call("fstat", folder, new byte[256]));
+            Show(Call("fsync", folder));
+        }
+
+        Show(List("."));
+        Show(List("folder"));
+    }
+
+    public static void RemovedWorkingFolder()
+    {
+        Must("mkdir", "folder", FolderMode);
+        Must("chdir", "folder");
+        Show(Call("rmdir", "../folder"));
+        Show(Call("mkdir", "../folder", FolderMode));
+        Show(Call("getcwd", new byte[256], 256));
+        Show(Call("open", "new", WriteOnly | Creating, PlainMode));
+        Show(Call("access", ".", 0));
+        Show(Call("chdir", ".."));
+        Show(List("."));
+    }
+
+    public static void DescriptorsOfPaths()
+    {
+        const int PathOnly = 0x200000, PrivateMapping = 2;
+        Create("file", "abc");
+        long folder = Must("open", ".", PathOnly), file = Must("openat", folder, "file", PathOnly | ReadWrite);
+        foreach (string call in "read write lseek getdents64 ioctl flock fsync fdatasync syncfs ftruncate fadvise64 fchmod".Split(' '))
+        {
+            Print($"{call} = {Call(call, file, 1)} {Call(call, folder, 1)}");
+        }
+
+        Show(Call("mmap", 0, 1, Readable, PrivateMapping, file, 0));
+        Show(Call("utimensat", file, 0, 0, 0));
+        Show(Call("fcntl", file, SetFlags, NonBlocking));
+        Show(Call("fcntl", file, GetFlags));
+        Show(Describe("fstat", Must("dup", file)));
+        Show(Call("fchdir", folder));
+    }
+
     /// <summary>The sorted names with their types. The buffer is so small that the listing takes several calls.</summary>
     private static string List(string path)
     {
