@@ -39,6 +39,11 @@ public sealed class PresetTests : IDisposable
         Write("redis.conf", "port 7000\nmaxmemory 5mb\n");
         Write("init/1.sql", "create table steps (name text); insert into steps values ('sql');");
         Write("init/3.sh", "psql -U \"$POSTGRES_USER\" -d \"$POSTGRES_DB\" -c \"insert into steps values ('$STEP')\"");
+        Write("init/4.sh", """
+            "${psql[@]}" <<< "insert into steps values ('array')"
+            psql -h /var/run/postgresql -U postgres shop -c "insert into steps values ('socket' collate \"en_US.utf8\")"
+            docker_process_sql -c "create collation english (locale = 'en_US.UTF-8')"
+            """);
         Write("init/notes.txt", "is not a script");
         await using (var packed = new GZipStream(File.Create(Path.Join(_folder.Path, "init/2.sql.gz")), CompressionMode.Compress))
         {
@@ -80,7 +85,7 @@ public sealed class PresetTests : IDisposable
             """);
         string output = await WorldOf(system).RunAsync(1, TestContext.Current.CancellationToken);
         Assert.Equal(
-            ["sql gz sh", "7MB", "/data/pg", "refused", "/data 5242880 77 dir maxclients maxmemory ", "\"jetstream\":true"],
+            ["sql gz sh array socket", "7MB", "/data/pg", "refused", "/data 5242880 77 dir maxclients maxmemory ", "\"jetstream\":true"],
             LinesOf("client", output));
         Assert.Contains("received fast shutdown request", output, StringComparison.Ordinal);
         Assert.Contains("ready to exit", output, StringComparison.Ordinal);

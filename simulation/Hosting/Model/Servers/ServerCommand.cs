@@ -6,8 +6,9 @@ namespace SimGraph.Hosting.Model.Servers;
 /// <summary>The command of a container of an official image: the server, one of its clients, or a shell script around them.</summary>
 internal static partial class ServerCommand
 {
+    public const string SystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
     private const string EntryPoint = "docker-entrypoint.sh";
-    private const string SystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /// <summary>Sets <c>PATH</c>, so that scripts find the tools that belong to this server.</summary>
     public static HostedProgram WithSearchPath(InstalledServer server, HostedProgram program) => program with

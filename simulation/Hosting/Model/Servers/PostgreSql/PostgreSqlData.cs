@@ -13,7 +13,7 @@ namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, InstalledServer> servers, IDataFolders folders)
 {
     private const string Shell = "/bin/bash";
-    private const string SocketFolder = "/run/postgresql-init";
+    private const string SocketFolder = "/run/postgresql";
 
     // The settings change the cost of a run, but not the answers to clients. At each start, the server opens as many files as it may use.
     private static readonly (int Since, string Line)[] Defaults =
@@ -22,30 +22,41 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
         (12, "wal_init_zero = off"), (14, "recovery_init_sync_method = syncfs"), (18, "io_method = sync"),
     ];
 
-    // The arguments are those of the server. The temporary server must neither accept clients nor wait for a standby.
+    // The arguments are those of the server. The temporary server must neither accept clients nor wait for a standby. A script
+    // that is not executable runs in this shell, and may use the functions and the array that the entry point of the image defines.
     private const string ScriptsProgram = $$"""
         set -eo pipefail
         printf '%s\n' "$SETTINGS" >> "$PGDATA/postgresql.conf"
         printf '%s\n' "$RULES" >> "$PGDATA/pg_hba.conf"
         export PGHOST={{SocketFolder}} PGPASSWORD="${PGPASSWORD:-$POSTGRES_PASSWORD}" PGPORT="${PGPORT:-5432}"
-        set -- "$@" -c listen_addresses= -c synchronous_standby_names= -c log_min_error_statement=panic -k $PGHOST -p $PGPORT
-        pg_ctl --silent --wait --options "$(printf '%q ' "$@")" start
+        docker_temp_server_start() {
+            [ "${1-}" != postgres ] || shift
+            set -- "$@" -c listen_addresses= -c synchronous_standby_names= -c log_min_error_statement=panic -k {{SocketFolder}} -p $PGPORT
+            pg_ctl --silent --wait --options "$(printf '%q ' "$@")" start
+        }
+        docker_temp_server_stop() { pg_ctl --silent --wait --mode fast stop; }
         docker_process_sql() { psql --no-psqlrc --no-password --quiet -v ON_ERROR_STOP=1 -U "$POSTGRES_USER" -d "$POSTGRES_DB" "$@"; }
+        docker_process_init_files() {
+            local script
+            for script; do
+                case "$script" in
+                    *.sh | *.sql | *.sql.gz | *.sql.xz | *.sql.zst) echo "running $script" ;;&
+                    *.sh) if [ -x "$script" ]; then "$script"; else . "$script"; fi ;;
+                    *.sql) docker_process_sql -f "$script" ;;
+                    *.sql.gz) gzip -dc "$script" | docker_process_sql -f - ;;
+                    *.sql.xz) xz -dc "$script" | docker_process_sql -f - ;;
+                    *.sql.zst) zstd -dc "$script" | docker_process_sql -f - ;;
+                esac
+            done
+        }
+        psql=(docker_process_sql)
+        docker_temp_server_start "$@"
         docker_process_sql -d postgres -v name="$POSTGRES_DB" -v password="$POSTGRES_PASSWORD" <<'SQL'
         select format('alter role current_user password %L', :'password') where :'password' <> '' \gexec
         select format('create database %I', :'name') where not exists (select from pg_database where datname = :'name') \gexec
         SQL
-        for script in {{PostgreSqlPreset.ScriptFolder}}/*; do
-            case "$script" in
-                *.sh | *.sql | *.sql.gz | *.sql.xz | *.sql.zst) echo "running $script" ;;&
-                *.sh) if [ -x "$script" ]; then "$script"; else . "$script"; fi ;;
-                *.sql) docker_process_sql -f "$script" ;;
-                *.sql.gz) gzip -dc "$script" | docker_process_sql -f - ;;
-                *.sql.xz) xz -dc "$script" | docker_process_sql -f - ;;
-                *.sql.zst) zstd -dc "$script" | docker_process_sql -f - ;;
-            esac
-        done
-        pg_ctl --silent --wait --mode fast stop
+        docker_process_init_files {{PostgreSqlPreset.ScriptFolder}}/*
+        docker_temp_server_stop
         """;
 
     // The arguments are those of initdb. Some of them need the password, which the scripts otherwise set.
@@ -141,7 +152,7 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
         {
             Environment = variables.SetItem("SETTINGS", string.Join('\n', settings)).SetItem("RULES", string.Join('\n', rules)),
         };
-        ServiceVolume[] volumes = [.. service.Volumes, new ServiceVolume(SocketFolder)];
+        ServiceVolume[] volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(SocketFolder));
         return folders.Create(
             server, "the init scripts", new HostedService(service.Name, job) { Volumes = volumes, WorkingFolder = service.WorkingFolder },
             new ServiceVolume(variables[Data], RunInitdb(service, variables, cancellation)), cancellation);

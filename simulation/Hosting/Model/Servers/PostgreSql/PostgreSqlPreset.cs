@@ -45,7 +45,8 @@ internal sealed class PostgreSqlPreset : Preset
     public override void Check(HostedSystem system, HostedService service) => PostgreSqlData.Check(system, service);
 
     public override string? DescribeDifference(HostedService service) =>
-        service.Program.Environment.ContainsKey("LANG") || PostgreSqlSettings.Locale == PostgreSqlSettings.ImageLocale ? null
+        PostgreSqlSettings.IsImageLocaleInstalled
+        || service.Program.Environment.GetValueOrDefault("LANG")?.StartsWith("en_US", StringComparison.Ordinal) == false ? null
             : $"It sorts text by code point, because the locale {PostgreSqlSettings.ImageLocale} is not installed.";
 
     public override HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation) =>

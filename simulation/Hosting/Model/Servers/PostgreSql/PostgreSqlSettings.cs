@@ -19,19 +19,19 @@ internal static partial class PostgreSqlSettings
     private const int FirstVersionWithScram = 14;
     private const int CollationMask = 1 << 3;
 
-    /// <summary>The locale of the image if this machine has it, and otherwise one that every machine has.</summary>
-    public static string Locale
+    /// <summary>If not, native programs find <c>C.UTF-8</c> under its name.</summary>
+    public static bool IsImageLocaleInstalled
     {
         get
         {
             nint locale = NewLocale(CollationMask, ImageLocale, 0);
             if (locale == 0)
             {
-                return "C.UTF-8";
+                return false;
             }
 
             FreeLocale(locale);
-            return ImageLocale;
+            return true;
         }
     }
 
@@ -56,7 +56,8 @@ internal static partial class PostgreSqlSettings
         SetDefault(User, "postgres");
         SetDefault(Database, variables[User]);
         SetDefault(Authentication, installedMajor >= FirstVersionWithScram ? "scram-sha-256" : "md5");
-        SetDefault("LANG", Locale);
+        SetDefault("LANG", ImageLocale);
+        SetDefault("PG_MAJOR", $"{installedMajor}");
         string folder = ServiceFiles.Normalize(variables[Data], service.WorkingFolder);
         return folder == "/" ? throw Error(service, $"sets {Data} to /") : variables.SetItem(Data, folder);
 
