@@ -17,7 +17,7 @@ internal sealed class HostedArguments(TextWriter notes)
 {
     private readonly Argument<string[]> _files = new("COMPOSE")
     {
-        Description = "A Compose file, or a folder with one. Later files override earlier ones.",
+        Description = "A Compose file, or a folder with one; by default the current folder. Later files override earlier ones.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -144,6 +144,7 @@ internal sealed class HostedArguments(TextWriter notes)
         }
 
         string[] machines = parsed.GetRequiredValue(_machines);
+        files = files is [] && machines is [] && !parsed.GetValue(_shipped) ? ["."] : files;
         var plan = new HostedPlan
         {
             Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
@@ -202,11 +203,6 @@ internal sealed class HostedArguments(TextWriter notes)
 
     private static void Check(HostedPlan plan, string[] machines)
     {
-        if (machines.Length == 0)
-        {
-            throw new UsageException("a Compose file, --machine or --shipped is required");
-        }
-
         try
         {
             string[] names = [.. machines.Select(static machine => HostedCommandText.Parse(machine).Machine)];

@@ -1,30 +1,64 @@
+using SimGraph.Hosting.Driver.Compose.Documents;
+using SimGraph.Hosting.Model.Syntax;
+
 namespace SimGraph.Hosting.Driver.Compose;
 
 /// <summary>Finds the Compose files that the user means.</summary>
-internal static class ComposeFiles
+/// <param name="input">Reads <c>.env</c>.</param>
+/// <param name="process">The environment variables of the process.</param>
+internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> process)
 {
+    private const string ListVariable = "COMPOSE_FILE";
+
     private static readonly string[] Names = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
     private static readonly string[] OverrideNames =
         ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
 
-    /// <summary>Returns full paths. A folder stands for its files of the default names. The default is the working folder.</summary>
-    public static string[] Find(IReadOnlyList<string> paths) => [.. (paths.Count == 0 ? ["."] : paths).SelectMany(FilesOf)];
-
-    private static string[] FilesOf(string path)
+    /// <summary>Returns full paths. A folder stands for the files that Compose would use there.</summary>
+    public string[] Find(string path)
     {
         if (string.IsNullOrEmpty(path) || path.Contains('\0', StringComparison.Ordinal))
         {
             throw new FormatException("the path of a Compose file is empty or invalid");
         }
 
-        path = Path.GetFullPath(path);
-        string? First(string[] names) => names.Select(name => Path.Join(path, name)).FirstOrDefault(File.Exists);
-        return !Directory.Exists(path) ? [path] : (First(Names), First(OverrideNames)) switch
+        path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        return Directory.Exists(path) ? ListedIn(path) ?? DefaultsIn(path) : [path];
+    }
+
+    /// <summary>The variables of the process, and then those of a folder's <c>.env</c>.</summary>
+    public Func<string, string?> VariablesAt(string path)
+    {
+        // The process's list describes its working folder, and not another one that the user names.
+        string folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        var project = new ComposeProject(
+            input, folder, name => name == ListVariable && folder != Environment.CurrentDirectory ? null : process(name));
+        return name => project.Variables[name];
+    }
+
+    private static string[] DefaultsIn(string folder)
+    {
+        string? First(string[] names) => names.Select(name => Path.Join(folder, name)).FirstOrDefault(File.Exists);
+        return (First(Names), First(OverrideNames)) switch
         {
-            (null, _) => throw new FormatException($"the folder {path} has none of the files {string.Join(", ", Names)}"),
+            (null, _) => throw new FormatException($"the folder {folder} has none of the files {string.Join(", ", Names)}"),
             (var file, null) => [file],
             var (file, changes) => [file, changes],
         };
+    }
+
+    private string[]? ListedIn(string folder)
+    {
+        Func<string, string?> variables = VariablesAt(folder);
+        string separator = variables("COMPOSE_PATH_SEPARATOR") is [_, ..] chosen ? chosen : $"{Path.PathSeparator}";
+        if (variables(ListVariable)?.Split(separator, StringSplitOptions.RemoveEmptyEntries) is not [_, ..] names)
+        {
+            return null;
+        }
+
+        string[] files = [.. names.Select(new SourceLine(ListVariable, folder).FullPathOf)];
+        return Array.Find(files, static file => !File.Exists(file)) is { } missing
+            ? throw new FormatException($"there is no file {SourceLine.Shorten(missing)}, which {ListVariable} names") : files;
     }
 }

@@ -16,6 +16,9 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 {
     private const int CandidatesShownMax = 5;
 
+    // The list of the builds that other programs have replaced. No file can have this key.
+    private const string EarlierBuilds = "earlier builds";
+
     private readonly Dictionary<string, BuildContext> _contexts = new(StringComparer.Ordinal);
 
     /// <summary>Applies a value of <c>replace</c>, <c>upgrade</c> or <c>program</c> to a service, like an override file.</summary>
@@ -25,7 +28,9 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
         // An entry point names a file of the previous image.
         string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint"];
+        ComposeNode earlier = service.Entry(EarlierBuilds).WithItems(BuildOf(service) is { } build ? [build] : []);
         return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
+            .MergedWith(service.Entry(service.Key).WithEntries(earlier))
             .MergedWith(changes with { Overrides = false });
     }
 
@@ -38,14 +43,14 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
     public ServiceProgram Read(ComposeNode service)
     {
-        if ((service["build"] ?? BuildOfImage(service)) is not { } build)
+        if (BuildOf(service) is not { } build)
         {
             return OfImage(service);
         }
 
-        ComposeNode place = build["context"] ?? build.Entry("context", ".");
+        ComposeNode place = ContextOf(build);
         string context = place.AsPath();
-        string dockerfile = (place.Line with { Folder = context }).FullPathOf(build["dockerfile"]?.AsText() ?? "Dockerfile");
+        string dockerfile = DockerfileOf(build);
         if (!Path.Exists(context) || (build["dockerfile"] is not null && !File.Exists(dockerfile)))
         {
             return Refuse(service, place, place.Text!.Contains("://", StringComparison.Ordinal) || place.Text is ['g', 'i', 't', '@', ..]
@@ -53,13 +58,58 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
                 : $"is built from {SourceLine.Shorten(Path.Exists(context) ? dockerfile : context)}, which does not exist");
         }
 
-        var reader = new Dockerfile(input, build);
-        ContainerImage image = build["dockerfile_inline"] is { } inline
-            ? reader.Read(inline.AsText(), inline.Line with { Number = inline.Line.Number + 1 })
-            : File.Exists(dockerfile) ? reader.Read(input.Read(dockerfile, place.Line), new SourceLine(dockerfile, context))
-            : new ContainerImage(null);
+        ContainerImage image = ReadDockerfile(build) ?? InheritedImage(service, place);
         _contexts.TryAdd(context, new BuildContext(context, input, place.Line));
         return Start(service, place, image with { Dockerfile = dockerfile }, _contexts[context]);
+    }
+
+    private static ComposeNode ContextOf(ComposeNode build) => build["context"] ?? build.Entry("context", ".");
+
+    private static string DockerfileOf(ComposeNode build) =>
+        (build.Line with { Folder = ContextOf(build).AsPath() }).FullPathOf(build["dockerfile"]?.AsText() ?? "Dockerfile");
+
+    private ContainerImage? ReadDockerfile(ComposeNode build)
+    {
+        var reader = new Dockerfile(input, build);
+        if (build["dockerfile_inline"] is { } inline)
+        {
+            return reader.Read(inline.AsText(), inline.Line with { Number = inline.Line.Number + 1 });
+        }
+
+        (ComposeNode context, string path) = (ContextOf(build), DockerfileOf(build));
+        return File.Exists(path) ? reader.Read(input.Read(path, context.Line), new SourceLine(path, context.AsPath())) : null;
+    }
+
+    /// <summary>A program without a Dockerfile runs with the variables and folders of the image whose program it replaces.</summary>
+    private ContainerImage InheritedImage(ComposeNode service, ComposeNode place)
+    {
+        var plain = new ContainerImage(null);
+        if (service[EarlierBuilds]?.AsList().Select(TryReadDockerfile).OfType<ContainerImage>().LastOrDefault() is not { } image)
+        {
+            return plain;
+        }
+
+        if (!image.HasDotnet && service["volumes"] is null && !Directory.Exists(place.AsPath()))
+        {
+            input.Note(place.Line, $"'{service.Key}' lacks the files that its Dockerfile copies; mount those that it needs with 'volumes'");
+        }
+
+        string folder = image.WorkingFolder == "/" ? plain.WorkingFolder : image.WorkingFolder;
+        return plain with { Variables = image.Variables, Volumes = image.Volumes, WorkingFolder = folder };
+    }
+
+    // A Dockerfile that cannot be read is a reason to replace its service.
+    private ContainerImage? TryReadDockerfile(ComposeNode build)
+    {
+        try
+        {
+            return ReadDockerfile(build);
+        }
+        catch (FormatException error)
+        {
+            input.Note(build.Line, $"the settings of the replaced Dockerfile do not apply: {error.Message}");
+            return null;
+        }
     }
 
     // The other files of an image are unknown. So the program starts next to its own files, unless the service names another folder.
@@ -72,7 +122,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
             { Program: ['/', ..] path, IsScript: false, IsProject: false } => Path.GetDirectoryName(path) ?? working,
             _ => working,
         };
-        return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null ? own : working);
+        return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null && !image.Volumes.Contains(working) ? own : working);
     }
 
     /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
@@ -81,6 +131,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         : Preset.Of(image.AsText()) is not null
             ? OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables)
         : Refuse(service, image, image.AsText().Length == 0 ? "is an image" : $"is the image {image.Text}");
+
+    private ComposeNode? BuildOf(ComposeNode service) => service["build"] ?? BuildOfImage(service);
 
     private ComposeNode? BuildOfImage(ComposeNode service) => service["image"]?.AsText() is { Length: > 0 } image
         ? services.FirstOrDefault(other => other["image"]?.Text == image && other["build"] is not null)?["build"] : null;
@@ -125,6 +177,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") })
         {
             Health = image.Health,
+            Volumes = image.Volumes,
             ImageFolder = imageFolder,
             WorkingFolder = workingFolder,
         };
@@ -132,6 +185,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
     private ImmutableSortedDictionary<string, string> EnvironmentOf(ComposeNode service, ImmutableSortedDictionary<string, string> ofImage)
     {
+        var own = (service["environment"]?.AsMapping() ?? []).ToDictionary(static one => one.Key, static one => one.Text);
         var fromFiles = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (ComposeNode file in service["env_file"]?.AsList() ?? [])
         {
@@ -139,12 +193,12 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
             if (file["required"]?.AsBoolean() != false || File.Exists(path.AsPath()))
             {
                 bool isRaw = file["format"]?.AsOneOf(["raw"]) is not null;
-                EnvironmentFile.Read(input, path, name => variables[name], fromFiles, isRaw);
+                EnvironmentFile.Read(input, path, name => variables[name] ?? own.GetValueOrDefault(name), fromFiles, isRaw);
             }
         }
 
-        return (service["environment"]?.AsMapping() ?? []).Aggregate(
+        return own.Aggregate(
             ofImage.SetItems(fromFiles),
-            static (all, variable) => variable.Text is null ? all.Remove(variable.Key) : all.SetItem(variable.Key, variable.Text));
+            static (all, variable) => variable.Value is null ? all.Remove(variable.Key) : all.SetItem(variable.Key, variable.Value));
     }
 }

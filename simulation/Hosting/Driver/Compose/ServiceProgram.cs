@@ -11,6 +11,9 @@ internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = 
     /// <summary>The health check of the image.</summary>
     public ComposeNode? Health { get; init; }
 
+    /// <summary>The paths at which the image declares volumes.</summary>
+    public IReadOnlyList<string> Volumes { get; init; } = [];
+
     public string ImageFolder { get; init; } = ContainerImage.ProgramFolder;
 
     public string? WorkingFolder { get; init; }

@@ -13,17 +13,18 @@ namespace SimGraph.Hosting.Driver.Compose;
 internal sealed class ServiceReader(ComposeInput input, ComposeNode project, ServiceSelection selection)
 {
     /// <summary>Keys that change what a program sees, unlike the many that only concern a container engine.</summary>
-    private static readonly string[] NotSimulated = ["extra_hosts", "network_mode", "volumes_from", "pre_start", "post_start", "pre_stop"];
+    private static readonly string[] NotSimulated =
+    [
+        "cap_drop", "cpu_count", "cpu_quota", "cpus", "cpuset", "devices", "dns", "dns_opt", "dns_search", "domainname", "external_links",
+        "extra_hosts", "gpus", "group_add", "ipc", "mac_address", "mem_limit", "network_mode", "pid", "pids_limit", "post_start",
+        "pre_start", "pre_stop", "read_only", "shm_size", "stdin_open", "sysctls", "tty", "ulimits", "user", "uts", "volumes_from",
+    ];
 
     private readonly VolumeReader _volumes = new(input, project);
 
     public HostedService Read(ComposeNode service, ServiceProgram image)
     {
-        foreach (ComposeNode key in service.AsMapping().Where(static key => NotSimulated.Contains(key.Key) && !key.IsNull))
-        {
-            input.Note(key.Line, $"'{key.Key}' of '{service.Key}' has no effect in the simulator");
-        }
-
+        NoteIgnoredKeys(service);
         ComposeNode? own = service[ComposeKeys.Extension];
         ComposeNode? health = service["healthcheck"] is { } check
             ? image.Health?.MergedWith(check with { Overrides = false }) ?? check : image.Health;
@@ -39,7 +40,7 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             Health = (health is null ? null : HealthCommand.Read(health, variables, input, server)) ?? server?.Health,
             ImageFolder = image.ImageFolder,
             WorkingFolder = image.WorkingFolder,
-            Volumes = _volumes.Read(service),
+            Volumes = _volumes.Read(service, image.Volumes),
             StopTimeout = service["stop_grace_period"]?.AsDuration() is { Ticks: > 0 } timeout ? timeout : defaults.StopTimeout,
             StopSignal = service["stop_signal"] is not { } signal ? server?.StopSignal ?? defaults.StopSignal
                 : SignalNames.NumberOf(signal.AsText()) ?? throw signal.Expected("a signal, such as SIGINT"),
@@ -48,6 +49,21 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             ToleratedExitCodes = [.. own?["tolerated-exit-codes"]?.AsList().Select(static code => code.AsNumber(1, 255)) ?? []],
             MayLeak = own?["may-leak"]?.AsBoolean() ?? false,
         };
+    }
+
+    private void NoteIgnoredKeys(ComposeNode service)
+    {
+        ComposeNode?[] keys =
+        [
+            .. service.AsMapping().Where(static key => NotSimulated.Contains(key.Key) && key is { IsNull: false, Text: not "false" }),
+            service["deploy"]?["resources"]?["limits"],
+            .. (service["networks"]?.AsMapping() ?? []).Select(static network => network["ipv4_address"] ?? network["ipv6_address"]),
+        ];
+        if (keys.OfType<ComposeNode>().DistinctBy(static key => key.Key).ToArray() is [var first, ..] ignored)
+        {
+            string names = string.Join(", ", ignored.Select(static key => $"'{key.Key}'"));
+            input.Note(first.Line, $"{names} of '{service.Key}' {(ignored.Length == 1 ? "has" : "have")} no effect in the simulator");
+        }
     }
 
     private static RestartPolicy RestartOf(ComposeNode service)

@@ -22,9 +22,15 @@ internal sealed class SystemReader
     private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests)
     {
         _tests = tests;
-        _files = ComposeFiles.Find(paths);
-        var project = new ComposeProject(_input, Path.GetDirectoryName(_files[0])!, variables);
+        var finder = new ComposeFiles(_input, variables);
+        _files = [.. paths.SelectMany(finder.Find)];
+
+        // COMPOSE_FILE may lead to another folder. The variables that have selected the files then take precedence over that folder's.
+        string folder = Path.GetDirectoryName(_files[0])!;
+        bool isRedirected = Directory.Exists(paths[0]) && Path.GetRelativePath(paths[0], folder) != ".";
+        var project = new ComposeProject(_input, folder, isRedirected ? finder.VariablesAt(paths[0]) : variables);
         _project = project.Read(_files);
+        _files = isRedirected ? [.. paths.Select(Path.GetFullPath)] : _files;
         _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
         string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
         ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
@@ -34,12 +40,12 @@ internal sealed class SystemReader
 
     public static string[] HistoryModels => [.. WorkloadModels.All.Select(static model => model.Name)];
 
-    /// <param name="paths">Files or folders.</param>
+    /// <param name="paths">Files or folders. The default is the working folder.</param>
     /// <param name="variables">The environment variables of the process.</param>
     /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
     /// <exception cref="FormatException">The message has the file and the line.</exception>
     public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null) =>
-        new SystemReader(paths, variables, tests).Read();
+        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {

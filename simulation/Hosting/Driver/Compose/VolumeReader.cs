@@ -10,7 +10,7 @@ internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
 {
     private readonly Dictionary<string, string> _firstUsers = new(StringComparer.Ordinal);
 
-    public ServiceVolume[] Read(ComposeNode service)
+    public ServiceVolume[] Read(ComposeNode service, IEnumerable<string> ofImage)
     {
         IEnumerable<ServiceVolume?> volumes =
         [
@@ -19,6 +19,7 @@ internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
                 new ServiceVolume((item.Line with { Folder = "/" }).FullPathOf(item.AsText().Split(':')[0]))),
             .. (service["secrets"]?.AsMapping() ?? []).Select(mount => OfFile("secrets", mount)),
             .. (service["configs"]?.AsMapping() ?? []).Select(mount => OfFile("configs", mount)),
+            .. ofImage.Select(static target => new ServiceVolume(target)),
         ];
         return [.. volumes.OfType<ServiceVolume>().DistinctBy(static volume => volume.Target)];
     }

@@ -147,6 +147,50 @@ public sealed class ComposeProgramTests : IDisposable
     }
 
     [Fact]
+    public void A_Dockerfile_declares_volumes_and_refers_to_the_variables_of_its_base_image()
+    {
+        _folder.Write("App/Dockerfile", Runtime + """
+            ENV DATA=/data A="$ASPNETCORE_HTTP_PORTS $APP_UID $PATH:/tools"
+            VOLUME ["$DATA", "/my keys/"]
+            VOLUME /logs cache
+            CMD dotnet App.dll
+            """);
+        HostedService app = _folder.App($"{Head}    volumes: [./App:/logs]");
+        Assert.Equal([new("/logs", _folder.PathOf("App")), new("/data"), new("/my keys"), new("/cache")], app.Volumes);
+        Assert.Equal("8080 1654 /usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/tools", app.Program.Environment["A"]);
+    }
+
+    [Fact]
+    public void A_replacement_and_its_upgrade_keep_the_settings_of_the_Dockerfile()
+    {
+        const string Text = "services: { app: { build: job } }\nx-simgraph: { replace: { app: App/App.csproj }, upgrade: { app: App } }";
+        _folder.Write("job/Dockerfile", "FROM debian\nWORKDIR /srv/job\nENV A=kept\nVOLUME /data\nCMD sh job.sh");
+        HostedService app = _folder.App(Text);
+        Assert.Equal(("/srv/job", "kept", "kept"), (app.WorkingFolder, app.Program.Environment["A"], app.Upgrade!.Environment["A"]));
+        Assert.Equal([new("/data")], app.Volumes);
+        Assert.Empty(app.Program.Arguments);
+        Assert.Contains("lacks the files that its Dockerfile copies", Assert.Single(_folder.Load(Text).Notes), StringComparison.Ordinal);
+
+        _folder.Write("job/Dockerfile", "ENV A=lost");
+        Assert.EndsWith("the Dockerfile has no FROM", Assert.Single(_folder.Load(Text).Notes), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Ignored_keys_that_a_program_could_notice_share_one_note()
+    {
+        HostedSystem system = _folder.Load(Head + """
+                read_only: true
+                user: app
+                tty: false
+                labels: [a]
+                deploy: { resources: { limits: { cpus: 1 } } }
+            """);
+        Assert.Equal(
+            "1.yaml:4: 'read_only', 'user', 'limits' of 'app' have no effect in the simulator",
+            _folder.Shorten(Assert.Single(system.Notes)));
+    }
+
+    [Fact]
     public void A_file_of_Aspire_runs_with_its_images_replaced_and_its_ports_unset()
     {
         _folder.Write(".env", "APP_IMAGE=\nAPP_PORT=\n");

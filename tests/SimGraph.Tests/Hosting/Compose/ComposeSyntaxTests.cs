@@ -39,6 +39,7 @@ public sealed class ComposeSyntaxTests : IDisposable
     [InlineData("export A = a#b", "a#b")]
     [InlineData("A: $SET", "value")]
     [InlineData("A=", "")]
+    [InlineData("""A="\a\b\f\v\0123\x41" """, "\a\b\f\vS\\x41")]
     [InlineData("B=1\r\n\r\n# comment\r\nA=${B}2\r\n", "12")]
     [InlineData("""A='$SET\t # it\'s' # comment""", """$SET\t # it's""")]
     [InlineData("""A="$SET\t\"\$SET\" \\" """, "value\t\"$SET\" \\")]
@@ -63,6 +64,41 @@ public sealed class ComposeSyntaxTests : IDisposable
         Assert.False(variables.ContainsKey("GONE"));
     }
 
+    // The expected values in this and the next two tests follow `docker compose config`.
+    [Theory]
+    [InlineData("True|FALSE|tRue|yes", "true|false|tRue|yes")]
+    [InlineData("0|+1|0123|089|0o17|-0x1f|0b101|1_000|_1|12345678901234567890", "0|1|83|89|15|-31|5|1000|_1|12345678901234567890")]
+    [InlineData("1.10|1.|.5|1e3|1E-5|0.0001|100000.0|20000000.5|1e999", "1.1|1|0.5|1000|1e-05|0.0001|100000|2.00000005e+07|1e999")]
+    [InlineData("123456789012345678901234", "1.2345678901234569e+23")]
+    [InlineData("2026-1-2|2026-01-02T03:04:05.120+02:00", "2026-01-02 00:00:00 +0000 UTC|2026-01-02 03:04:05.12 +0200 +0200")]
+    [InlineData("2026-01-02T03:04:05Z|2026-01-02 03:04:05", "2026-01-02 03:04:05 +0000 UTC|2026-01-02 03:04:05 +0000 UTC")]
+    [InlineData("2026-13-02|2026-01-02T03:04:05|00:00:30|1.2.3|5d", "2026-13-02|2026-01-02T03:04:05|00:00:30|1.2.3|5d")]
+    [InlineData("'1.10'|!!str 1.10|${UNSET:-1.10}", "1.10|1.10|1.10")]
+    public void Values_without_quotes_have_the_types_of_YAML(string values, string expected) => Assert.Equal(
+        expected.Split('|'),
+        values.Split('|').Select(value => _folder.App($"{Head}    environment:\n      A: {value}").Program.Environment["A"]));
+
+    [Fact]
+    public void A_file_of_variables_refers_to_the_project_then_to_the_service_and_then_to_itself()
+    {
+        _folder.Write("a.env", "OWN=file\nFILE=file\nA=$SET $OWN $FILE");
+        HostedService app = _folder.App($"{Head}    env_file: a.env\n    environment: [SET=own, OWN=own]");
+        Assert.Equal("value own file", app.Program.Environment["A"]);
+    }
+
+    [Fact]
+    public void The_dot_env_of_a_folder_selects_its_files()
+    {
+        _folder.Variables["COMPOSE_FILE"] = "of-the-working-folder.yaml";
+        _folder.Write(".env", "COMPOSE_PATH_SEPARATOR=;\nCOMPOSE_FILE=_My.App/a.yaml;b.yaml\nA=outer");
+        _folder.Write("_My.App/.env", "A=inner\nB=inner");
+        _folder.Write("_My.App/a.yaml", "services: { app: { build: ../App, command: $A $B $COMPOSE_PROJECT_NAME } }");
+        Assert.Equal("there is no file b.yaml, which COMPOSE_FILE names", _folder.ErrorOf(() => _folder.LoadFiles(".")));
+
+        _folder.Write("b.yaml", "x-simgraph: { workload: app }");
+        Assert.Equal(["outer", "inner", "myapp"], _folder.LoadFiles(".").Services[0].Program.Arguments);
+    }
+
     [Fact]
     public void Own_keys_override_merged_keys_and_earlier_aliases_override_later_ones()
     {
@@ -71,7 +107,7 @@ public sealed class ComposeSyntaxTests : IDisposable
             x-b: &b { B: b, C: &text b }
             {{Head}}    environment: { A: no, <<: [*a, *b], D: *text, E: 1.10, F: "null" }
             """).Program.Environment;
-        Assert.Equal(["no", "a", "b", "b", "1.10", "null"], "ABCDEF".Select(name => variables[$"{name}"]));
+        Assert.Equal(["no", "a", "b", "b", "1.1", "null"], "ABCDEF".Select(name => variables[$"{name}"]));
     }
 
     [Theory]

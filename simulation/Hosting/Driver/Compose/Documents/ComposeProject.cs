@@ -77,7 +77,7 @@ internal sealed partial class ComposeProject
     private void AddDefaults(string text, SourceLine start)
     {
         _defaults.TryAdd("COMPOSE_PROJECT_NAME", ProjectName().Match(text) is { Success: true } name
-            ? Variables.Expand(name.Groups[1].Value, start) : Path.GetFileName(_folder).ToLowerInvariant());
+            ? Variables.Expand(name.Groups[1].Value, start) : NameOfFolder());
 
         // Aspire publishes the port of each project as a variable, and leaves it empty until a deployment sets it.
         foreach (string port in AspirePort().Matches(text).Select(static match => match.Groups[1].Value))
@@ -85,6 +85,9 @@ internal sealed partial class ComposeProject
             _defaults[port] = Variables[port] is [_, ..] value ? value : ContainerImage.DefaultPort;
         }
     }
+
+    private string NameOfFolder() => string.Concat(Path.GetFileName(_folder).ToLowerInvariant()
+        .Where(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-')).TrimStart('_', '-');
 
     /// <summary>An included project has its own folder and variables. Its <c>x-simgraph</c> describes another test.</summary>
     private ComposeNode ReadIncluded(ComposeNode document)

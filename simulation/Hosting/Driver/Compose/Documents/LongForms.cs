@@ -16,9 +16,9 @@ internal sealed partial class LongForms(Interpolation variables)
     {
         "command" or "entrypoint" => OfCommand(entry) with { Overrides = true },
         _ when entry.IsNull => entry,
-        "build" => Convert(Wrap(entry, "context"), key => key.Key == "args" ? OfVariables(key) : key),
+        "build" => Convert(Wrap(entry, "context"), key => key.Key == "args" ? OfTypedVariables(key) : key),
         "extends" => Wrap(entry, "service"),
-        "environment" => OfVariables(entry),
+        "environment" => OfTypedVariables(entry),
         "env_file" => entry.WithItems(entry.AsList().Select(static file => Wrap(file, "path"))),
         "depends_on" or "networks" when entry.Entries is null => Keyed(entry, static item => item.Entry(item.AsText()).WithEntries()),
         "healthcheck" => Convert(entry, static key => key.Key == "test" ? key with { Overrides = true } : key),
@@ -45,6 +45,9 @@ internal sealed partial class LongForms(Interpolation variables)
         : mapping.WithEntries(mapping.Entries.Select(entry => entry.Resets ? entry : convert(entry)));
 
     public static ComposeNode Wrap(ComposeNode node, string key) => node.Text is null ? node : node.WithEntries(node.Entry(key, node.Text));
+
+    private ComposeNode OfTypedVariables(ComposeNode node) =>
+        Convert(OfVariables(node), static entry => entry.IsPlain ? entry with { Text = PlainScalar.Normalize(entry.AsText()) } : entry);
 
     private static ComposeNode OfCommand(ComposeNode command) => command.Text is null ? command
         : command.WithItems(ShellWords.Split(command.Text, command.Line).Select(word => command.Entry(command.Key, word)));

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Model.Servers;
 
 namespace SimGraph.Hosting.Driver.Compose.Images;
 
@@ -12,6 +13,7 @@ internal sealed partial record ContainerImage(string? Base)
     public const string DefaultPort = "8080";
 
     private const string PortsVariable = "ASPNETCORE_HTTP_PORTS";
+    private const string ApplicationUser = "1654";
     private const int FirstVersionWithDefaultPort = 8;
 
     public ImmutableSortedDictionary<string, string> Variables { get; init; } =
@@ -28,6 +30,9 @@ internal sealed partial record ContainerImage(string? Base)
 
     /// <summary>The real path of the Dockerfile.</summary>
     public string Dockerfile { get; init; } = string.Empty;
+
+    /// <summary>The full paths of <c>VOLUME</c>.</summary>
+    public ImmutableList<string> Volumes { get; init; } = [];
 
     public string? ExposedPort { get; init; }
 
@@ -47,6 +52,15 @@ internal sealed partial record ContainerImage(string? Base)
             .Add(isOld ? "ASPNETCORE_URLS" : PortsVariable, isOld ? "http://+:80" : isOfficial ? DefaultPort : ExposedPort ?? DefaultPort)
             .SetItems(Variables);
     }
+
+    /// <summary>Returns a variable of the base image, to which a Dockerfile may refer.</summary>
+    public string? FindBaseVariable(string name) => name switch
+    {
+        "PATH" => ServerCommand.SystemPath,
+        _ when !HasDotnet => null,
+        "APP_UID" => ApplicationUser,
+        _ => (this with { Variables = Variables.Clear() }).AllVariables().GetValueOrDefault(name),
+    };
 
     [GeneratedRegex(@"(^|/)(dotnet|aspnet|aspnetcore|aspnetcore-build)([/:@]|$)")]
     private static partial Regex DotnetImage();

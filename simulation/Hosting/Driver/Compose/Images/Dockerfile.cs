@@ -20,7 +20,8 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
     private bool _hasOwnCommand;
 
     private Interpolation Variables => field ??= new(
-        input, name => _image?.Variables.GetValueOrDefault(name) ?? _arguments.GetValueOrDefault(name), isShell: true);
+        input, name => _image?.Variables.GetValueOrDefault(name) ?? _arguments.GetValueOrDefault(name) ?? _image?.FindBaseVariable(name),
+        isShell: true);
 
     public ContainerImage Read(string text, SourceLine start)
     {
@@ -101,6 +102,7 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
                 "ENTRYPOINT" => image with { EntryPoint = CommandOf(rest), Command = _hasOwnCommand ? image.Command : [] },
                 "CMD" => image with { Command = CommandOf(rest) },
                 "EXPOSE" => image with { ExposedPort = image.ExposedPort ?? Variables.Expand(rest, line).Split(' ', '/')[0] },
+                "VOLUME" => image with { Volumes = image.Volumes.AddRange(VolumesOf(rest, line)) },
                 "HEALTHCHECK" => image with { Health = HealthOf(rest, line) },
                 _ => image,
             };
@@ -146,6 +148,10 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
                 : throw line.Error($"{Spelling.Quote(word)} is not of the form NAME=VALUE"))];
     }
 
+    private IEnumerable<string> VolumesOf(string rest, SourceLine line) =>
+        (ArrayOf(rest)?.Select(path => Variables.Expand(path, line)) ?? ShellWords.Split(rest, line, Variables))
+            .Select((line with { Folder = "/" }).FullPathOf).Where(static path => path != "/");
+
     // RUN may contain any shell syntax, so it is searched instead of parsed.
     private void FindBuilds(string script, SourceLine line)
     {
@@ -174,7 +180,9 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
             .Append(health.Entry("test").WithItems(test.Select(word => health.Entry("test", word)))));
     }
 
-    private static string[] CommandOf(string text)
+    private static string[] CommandOf(string text) => ArrayOf(text) ?? ["/bin/sh", "-c", text];
+
+    private static string[]? ArrayOf(string text)
     {
         try
         {
@@ -185,10 +193,10 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
         }
         catch (JsonException)
         {
-            // Docker passes everything that is not a JSON array to a shell.
+            // Docker reads everything that is not a JSON array as the shell form.
         }
 
-        return ["/bin/sh", "-c", text];
+        return null;
     }
 
     [GeneratedRegex(@"\A(?:#.*\n)?#\s*escape\s*=\s*`", RegexOptions.IgnoreCase)]

@@ -13,6 +13,9 @@ internal sealed partial record ComposeNode(SourceLine Line, string Key)
 {
     public string? Text { get; init; }
 
+    /// <summary>Whether the text has no quotes, tag or variables, so that YAML infers its type.</summary>
+    public bool IsPlain { get; init; }
+
     public IReadOnlyList<ComposeNode>? Items { get; init; }
 
     /// <summary>The entries of a mapping, in the order of the file.</summary>

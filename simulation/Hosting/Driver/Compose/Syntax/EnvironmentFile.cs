@@ -58,6 +58,13 @@ internal static partial class EnvironmentFile
                         : throw (line with { Number = index + 1 }).Error($"only a comment may follow the closing {quote}");
                 }
 
+                if (quote == '"' && OctalEscape().Match(text, i) is { Success: true } octal)
+                {
+                    value.Append((char)Convert.ToByte(octal.Value[1..], 8));
+                    i += octal.Length - 1;
+                    continue;
+                }
+
                 _ = text[i] == '\\' && i + 1 < text.Length ? value.Append(Unescape(text[++i], quote)) : value.Append(text[i]);
             }
 
@@ -71,6 +78,10 @@ internal static partial class EnvironmentFile
     private static string Unescape(char letter, char quote) => (quote, letter) switch
     {
         _ when letter == quote => $"{quote}",
+        ('"', 'a') => "\a",
+        ('"', 'b') => "\b",
+        ('"', 'f') => "\f",
+        ('"', 'v') => "\v",
         ('"', 'n') => "\n",
         ('"', 'r') => "\r",
         ('"', 't') => "\t",
@@ -78,6 +89,9 @@ internal static partial class EnvironmentFile
         ('"', '$') => "$$",
         _ => $"\\{letter}",
     };
+
+    [GeneratedRegex(@"\G\\0(?!000)[0-3][0-7]{2}")]
+    private static partial Regex OctalEscape();
 
     // A colon also separates, but the name of a setting such as Logging:Level=Debug contains one.
     [GeneratedRegex(

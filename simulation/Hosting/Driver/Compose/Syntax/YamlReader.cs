@@ -86,7 +86,11 @@ internal sealed class YamlReader
         {
             Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" or "Null" or "NULL" }
                 when start.Tag != "tag:yaml.org,2002:str" => node,
-            Scalar scalar => node with { Text = _variables.Expand(scalar.Value, node.Line) },
+            Scalar scalar => node with
+            {
+                Text = _variables.Expand(scalar.Value, node.Line),
+                IsPlain = scalar is { Style: ScalarStyle.Plain, Tag.IsEmpty: true } && !scalar.Value.Contains('$'),
+            },
             SequenceStart => node with { Items = ReadItems(key, depth + 1) },
             _ => node with { Entries = ReadEntries(depth + 1) },
         };
