@@ -1,5 +1,8 @@
+using System.Text.Json.Nodes;
+using Mono.Cecil;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Programs;
 using Xunit;
 
@@ -44,6 +47,47 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
             .Add("b", new HostedProgram(extracted, "again"));
         Assert.Contains("b | hello again in 2026", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_program_starts_with_stale_files_the_settings_of_native_AOT_and_its_own_trusted_certificates()
+    {
+        foreach (string file in Directory.GetFiles(Path.GetDirectoryName(BuiltPrograms.Hosted)!))
+        {
+            File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
+        }
+
+        var name = new AssemblyNameDefinition("System.Linq", new Version(99, 0));
+        using AssemblyDefinition newer = AssemblyDefinition.CreateAssembly(name, name.Name, ModuleKind.Dll);
+        newer.Write(Path.Join(_folder, "System.Linq.dll"));
+        Write("System.Console.dll", string.Empty);
+        Write(
+            Path.ChangeExtension(Path.GetFileName(BuiltPrograms.Hosted), ProgramFiles.Configuration),
+            """{"runtimeOptions":{"configProperties":{"System.Runtime.CompilerServices.RuntimeFeature.IsDynamicCodeSupported":false}}}""");
+        var program = new HostedProgram(_folder, "trust")
+        {
+            Environment = new Dictionary<string, string> { ["SSL_CERT_DIR"] = "/trust/all", ["SSL_CERT_FILE"] = "/trust/one.pem" },
+        };
+        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }.Add("a", program);
+        Assert.Contains("trusted: CN=file CN=folder CN=user.", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("true", "true")]
+    [InlineData("false", null)]
+    [InlineData(null, null)]
+    public void The_shared_runtime_lacks_a_feature_only_if_no_program_needs_it(string? other, string? expected)
+    {
+        const string Invariant = "System.Globalization.Invariant";
+        HostedCommand Program(string name, string? value)
+        {
+            string? property = value is null ? null : $"\"{Invariant}\": {value}";
+            Write(name + ProgramFiles.Configuration, $$"""{ "runtimeOptions": { "configProperties": { {{property}} } } }""");
+            return new HostedCommand(name, Path.Join(_folder, $"{name}.dll"), []);
+        }
+
+        string merged = RunConfiguration.Write([Program("a", "true"), Program("b", other), new HostedCommand("native", "/bin/sh", [])]);
+        Assert.Equal(expected, JsonNode.Parse(File.ReadAllText(merged))!["runtimeOptions"]!["configProperties"]![Invariant]?.ToString());
     }
 
     [Fact]

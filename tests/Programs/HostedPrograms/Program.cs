@@ -48,6 +48,7 @@ return args[0] switch
     "disposed-event" => Threads.DisposeDuringWait(),
     "clock" => await Clocks.WaitAsync(),
     "package" => Packages.Locate(),
+    "trust" => Certificates.PrintTrusted(),
     "polled" => await Polling.ServeAsync(args[1][0]),
     "poll" => await Polling.PollAsync(Number(1), args[2..]),
     "orders" => Orders.Serve(args[1]),

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Running;
@@ -40,7 +41,8 @@ public sealed class RunCalendarTests : IDisposable
     [InlineData("--Path=keys/c.pem", null)]
     [InlineData("keys/c.pfx secret", null)]
     [InlineData("none", """{ "Certificate": { "Path": "keys/c.pfx", "Password": "secret" } }""")]
-    public void Each_run_starts_while_a_fresh_certificate_is_valid(string arguments, string? settings)
+    [InlineData("/https/c.pfx secret", null, true)]
+    public void Each_run_starts_while_a_fresh_certificate_is_valid(string arguments, string? settings, bool isMounted = false)
     {
         using var key = ECDsa.Create();
         var request = new CertificateRequest("CN=web", key, HashAlgorithmName.SHA256);
@@ -54,7 +56,8 @@ public sealed class RunCalendarTests : IDisposable
         File.WriteAllText(Path.Join(_folder, "appsettings.json"), settings);
 
         var command = new HostedCommand("web", Path.Join(_folder, "Web.dll"), arguments.Split(' ')) { WorkingFolder = _folder };
-        RunCalendar[] drawn = Draw(new RunCalendar(), Profiles.Swarm, CertificateValidity.Of([command], [], Now));
+        ServiceVolume[] volumes = isMounted ? [new("/https/c.pfx", Path.Join(keys, "c.pfx"))] : [];
+        RunCalendar[] drawn = Draw(new RunCalendar(), Profiles.Swarm, CertificateValidity.Of([command], [], volumes, Now));
         Assert.All(drawn, static one => Assert.InRange(one.Start(), Now, Now.AddDays(29)));
         Assert.Contains(drawn, static one => one.Boundary == DateBoundary.EndOfMonth);
     }

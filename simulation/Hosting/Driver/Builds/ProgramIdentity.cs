@@ -60,13 +60,20 @@ internal static partial class ProgramIdentity
 
     private static Guid? ReadVersion(string file)
     {
-        using var image = new PEReader(File.OpenRead(file));
-        if (!image.HasMetadata)
+        try
         {
-            // A native library.
+            using var image = new PEReader(File.OpenRead(file));
+            return image.HasMetadata ? VersionOf(image, file) : null;
+        }
+        catch (Exception e) when (e is BadImageFormatException or FileNotFoundException)
+        {
+            // A native library, a damaged file or a dangling link, which does no harm unless the program loads it.
             return null;
         }
+    }
 
+    private static Guid VersionOf(PEReader image, string file)
+    {
         MetadataReader metadata = image.GetMetadataReader();
         return File.Exists(Path.ChangeExtension(file, ".pdb")) ? HashOfCode(image, metadata)
             : metadata.GetGuid(metadata.GetModuleDefinition().Mvid);

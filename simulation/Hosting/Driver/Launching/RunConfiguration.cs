@@ -13,6 +13,18 @@ internal static class RunConfiguration
         new("System.GC.Concurrent", false),
         new("System.GC.Server", false),
         new("System.Diagnostics.Tracing.EventSource.IsSupported", false),
+
+        // The simulator generates code. PublishAot, the default of a single C# file, switches that off.
+        new("System.Runtime.CompilerServices.RuntimeFeature.IsDynamicCodeSupported", true),
+    ];
+
+    // These switches remove a feature to make a program smaller. Another program may need it, so they apply only if all programs agree.
+    private static readonly string[] FeatureSwitches =
+    [
+        "System.ComponentModel.DefaultValueAttribute.IsSupported", "System.Diagnostics.Debugger.IsSupported",
+        "System.Diagnostics.StackTrace.IsSupported", "System.Globalization.Invariant", "System.Globalization.PredefinedCulturesOnly",
+        "System.Resources.ResourceManager.AllowCustomResourceTypes", "System.Resources.UseSystemResourceKeys",
+        "System.StartupHookProvider.IsSupported", "System.TimeZoneInfo.Invariant",
     ];
 
     /// <summary>Writes the configuration to a temporary file that is deleted when this process exits, and returns its path.</summary>
@@ -20,16 +32,20 @@ internal static class RunConfiguration
     public static string Write(IEnumerable<HostedCommand> commands)
     {
         var properties = new SortedDictionary<string, JsonNode?>(StringComparer.Ordinal);
-        foreach (HostedCommand command in commands)
+        (string Program, JsonObject Settings)[] programs = [.. commands.Select(static command => command.Program)
+            .Where(static program => File.Exists(Path.ChangeExtension(program, ".runtimeconfig.json")))
+            .Select(static program => (program, RuntimeProperties.Read(program)))];
+        string[] disputed = Array.FindAll(FeatureSwitches, name => programs.DistinctBy(one => one.Settings[name]?.ToString()).Count() > 1);
+        foreach ((string program, JsonObject settings) in programs)
         {
-            foreach ((string name, JsonNode? value) in RuntimeProperties.Read(command.Program).Where(IsShared))
+            foreach ((string name, JsonNode? value) in settings.Where(one => IsShared(one) && !disputed.Contains(one.Key)))
             {
                 if (properties.TryGetValue(name, out JsonNode? other)
                     && !JsonNode.DeepEquals(other, value)
                     && !Fixed.Any(known => known.Key == name))
                 {
                     throw new FormatException(
-                        $"the programs of a run share one runtime, but {command.Program} wants {name} to be {value}, and another {other}");
+                        $"the programs of a run share one runtime, but {program} wants {name} to be {value}, and another {other}");
                 }
 
                 properties[name] = value?.DeepClone();

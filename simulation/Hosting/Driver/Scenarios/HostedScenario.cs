@@ -230,6 +230,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         _certificates ??= CertificateValidity.Of(
             BuildAll(CancellationToken.None).Select(HostedCommandText.Parse),
             [.. plans.SelectMany(static one => one.Variables).Distinct()],
+            plans.SelectMany(static one => one.System.Services).SelectMany(static service => service.Volumes),
             DateTimeOffset.UtcNow);
 
         // Most systems are healthy within milliseconds.

@@ -121,10 +121,12 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     private string? FrameworkFileOf(string file) =>
         _frameworks.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
 
-    // Follows the rule of the .NET host: a package of the program replaces the framework's assembly if its version is higher.
+    // Follows the rule of the .NET host: a package of the program replaces the framework's assembly if its version is higher. A file
+    // that deps.json does not list is left from an earlier build.
     private bool IsNewerThanFramework(string path)
     {
-        if (FrameworkFileOf(Path.GetFileName(path)) is not { } other)
+        if (FrameworkFileOf(Path.GetFileName(path)) is not { } other
+            || _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(path) }) is null)
         {
             return false;
         }

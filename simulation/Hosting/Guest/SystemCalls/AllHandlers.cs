@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.SystemCalls;
 using SimGraph.Hosting.Patching;
 
 [assembly: SystemCallHandlers(
+    typeof(CertificateHandlers),
     typeof(ClockHandlers), typeof(ErrnoHandlers), typeof(FileAttributeHandlers), typeof(FileHandlers), typeof(FileNameHandlers),
     typeof(FileTransferHandlers), typeof(FolderHandlers), typeof(HostNameHandlers), typeof(InterfaceHandlers), typeof(MappingHandlers),
     typeof(ProcessHandlers), typeof(RandomHandlers), typeof(ReadinessHandlers), typeof(SocketHandlers), typeof(SocketOptionHandlers),

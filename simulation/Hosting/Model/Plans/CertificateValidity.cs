@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
@@ -17,16 +18,19 @@ internal sealed partial record CertificateValidity(DateTimeOffset From, DateTime
     public static CertificateValidity Always { get; } = new(World.Epoch, DateTimeOffset.MaxValue);
 
     /// <summary>
-    /// Reads the certificate files that arguments, variables and appsettings files name, and those in each program's folder and working
-    /// folder. A certificate that is not valid in reality is left out, because a test must have made it so on purpose.
+    /// Reads the certificate files that arguments, variables and appsettings files name, and those in volumes, program folders and working
+    /// folders. A certificate that is not valid in reality is left out, because a test must have made it so on purpose.
     /// </summary>
-    public static CertificateValidity Of(IEnumerable<HostedCommand> commands, IEnumerable<string> variables, DateTimeOffset now)
+    public static CertificateValidity Of(
+        IEnumerable<HostedCommand> commands, IEnumerable<string> variables, IEnumerable<ServiceVolume> volumes, DateTimeOffset now)
     {
-        CertificateValidity validity = Always;
+        string[] mounted = [.. volumes.Select(static volume => volume.Source).OfType<string>().Distinct().Where(Path.Exists)
+            .SelectMany(VolumeContent.Of).Where(static one => one.Status.Type == NodeStatus.Regular).Select(static one => one.Real)];
+        List<string> candidates = [], passwords = [];
         foreach (HostedCommand command in commands)
         {
             string[] folders = [Path.GetDirectoryName(command.Program)!, command.WorkingFolder ?? Environment.CurrentDirectory];
-            string[] files = [.. folders.Where(Directory.Exists).SelectMany(Directory.GetFiles)];
+            string[] files = [.. folders.Where(Directory.Exists).SelectMany(Directory.GetFiles), .. mounted];
             string[] values =
             [
                 .. command.Arguments.Concat(variables).Concat(command.Variables).Select(static word => word.Split('=', 2)[^1]),
@@ -35,22 +39,24 @@ internal sealed partial record CertificateValidity(DateTimeOffset From, DateTime
             ];
             IEnumerable<string> named = values.Where(static value => !value.Contains('\0', StringComparison.Ordinal))
                 .SelectMany(value => folders.Select(folder => Path.GetFullPath(value, folder)));
-            foreach (string file in files.Concat(named).Where(static file => CertificateFile.IsMatch(file)).Distinct())
-            {
-                foreach (CertificateValidity one in Read(file, values).Where(one => one.From <= now && now <= one.Until))
-                {
-                    validity = new(
-                        one.From + Margin > validity.From ? one.From + Margin : validity.From,
-                        one.Until < validity.Until ? one.Until : validity.Until);
-                }
-            }
+            candidates.AddRange(files.Concat(named).Where(static file => CertificateFile.IsMatch(file)));
+            passwords.AddRange(values);
+        }
+
+        CertificateValidity validity = Always;
+        foreach (CertificateValidity one in candidates.Distinct().SelectMany(file => Read(file, passwords))
+            .Where(one => one.From <= now && now <= one.Until))
+        {
+            validity = new(
+                one.From + Margin > validity.From ? one.From + Margin : validity.From,
+                one.Until < validity.Until ? one.Until : validity.Until);
         }
 
         return validity;
     }
 
     // The password of a PKCS #12 file is usually configured beside its path.
-    private static CertificateValidity[] Read(string file, string[] passwords)
+    private static CertificateValidity[] Read(string file, List<string> passwords)
     {
         if (new FileInfo(file) is not { Exists: true, Length: > 0 and < FileBytesMax })
         {
