@@ -217,11 +217,15 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
 
         TraceFile.Write(options.Trace, run);
+
+        // Variants need the events as the simulator has numbered them.
+        if (repeat is not null && !options.Break && TestResults.Of(result) is null)
+        {
+            failure = failure?.WithVariants(repeat, findsSimilar: options.Picture is not null, terminal.Interrupted);
+        }
+
         if (options.Picture is { } picture)
         {
-            // The search for a similar run needs the events as the simulator has numbered them.
-            bool compares = !options.Break && TestResults.Of(result) is null;
-            failure = repeat is not null && compares ? failure?.WithSimilar(repeat, terminal.Interrupted) : failure;
             WriteFile("--picture", picture, RunPage.Write(run));
         }
 

@@ -57,7 +57,8 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
             _chancePoints.Add(site, fire);
         }
 
-        if (fire is null || world.ChancePointsHealed || world.Hold.IsActive || world.Choose(fire, machine, 100) >= FirePercent)
+        if (fire is null || world.ChancePointsHealed || world.Hold.IsActive || world.Choose(fire, machine, 100) >= FirePercent
+            || world.Options.Variation?.OmitsFaultsIn(world.Scheduler.Steps) is true)
         {
             return false;
         }

@@ -112,7 +112,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 
     /// <summary>Writes the page of a failure. If failures are shrunk, it also shows the most similar passing run.</summary>
     public ShownFailure WithPage(ShownFailure shown, FoundFailure found) =>
-        (found.Path is not null && ShrinkTime > TimeSpan.Zero ? shown.WithSimilar(request => Repeat(found, request), StopShrinking) : shown)
+        shown.WithVariants(request => Repeat(found, request), found.Path is not null && ShrinkTime > TimeSpan.Zero, StopShrinking)
             .WithPage(found.Path);
 
     /// <summary>Shows a failed run whose events have been collected.</summary>
@@ -122,7 +122,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <param name="path">The path of its page, without an extension; null to write none.</param>
     public static ShownFailure Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
     {
-        var shown = new ShownFailure(capture.ToRun(outcome.Result.Violation, commands)) { Outcome = outcome };
+        var shown = new ShownFailure(capture.ToRun(outcome.Result.Violation, commands, outcome.Result)) { Outcome = outcome };
         return capture.IsTooLong ? shown.With("story", "none: the run has too many events") : shown.WithPage(path);
     }
 

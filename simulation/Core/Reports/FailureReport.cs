@@ -14,6 +14,7 @@ internal sealed class FailureReport(RecordedRun run)
     [
         StoryText.Printable($"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}", int.MaxValue),
         .. ViolationLines.Of(run).Select(static line => $"  {line}"),
+        .. run.Story.Faults is [_, ..] faults ? [$"  {faults}"] : Array.Empty<string>(),
         .. StoryLines().Select(static line => $"  {line}"),
         .. More.Prepend(new("reproduce", run.Repeat)).Where(static line => line.Value.Length > 0)
             .Select(static line => $"  {line.Key,-10} {line.Value}"),

@@ -11,6 +11,8 @@ namespace SimGraph.Simulation.Reports;
 /// <param name="violation">Null if the run has passed.</param>
 internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> events, Violation? violation)
 {
+    private Story? _selected;
+
     public string Title => title;
 
     public IReadOnlyList<TraceRecord> Events => events;
@@ -30,7 +32,9 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     public IReadOnlyList<TraceMessage> Messages => field ??= MessageReader.Read(events, Protocols);
 
     /// <summary>The most similar run that passes; null if none was searched for or found.</summary>
-    public SimilarRun? Similar { get; set; }
+    public SimilarRun? Similar { get; set => (field, _selected) = (value, null); }
+
+    public FaultNeed Need { get; set => (field, _selected) = (value, null); }
 
     /// <summary>The conflicting operations, if the violation is a history that is not linearizable; otherwise null.</summary>
     public HistoryConflict? Conflict { get; init; } = violation?.Conflict;
@@ -39,5 +43,5 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     public IReadOnlyList<StoryLine> OwnLines { get; init; } = [];
 
     /// <summary>The few lines that explain the violation.</summary>
-    public Story Story { get => field ??= StorySelection.Of(this); init; }
+    public Story Story { get => field ?? (_selected ??= StorySelection.Of(this)); init; }
 }

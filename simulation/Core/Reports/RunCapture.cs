@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -22,12 +23,16 @@ internal sealed class RunCapture(IScenario scenario, string title)
     /// <summary>Returns a request that also sends its events here.</summary>
     public ScenarioRequest Attach(ScenarioRequest request) => request with { TraceListener = request.TraceListener + Add };
 
-    public RecordedRun ToRun(Violation? violation, RunCommands commands) => new(title, _events ?? [], violation)
+    public RecordedRun ToRun(Violation? violation, RunCommands commands, RunResult? result = null) => new(title, _events ?? [], violation)
     {
+        Need = IsWithoutFaults(result) ? FaultNeed.NoneInjected : FaultNeed.Unknown,
         Repeat = commands.Repeat,
         Break = commands.Break,
         Protocols = IProtocolSource.Of(scenario),
     };
+
+    private bool IsWithoutFaults(RunResult? result) =>
+        result is not null && !InjectedFaults.AreCountedIn(result) && _events is not null && InjectedFaults.In(_events) is [];
 
     private void Add(TraceRecord happened)
     {

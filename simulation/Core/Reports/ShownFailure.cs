@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Viewer;
 
 namespace SimGraph.Simulation.Reports;
@@ -25,11 +26,21 @@ internal sealed record ShownFailure(RecordedRun Run)
 
     public ShownFailure With(string name, string text) => this with { Notes = [.. Notes, new(name, text)] };
 
-    /// <summary>Searches for the most similar passing run, which the page shows. See <see cref="SimilarRunSearch"/>.</summary>
-    public ShownFailure WithSimilar(Func<ScenarioRequest, ScenarioOutcome> repeat, CancellationToken cancellation)
+    /// <summary>Establishes whether the failure needs its faults, by running variants of it.</summary>
+    /// <param name="repeat">See <see cref="VariantRuns"/>.</param>
+    /// <param name="findsSimilar">Whether to search for the most similar passing run too, which the page shows.</param>
+    /// <param name="cancellation">Ends the variants.</param>
+    public ShownFailure WithVariants(Func<ScenarioRequest, ScenarioOutcome> repeat, bool findsSimilar, CancellationToken cancellation)
     {
-        Run.Similar = new SimilarRunSearch(Run, repeat).Find(cancellation);
-        return Run.Similar is { } similar ? With("passes", similar.Difference) : this;
+        if (Run is not { Violation.Class: not ViolationClass.Nondeterminism, Events.Count: > 0 } || cancellation.IsCancellationRequested)
+        {
+            return this;
+        }
+
+        Run.Need = Run.Need == FaultNeed.Unknown ? new VariantRuns(Run, repeat).FindNeed(cancellation) : Run.Need;
+        Run.Similar = findsSimilar ? new SimilarRunSearch(Run, repeat).Find(cancellation) : null;
+        string? difference = Run.Similar?.Difference ?? (Run.Need == FaultNeed.Needed ? "without faults" : null);
+        return difference is null ? this : With("passes", difference);
     }
 
     /// <summary>Writes the page. A file that cannot be written becomes a note, because it must not hide the failure.</summary>

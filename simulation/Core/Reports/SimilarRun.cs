@@ -10,4 +10,8 @@ namespace SimGraph.Simulation.Reports;
 /// The number of the event that the passing run has instead. Both are numbers of existing events. They can differ, because events that
 /// are not part of the hash, such as log lines, are not compared.
 /// </param>
-internal sealed record SimilarRun(RecordedRun Passing, string Difference, long FailingEvent, long PassingEvent);
+internal sealed record SimilarRun(RecordedRun Passing, string Difference, long FailingEvent, long PassingEvent)
+{
+    /// <summary>The number of the event of the fault that <see cref="Difference"/> names; 0 for none.</summary>
+    public long OmittedFault { get; init; }
+}

@@ -14,9 +14,7 @@ namespace SimGraph.Simulation.Reports;
 
 /// <summary>Searches for the passing run that is most similar to a failing one, with about 30 runs at most. It runs only once.</summary>
 /// <param name="failing">The failing run.</param>
-/// <param name="run">
-/// Repeats the failing run. It supplies the seed, the profile, the plan and the choices, and keeps the other properties of the request.
-/// </param>
+/// <param name="run">Repeats the failing run, as for <see cref="VariantRuns"/>.</param>
 internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest, ScenarioOutcome> run)
 {
     private const int VariantsMin = 5;
@@ -24,12 +22,6 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     private const int LastFaultsRunsMax = 8;
     private const int ReseededRunsMax = 20;
     private const int SeedsPerStep = 2;
-    private const int StepsFactor = 4;
-
-    // A failure ends its run early, so the passing run can be much longer.
-    private const long StepsMin = 1_000_000;
-
-    private static readonly TimeSpan RunTimeMax = TimeSpan.FromSeconds(30);
 
     private readonly Stopwatch _clock = new();
     private CancellationToken _cancellation;
@@ -54,7 +46,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
         _cancellation = cancellation;
         _clock.Start();
-        TraceRecord[] faults = Faults();
+        TraceRecord[] faults = failing.Need == FaultNeed.NotNeeded ? [] : Faults();
         return WithoutOne(faults) ?? WithoutLast(faults) ?? (LatestReseeded() is { } reseeded
             ? Record(reseeded, static first => $"with other random choices from {TimeOf(first)} on") : null);
     }
@@ -68,26 +60,12 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     private static bool IsMinor(TraceRecord fault) => fault.Text is "network.partial-read" or "network.segmentation";
 
     /// <summary>Returns one event for each step with a fault: its effect, if it has one, and not its announcement.</summary>
-    private TraceRecord[] Faults()
-    {
-        Dictionary<string, long> lastBoots = [];
-        foreach (TraceRecord boot in failing.Events.Where(static happened => happened.Kind == TraceKind.Boot))
-        {
-            lastBoots[boot.Machine] = boot.Number;
-        }
-
-        // The stops at the end of a run are no faults.
-        return
-        [
-            .. failing.Events.Take((int)Last.Number)
-                .Where(happened => happened.Kind
-                    is TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Pause or TraceKind.ClockJump
-                    || (happened.Kind == TraceKind.StopRequested && happened.Number < lastBoots.GetValueOrDefault(happened.Machine)))
-                .GroupBy(static fault => fault.Step)
-                .Select(static step => step.FirstOrDefault(static fault => fault.Kind != TraceKind.Fault)
-                    ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.First()),
-        ];
-    }
+    private TraceRecord[] Faults() =>
+    [
+        .. InjectedFaults.In(failing.Events).Where(fault => fault.Number <= Last.Number).GroupBy(static fault => fault.Step)
+            .Select(static step => step.FirstOrDefault(static fault => fault.Kind != TraceKind.Fault)
+                ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.First()),
+    ];
 
     /// <summary>Tries the deciding fault, and then the latest ones. Split reads and sends are frequent, and come last.</summary>
     private SimilarRun? WithoutOne(TraceRecord[] faults)
@@ -97,7 +75,8 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
             .OrderBy(fault => fault.Step == deciding ? 0 : IsMinor(fault) ? 2 : 1)
             .ThenByDescending(static fault => fault.Number).Take(SingleFaultsMax)
             .FirstOrDefault(fault => Passes(new RunVariation(fault.Step)));
-        return omitted is null ? null : Record(new RunVariation(omitted.Step), _ => $"without {NameOf(omitted)} at {TimeOf(omitted)}");
+        return omitted is null ? null
+            : Record(new RunVariation(omitted.Step), _ => $"without {NameOf(omitted)} at {TimeOf(omitted)}", omitted.Number);
     }
 
     /// <summary>Keeps as many of the first faults as possible. Several faults can each cause the failure.</summary>
@@ -112,10 +91,15 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
             (passing, failed) = Passes(From(faults[middle])) ? (middle, failed) : (passing, middle);
         }
 
+        if (passing < 0)
+        {
+            return null;
+        }
+
         // A minor fault only marks the time, and its name would suggest that it matters.
-        return passing < 0 ? null : Record(From(faults[passing]), _ => IsMinor(faults[passing])
-            ? $"without any faults from {TimeOf(faults[passing])} on"
-            : $"without {NameOf(faults[passing])} at {TimeOf(faults[passing])} and all later faults");
+        TraceRecord first = faults[passing];
+        return IsMinor(first) ? Record(From(first), _ => $"without any faults from {TimeOf(first)} on")
+            : Record(From(first), _ => $"without {NameOf(first)} at {TimeOf(first)} and all later faults", first.Number);
 
         static RunVariation From(TraceRecord fault) => new(fault.Step) { OmitsLaterFaults = true };
     }
@@ -151,39 +135,11 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         return Passes(variation, listener: null);
     }
 
-    private bool Passes(RunVariation variation, Action<TraceRecord>? listener)
-    {
-        using var abort = CancellationTokenSource.CreateLinkedTokenSource(_cancellation);
-        bool isLimited = Time <= RunTimeMax;
-        abort.CancelAfter(isLimited ? RunTimeMax : Timeout.InfiniteTimeSpan);
-        var request = new ScenarioRequest
-        {
-            Seed = 0,
-            Variation = variation,
-            TraceListener = listener,
-            StopAtStep = Math.Max(StepsMin, failing.Events[^1].Step * StepsFactor),
-            Abort = abort.Token,
-        };
+    private bool Passes(RunVariation variation, Action<TraceRecord>? listener) =>
+        new VariantRuns(failing, run) { IsLimited = Time <= VariantRuns.RunTimeMax }.Run(variation, listener, _cancellation)
+            is { Violation: null, Stopped: false };
 
-        // A variant can have a step that never ends, so it needs a thread that can be abandoned.
-        return ParallelRunner.Run([() => Passes(request)], jobs: 1, isLimited ? RunTimeMax : Time, static (_, _) => false)[0];
-    }
-
-    private bool Passes(ScenarioRequest request)
-    {
-        try
-        {
-            return run(request).Result is { Violation: null, Stopped: false };
-        }
-#pragma warning disable CA1031 // A variant that throws does not pass, and must not hide the failure that is being reported.
-        catch (Exception)
-#pragma warning restore CA1031
-        {
-            return false;
-        }
-    }
-
-    private SimilarRun? Record(RunVariation variation, Func<TraceRecord, string> describe)
+    private SimilarRun? Record(RunVariation variation, Func<TraceRecord, string> describe, long omittedFault = 0)
     {
         List<TraceRecord> events = [];
         if (!Passes(variation, events.Add) || events.Count == 0)
@@ -195,6 +151,6 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         TraceRecord[] first = [failing.Events[(int)inFailing - 1], events[(int)inPassing - 1]];
         string difference = describe(first.MinBy(static happened => happened.At)!);
         var passing = new RecordedRun($"{failing.Title}, {difference}", events, violation: null) { Protocols = failing.Protocols };
-        return new SimilarRun(passing, difference, inFailing, inPassing);
+        return new SimilarRun(passing, difference, inFailing, inPassing) { OmittedFault = omittedFault };
     }
 }

@@ -54,10 +54,11 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         using var log = new StreamWriter($"{path}.log");
         log.WriteLine(EventLine.Head);
         Violation? violation;
+        RunResult? result = null;
         try
         {
-            violation = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) }))
-                .Result.Violation ?? check();
+            result = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) })).Result;
+            violation = result.Violation ?? check();
         }
 #pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
         catch (Exception exception) when (exception is not ArtifactException)
@@ -67,8 +68,8 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         }
 
         // Other runs would hit the user's breakpoints.
-        var shown = new ShownFailure(capture.ToRun(violation, commands));
-        shown = options.ShrinkTime > TimeSpan.Zero && !Debugger.IsAttached ? shown.WithSimilar(run, CancellationToken.None) : shown;
+        var shown = new ShownFailure(capture.ToRun(violation, commands, result));
+        shown = Debugger.IsAttached ? shown : shown.WithVariants(run, options.ShrinkTime > TimeSpan.Zero, CancellationToken.None);
         return shown.WithPage(path).With("events", $"{path}.log");
     }
 

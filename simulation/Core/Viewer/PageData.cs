@@ -41,6 +41,7 @@ internal sealed class PageData(Utf8JsonWriter json)
         json.WriteStartObject();
         Text("heading", heading);
         Text("verdict", verdict);
+        Text("faults", run.Violation is null ? string.Empty : run.Story.Faults);
         WriteRun("run", run);
         if (run.Similar is { } similar)
         {

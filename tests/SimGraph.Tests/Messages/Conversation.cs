@@ -31,6 +31,9 @@ internal sealed class Conversation
     public static string Number(long value, int size) =>
         string.Concat(Enumerable.Range(1, size).Select(i => (char)(byte)(value >> (8 * (size - i)))));
 
+    /// <summary>Returns a message of PostgreSQL.</summary>
+    public static string Pg(char type, string body) => type + Number(body.Length + 4, 4) + body;
+
     public Conversation Client(string payload) => Send("me", "server", payload);
 
     public Conversation Server(string payload) => Send("server", "me", payload);

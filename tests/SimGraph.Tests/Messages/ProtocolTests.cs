@@ -92,6 +92,26 @@ public sealed class ProtocolTests
         ],
         Postgres.Lines);
 
+    [Theory]
+    [InlineData("$1", 1082, "00002554", "'2026-03-01'")]
+    [InlineData("$1", 1082, "7fffffff", "'infinity'")]
+    [InlineData("$1", 1082, "7ffffffe", "(4 bytes)")]
+    [InlineData("$1", 1083, "00000000d69b4520", "'01:00:00.5'")]
+    [InlineData("$1", 1266, "00000000d693a400 ffffe3e0", "'01:00:00+02:00'")]
+    [InlineData("$1", 1186, "0000000011e1a300 00000002 00000001", "'1 month 2 days 00:05:00'")]
+    [InlineData("$1", 869, "02200004 0a000001", "'10.0.0.1/32'")]
+    [InlineData("$1", 1007, "00000001 00000001 00000017 00000002 00000001 00000004 00000007 ffffffff", "ARRAY[7, NULL]")]
+    [InlineData("$1", 1007, "00000000 00000000 00000017", "ARRAY[]")]
+    [InlineData("pwd, $1", 1009, "00000001 00000000 00000019 00000001 00000001 00000001 61", "pwd, ARRAY[***]")]
+    [InlineData("'costs $1', $1", 25, "4f2742", "'costs $1', 'O''B'")]
+    [InlineData(@"'\', $1, E'\' $1', ""$1"", a$1", 21, "0007", @"'\', 7, E'\' $1', ""$1"", a$1")]
+    [InlineData("$$ $1 $$, $a$ ' $a$ /* $1' */, $1 -- $1", 21, "0007", "$$ $1 $$, $a$ ' $a$ /* $1' */, 7 -- $1")]
+    public void Postgres_parameters_become_literals_outside_of_quotes(string sql, int type, string value, string expected) => Assert.Equal(
+        [$"SELECT {expected}"],
+        new Conversation().Client(Hex("00000010 00030000") + "user\0a\0\0" + Pg('P', $"\0SELECT {sql}\0{Number(1, 2)}{Number(type, 4)}"))
+            .Client(Pg('B', Hex("0000 0001 0001 0001") + Number(Hex(value).Length, 4) + Hex(value) + "\0\0") + Pg('E', "\0\0\0\0\0"))
+            .Lines);
+
     [Fact]
     public void Redis_pushes_do_not_answer_a_command() => Assert.Equal(
         [
@@ -151,8 +171,6 @@ public sealed class ProtocolTests
         Number(body.Length, 3) + (char)type + (char)flags + Number(stream, 4) + body;
 
     private static string Header(string name, string value) => $"@{(char)name.Length}{name}{(char)value.Length}{value}";
-
-    private static string Pg(char type, string body) => type + Number(body.Length + 4, 4) + body;
 
     private static string Resp(params string[] words) =>
         $"*{words.Length}\r\n" + string.Concat(words.Select(w => $"${w.Length}\r\n{w}\r\n"));

@@ -29,6 +29,36 @@ public sealed class SimilarRunTests
         Assert.Equal(TraceKind.Crash, failing.Events[(int)similar.FailingEvent - 1].Kind);
         Assert.Equal(2, similar.Passing.Events.Count(static happened => happened.Kind == TraceKind.Pause));
         Assert.Null(similar.Passing.Violation);
+        Assert.Equal(similar.FailingEvent, similar.OmittedFault);
+    }
+
+    [Theory]
+    [InlineData("no fault", "The failure needs no fault: none was injected.", false)]
+    [InlineData("needless fault", "The failure needs no fault: the run also fails without its faults, so they are not shown.", false)]
+    [InlineData("needed fault", "passes     without faults", true)]
+    [InlineData("own fault", null, true)]
+    [InlineData("other message", null, true)]
+    public void A_report_says_only_what_a_run_without_faults_has_established(string kind, string? claim, bool showsFault)
+    {
+        var scenario = new Played(async (world, harness) =>
+        {
+            if (kind == "own fault")
+            {
+                (await Worlds.BootIdleAsync(world, "other")).Item1.Crash();
+            }
+
+            await PlayAsync(world, harness, kind switch { "no fault" or "own fault" => [], "needless fault" => [Pause], _ => [Crash] });
+            if (kind != "needed fault")
+            {
+                world.Fail(ViolationClass.Safety, "forgot", "it always fails");
+            }
+        });
+        var found = new FoundFailure(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
+
+        IReadOnlyList<string> lines = new FailureAnalysis(scenario, "swarm", static path => new(path)).Show(found).ToReport().Lines();
+
+        Assert.Equal(claim, lines.SingleOrDefault(static line => line.Contains("fault", StringComparison.Ordinal))?.Trim());
+        Assert.Equal(showsFault, lines.Any(static line => line.Contains("FAULT", StringComparison.Ordinal)));
     }
 
     [Fact]

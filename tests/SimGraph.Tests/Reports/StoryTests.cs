@@ -58,7 +58,7 @@ public sealed class StoryTests
         Assert.Contains("  shop → mail POST /send/1 ⇒ 200", lines);
         Assert.Contains("  shop writes orders.txt and flushes it", lines);
         Assert.Equal(
-            "FAULT shop is killed while it handles POST /order/2, before its usual POST /send/… reaches mail",
+            "FAULT shop is killed while it handles POST /order/2; no POST /send/… has reached mail since, unlike after POST /order/1",
             Assert.Single(lines, static line => line.Contains("FAULT", StringComparison.Ordinal)));
     }
 
@@ -102,7 +102,7 @@ public sealed class StoryTests
                 "api → store [conn 1] GET /value ⇒ 200 \"7\"",
                 "api → store [conn 2] GET /value ⇒ 200 \"7\"",
                 "api → store [conn 1] POST /value/8 ⇒ 200",
-                "api → store [conn 2] POST /value/8 ⇒ 200 (based on a read from before the write on conn 1 took effect)",
+                "api → store [conn 2] POST /value/8 ⇒ 200 (follows a read from before the write on conn 1 took effect)",
             ],
             TextsOf(_trace.Fail("an increment is lost")).Take(4));
     }

@@ -27,11 +27,22 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
 
     public bool EndsTransaction => Finish().IsMatch(request.Text);
 
+    public bool LeavesTransactionOpen => !EndsTransaction && (BeginsTransaction || Companions is [{ BeginsTransaction: true }, ..]);
+
     /// <summary>Whether it only controls a transaction, and names no data.</summary>
     public bool IsControl => Control().IsMatch(request.Text);
 
     /// <summary>The request in a few words, for another line that refers to it.</summary>
     public string Brief => IsOpaque ? "a message" : Asked.Length <= BriefLengthMax ? Asked : StoryText.Clip(Asked, BriefLengthMax, 1);
+
+    /// <summary>See <see cref="RequestData.NamesOf"/>.</summary>
+    public IReadOnlyList<string> Names => field ??= [.. RequestData.NamesOf(this)];
+
+    /// <summary>Whether its text omits values, so that requests with the same text may differ.</summary>
+    public bool IsAbridged => IsOpaque || Omission().IsMatch(Asked);
+
+    /// <summary>Says which lock it holds while another request waits.</summary>
+    public string LockRemark { get; set; } = string.Empty;
 
     public TraceMessage? Answer { get; set; }
 
@@ -71,13 +82,19 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
     public bool Overlaps(Exchange other) => request.Sent < other.End && other.Request.Sent < End;
 
     private static string TextOf(TraceMessage request) => !request.IsSql ? request.Text
-        : Spaces().Replace(request.Detail.Length > 0 ? request.Detail : request.Text, " ").Replace("\"", null, StringComparison.Ordinal);
+        : LiteralOrQuote().Replace(Spaces().Replace(request.Detail.Length > 0 ? request.Detail : request.Text, " "), "$1");
+
+    [GeneratedRegex("('[^']*')|\"")]
+    private static partial Regex LiteralOrQuote();
 
     [GeneratedRegex(@"^(BEGIN|START TRANSACTION|MULTI)\b", RegexOptions.IgnoreCase)]
     private static partial Regex Begin();
 
-    [GeneratedRegex(@"\b(COMMIT|ROLLBACK|EXEC)( TRANSACTION)?;?$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"\b(COMMIT|ROLLBACK|EXEC)( TRANSACTION| WORK)?;?$|^(END|ABORT)\b", RegexOptions.IgnoreCase)]
     private static partial Regex Finish();
+
+    [GeneratedRegex(@"\.\.\.|\*\*\*|\([0-9]+ bytes?\)")]
+    private static partial Regex Omission();
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();

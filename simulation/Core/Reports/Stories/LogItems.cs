@@ -7,27 +7,45 @@ namespace SimGraph.Simulation.Reports.Stories;
 internal static partial class LogItems
 {
     private const string Harness = "world";
+    private const int ComparedMax = 60;
 
     /// <param name="events">The events up to the violation.</param>
+    /// <param name="traffic">Their requests.</param>
     /// <param name="shown">The lines that the report shows as the violation, which need no repetition.</param>
-    public static IEnumerable<StoryItem> Read(IReadOnlyList<TraceRecord> events, string shown)
+    public static IEnumerable<StoryItem> Read(IReadOnlyList<TraceRecord> events, Traffic traffic, string shown) => events
+        .Where(happened => !AnnouncesRole(happened, events))
+        .Select(happened => OfThreads(happened, traffic) ?? Describe(happened)).OfType<StoryItem>()
+        .Concat(PrintedEntry.Read(events).Where(entry => !IsShown(entry, shown)).Select(entry => Describe(entry, traffic)));
+
+    private static bool IsShown(PrintedEntry entry, string shown) => shown.Contains(entry.Message, StringComparison.Ordinal)
+        && shown.Contains(StoryText.Clip(entry.Exception ?? string.Empty, ComparedMax, 1).TrimEnd('…'), StringComparison.Ordinal);
+
+    private static StoryItem Describe(PrintedEntry entry, Traffic traffic)
     {
-        StoryItem? entry = null;
-        foreach (TraceRecord happened in events)
+        string line = $"{entry.Source.Machine} prints: {entry}";
+        if (entry.Exception is not null)
         {
-            if (happened is { Kind: TraceKind.Output, Text: [' ', ..] more } && entry?.Source.Machine == happened.Machine
-                && entry.Source.At == happened.At)
-            {
-                // The console logger writes the level and the category on one line, and indents the message below it.
-                entry.Text += $" {more.Trim()}";
-            }
-            else if (!AnnouncesRole(happened, events) && Describe(happened, shown) is { } item)
-            {
-                entry = happened.Kind == TraceKind.Output ? item : entry;
-                yield return item;
-            }
+            return new StoryItem(entry.Source, line, StoryWeights.Fault) { Evidence = Evidence.Exception };
         }
+
+        double weight = WeightOf($"{entry.Source.Text} {entry.Message}");
+        bool isOfStart = weight < StoryWeights.Notable && traffic.Handlers.PrecedesFirstRequest(entry.Source);
+        return new StoryItem(entry.Source, line, isOfStart ? StoryWeights.Background : weight);
     }
+
+    private static StoryItem? OfThreads(TraceRecord note, Traffic traffic) =>
+        (note.Kind == TraceKind.Note ? note.Text?.Split(": ", 2) : null) switch
+        {
+            ["switch", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background) { Evidence = Evidence.Switch },
+            ["overlap", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background)
+            {
+                Evidence = Evidence.Overlap,
+                Explanations = [.. traffic.Handlers.OpenAt(note).Take(2)],
+            },
+            ["file lock", var text] => new(note, $"{note.Machine} {text}", StoryWeights.Notable) { Evidence = Evidence.Lock },
+            ["stall", var text] => new(note, $"FAULT on {note.Machine}, {text}", StoryWeights.Detail) { IsFault = true },
+            _ => null,
+        };
 
     // A node usually logs the role that the next event states.
     private static bool AnnouncesRole(TraceRecord happened, IReadOnlyList<TraceRecord> events) => happened.Kind == TraceKind.Note
@@ -35,10 +53,9 @@ internal static partial class LogItems
         && events.ElementAtOrDefault((int)happened.Number) is { Kind: TraceKind.Role } role && role.Step == happened.Step
         && happened.Text.Contains(role.Text?.Split(',', '-')[0] ?? string.Empty, StringComparison.OrdinalIgnoreCase);
 
-    private static StoryItem? Describe(TraceRecord happened, string shown)
+    private static StoryItem? Describe(TraceRecord happened)
     {
-        if (happened.Kind is not
-            (TraceKind.Client or TraceKind.Role or TraceKind.Phase or TraceKind.Span or TraceKind.Output or TraceKind.Note))
+        if (happened.Kind is not (TraceKind.Client or TraceKind.Role or TraceKind.Phase or TraceKind.Span or TraceKind.Note))
         {
             return null;
         }
@@ -53,8 +70,6 @@ internal static partial class LogItems
             // The span of an HTTP request repeats what its messages say.
             TraceKind.Span when text.Contains("http.request.method=", StringComparison.Ordinal) => (text, 0),
             TraceKind.Span => ($"span {text}", Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Background),
-            TraceKind.Output when Preamble().Replace(text, string.Empty) is var printed =>
-                ($"prints: {printed}", shown.Contains(printed, StringComparison.Ordinal) ? 0 : WeightOf(text)),
             _ => OfNote(happened.Machine, text),
         };
         return weight == 0 ? null : new StoryItem(happened, happened.Machine == Harness ? line : $"{happened.Machine} {line}", weight);
@@ -65,7 +80,6 @@ internal static partial class LogItems
         ["task started" or "stack" or "faults", _] => (text, 0),
         ["task failed" or "network", _] => (text, StoryWeights.Severe),
         ["phase", _] => (text, StoryWeights.Background),
-        ["switch", _] => (text, StoryWeights.Fault),
         _ when machine == Harness => (text, StoryWeights.Notable),
         [var topic, var rest] => ($"{topic[(topic.LastIndexOf('.') + 1)..]}: {rest}", WeightOf(text)),
         _ => (text, WeightOf(text)),
@@ -73,10 +87,6 @@ internal static partial class LogItems
 
     private static double WeightOf(string text) => Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Detail;
 
-    // A story has its own times, and the numbers of a time stamp would match those of the violation.
-    [GeneratedRegex(@"^(Unhandled exception\. |.{0,20}?[0-9]{2}:[0-9]{2}:[0-9]{2}[0-9.,Z\]]*( UTC)?( \[[0-9]+\])? )")]
-    private static partial Regex Preamble();
-
-    [GeneratedRegex(@"\b(fail|crit|error|fatal|panic|corrupt|refus)|exception\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"\b(fail|crit|error|fatal|panic|corrupt|refus|(err|ftl)\b)|exception\b", RegexOptions.IgnoreCase)]
     private static partial Regex Trouble();
 }

@@ -21,6 +21,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
     private readonly Dictionary<string, StoryItem> _pauses = [];
     private readonly Dictionary<string, long> _boots = [];
     private readonly List<StoryItem> _items = [];
+    private readonly HashSet<long> _faults = [.. InjectedFaults.In(events).Select(static fault => fault.Number)];
     private TraceRecord? _announcement;
 
     public List<StoryItem> Read()
@@ -88,6 +89,8 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         TraceKind.Crash => EndProcess(happened, "is killed", StoryWeights.Fault, []),
         TraceKind.PowerLoss => EndProcess(happened, "loses power", StoryWeights.Fault, []),
         TraceKind.DiskLoss => LoseWrites(happened),
+        TraceKind.StopRequested when IsAnnounced(happened) || _faults.Contains(happened.Number) =>
+            EndProcess(happened, "is asked to stop", StoryWeights.Fault, []),
         TraceKind.StopRequested => EndProcess(happened, "is asked to stop", StoryWeights.Detail, []),
         TraceKind.Abort => Plain(happened, $"fails: {StoryText.FirstLine(happened.Text ?? string.Empty)}", StoryWeights.Fault),
         TraceKind.Boot when happened.First > 1 =>
@@ -121,6 +124,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         new(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight)
         {
             IsFault = true,
+            IsMinor = weight < StoryWeights.Fault && !IsAnnounced(happened),
             Affected = traffic.Handlers.OpenAt(happened),
         };
 
@@ -131,8 +135,10 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         return new(happened, $"FAULT {happened.Text}", isRecent ? StoryWeights.Severe : StoryWeights.Fault) { IsFault = true };
     }
 
+    private bool IsAnnounced(TraceRecord effect) => _announcement?.Step == effect.Step;
+
     private string PlaceOf(TraceRecord effect) =>
-        _announcement is { Text: { } text } && _announcement.Step == effect.Step ? Probe().Match(text).Value : string.Empty;
+        IsAnnounced(effect) && _announcement!.Text is { } text ? Probe().Match(text).Value : string.Empty;
 
     private StoryItem? Announce(TraceRecord happened)
     {
@@ -171,9 +177,11 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
             .Where(next => next is { Kind: TraceKind.Close, Second: Vanished } && next.Machine == loss.Machine))
         {
             string peer = traffic.PeerOf(close.First, loss.Machine);
-            if (traffic.StaysOpen(close.First, peer))
+            Exchange? last = traffic.On(close.First).LastOrDefault();
+            bool matters = isHang || (last is { LeavesTransactionOpen: true } && last.Request.To == peer);
+            if (matters && traffic.CloseOf(close.First, peer) == long.MaxValue)
             {
-                string request = traffic.On(close.First).LastOrDefault() is { } last ? $" for {last.Brief}" : string.Empty;
+                string request = last is null ? string.Empty : $" for {last.Brief}";
                 return $"; {peer} is not notified, and its connection{request} stays open and silent";
             }
         }
@@ -183,15 +191,17 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
 
     private StoryItem EndProcess(TraceRecord happened, string text, double weight, Exchange[] unflushed)
     {
-        bool isFault = happened.Kind != TraceKind.StopRequested;
+        // A restart without an announcement may be the step of an operator. It matters like a fault, but is not called one.
+        bool isFault = happened.Kind != TraceKind.StopRequested || IsAnnounced(happened);
         string line = $"{(isFault ? "FAULT " : null)}{happened.Machine} {text}{PlaceOf(happened)}";
         Exchange[] recent = [.. traffic.Handlers.ReceivedBefore(happened)
             .TakeWhile(request => happened.At - request.Source.At < Recently && request.Event > _boots.GetValueOrDefault(happened.Machine))
-            .Take(RecentMax).Where(request => isFault || RequestPatterns.MissingStepOf(request, traffic).Length > 0)];
-        string silence = isHang ? SilenceAfter(happened) : string.Empty;
+            .Take(RecentMax).Where(request =>
+                happened.Kind != TraceKind.StopRequested || RequestPatterns.MissingStepOf(request, traffic).Length > 0)];
+        string silence = SilenceAfter(happened);
         return _outages[happened.Machine] = new StoryItem(happened, line, silence.Length > 0 ? StoryWeights.Severe : weight)
         {
-            IsFault = isFault,
+            IsFault = weight >= StoryWeights.Fault,
             Remark = silence,
             Affected = [.. traffic.Handlers.OpenAt(happened).Union(unflushed).Union(recent)],
             Consequence = request => (request.IsHandledAt(happened.Number), RequestPatterns.MissingStepOf(request, traffic)) switch

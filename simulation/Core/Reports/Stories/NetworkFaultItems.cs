@@ -73,7 +73,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
             IsFault = true,
             Connection = fault.Second,
             Affected = kind == NetworkFault.Segmentation ? [] : affected,
-            Consequence = ConsequenceFor,
+            Consequence = exchange => ConsequenceFor(exchange, kind),
             Remark = isLoss && affected is [] ? $": what {fault.Machine} is sending is lost" : string.Empty,
         };
     }
@@ -94,18 +94,26 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         };
         long end = isCut ? heal?.Number ?? long.MaxValue : fault.Number;
         Exchange[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
-            exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request) && ConsequenceFor(exchange).Length > 0)];
+            exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request)
+            && Consequence(exchange).Length > 0)];
         string until = heal is null ? string.Empty : $" until {StoryText.Seconds(heal.At)}";
         bool isHarmless = heal is not null && traffic.Exchanges.Count > 0 && Array.TrueForAll(affected, static one => one.IsAnswered)
             && !Array.Exists(_roles, role => role.Number > fault.Number && role.Number < end);
         return new StoryItem(fault, $"FAULT {text}{until}", isHarmless ? StoryWeights.Detail : WeightOf(kind))
         {
             IsFault = true,
+            IsMinor = WeightOf(kind) < StoryWeights.Notable,
             Affected = affected,
+            Consequence = Consequence,
+        };
 
-            // A cut only holds bytes back. They are lost if something else ends the connection.
-            Consequence = exchange => isCut && exchange is { HasFailed: true, IsAnswered: false }
-                ? $": it holds back {(exchange.HasArrived ? "the answer to " : null)}{exchange.Brief}" : ConsequenceFor(exchange),
+        // A cut only holds bytes back. They are lost if something else ends the connection.
+        string Consequence(Exchange exchange) => exchange switch
+        {
+            _ when !isCut => ConsequenceFor(exchange, kind),
+            { HasArrived: false } => $": it holds back {exchange.Brief}",
+            { Answer: { Delivered: 0 } answer } when answer.Sent < end => $": it holds back the answer to {exchange.Brief}",
+            _ => DelayFor(exchange),
         };
 
         bool Joins(TraceMessage message) => Leads(message.From, message.To) || Leads(message.To, message.From);
@@ -113,16 +121,22 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         bool Leads(string from, string to) => from == machine && to == (other ?? to);
     }
 
-    private string ConsequenceFor(Exchange exchange)
+    private string ConsequenceFor(Exchange exchange, NetworkFault kind) => exchange switch
     {
-        TraceMessage request = exchange.Request;
-        string text = exchange.Brief;
-        return !exchange.HasArrived ? $": {text} is lost"
-            : exchange is { ExpectsAnswer: true, IsAnswered: false } ? $": the answer is lost, but {request.To} has received {text}"
-            : DelayOf(request) is { } late ? $": {text} is delayed by {late}"
-            : exchange.IsAnswered && DelayOf(exchange.Answer!) is { } delay ? $": the answer to {text} is delayed by {delay}"
-            : string.Empty;
-    }
+        _ when kind is NetworkFault.Stall or NetworkFault.Clog or NetworkFault.SlowLink => DelayFor(exchange),
+        { HasArrived: false } => $": {exchange.Brief} is lost",
+        { ExpectsAnswer: true, IsAnswered: false } => $": the answer is lost, but {exchange.Request.To} has received {exchange.Brief}",
+        _ => string.Empty,
+    };
+
+    private string DelayFor(Exchange exchange) => exchange switch
+    {
+        { HasArrived: false } => $" while {exchange.Brief} is in transit",
+        _ when DelayOf(exchange.Request) is { } delay => $": {exchange.Brief} is delayed by {delay}",
+        { Answer.Delivered: 0 } => $" before the answer to {exchange.Brief} arrives",
+        { Answer: { } answer } when DelayOf(answer) is { } delay => $": the answer to {exchange.Brief} is delayed by {delay}",
+        _ => string.Empty,
+    };
 
     private string? DelayOf(TraceMessage message) =>
         traffic.EventAt(message.Delivered).At - traffic.EventAt(message.Sent).At is var delay && delay >= DelayMin

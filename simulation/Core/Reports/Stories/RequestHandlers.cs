@@ -60,13 +60,14 @@ internal sealed class RequestHandlers
     /// <summary>Returns the requests that the machine of an event has received and not yet answered, the last one first.</summary>
     public Exchange[] OpenAt(TraceRecord happened) => [.. ReceivedBefore(happened).Where(one => one.IsHandledAt(happened.Number))];
 
+    /// <summary>Whether the machine of an event is a server that has not yet received a request.</summary>
+    public bool PrecedesFirstRequest(TraceRecord happened) => happened.Number < _received.GetValueOrDefault(happened.Machine)?[0].Event;
+
     /// <summary>Returns the request on whose behalf an event happened.</summary>
     public Exchange? HandledAt(TraceRecord happened) => Choose(happened, OpenAt(happened));
 
-    private static int DepthOf(Exchange exchange) => exchange.Parent is null ? 0 : 1 + DepthOf(exchange.Parent);
-
     /// <summary>Groups the statements of each transaction. Any other request is alone.</summary>
-    private static List<List<Exchange>> UnitsOf(Exchange[] requests)
+    public static List<List<Exchange>> UnitsOf(Exchange[] requests)
     {
         List<List<Exchange>> units = [];
         var transactions = new Dictionary<long, List<Exchange>>();
@@ -86,6 +87,8 @@ internal sealed class RequestHandlers
 
         return units;
     }
+
+    private static int DepthOf(Exchange exchange) => exchange.Parent is null ? 0 : 1 + DepthOf(exchange.Parent);
 
     private static Exchange[] Likeliest(Exchange[] open, List<Exchange> unit)
     {

@@ -2,7 +2,10 @@ using static System.FormattableString;
 
 namespace SimGraph.Simulation.Reports.Stories;
 
-/// <summary>Finds the patterns of requests that often explain a violation: repeated writes, races, and missing steps.</summary>
+/// <summary>
+/// Finds the patterns of requests that often explain a violation: repeated writes, races, and missing steps. What a program has intended
+/// is unknown, so each remark states only an order or an absence of messages.
+/// </summary>
 internal static class RequestPatterns
 {
     private const int NeighborsMax = 16;
@@ -10,15 +13,15 @@ internal static class RequestPatterns
     /// <summary>Returns each write whose answer was lost after it had arrived, with the same request that arrived later.</summary>
     public static IEnumerable<(Exchange First, Exchange Second)> Repeats(IEnumerable<Exchange> exchanges)
     {
-        var unanswered = new Dictionary<(string, Exchange?), Exchange>();
+        var unanswered = new Dictionary<(string, object?), Exchange>();
         foreach (Exchange exchange in exchanges.Where(static one => one is { HasArrived: true, ExpectsAnswer: true }))
         {
-            // All commits look alike, so only one for the same request is a repetition.
-            (string, Exchange?) key = (exchange.Text, exchange.IsControl ? exchange.Parent : null);
+            // All commits look alike, so only one for the same request or the same writes is a repetition.
+            (string, object?) key = (exchange.Text, exchange.IsControl ? exchange.Parent ?? (object)WritesBefore(exchange) : null);
             if (unanswered.TryGetValue(key, out Exchange? first) && first.End <= exchange.Request.Sent)
             {
                 unanswered.Remove(key);
-                exchange.Remark = " (sent again)";
+                exchange.Remark = exchange.IsAbridged ? " (looks like the unanswered request)" : " (sent again)";
                 yield return (first, exchange);
             }
 
@@ -45,28 +48,37 @@ internal static class RequestPatterns
             (Exchange[] reads, Exchange write) = updates[i];
             foreach ((Exchange[] laterReads, Exchange later) in updates.Skip(i + 1).Take(NeighborsMax))
             {
-                if (later.Request.To == write.Request.To && later.Shape == write.Shape
-                    && laterReads.Any(stale => stale.Event < CommitOf(write) && IsLike(stale, reads[0])))
+                if (later.Request.To == write.Request.To && later.Shape == write.Shape && laterReads.Any(stale =>
+                    stale.Answer!.Sent < CommitOf(write) && reads.Any(read => IsSame(stale, read))))
                 {
-                    later.Remark = Invariant($" (based on a read from before the write on conn {write.Connection} took effect)");
+                    later.Remark = Invariant($" (follows a read from before the write on conn {write.Connection} took effect)");
                     yield return (write, later);
                 }
             }
         }
     }
 
-    /// <summary>Returns the nearest successful request of the same kind, preferably an earlier one.</summary>
-    public static Exchange? ExampleFor(Exchange broken, Traffic traffic) => traffic.Exchanges
-        .Where(other => other.Steps.Count > 0 && !other.HasFailed && other.Shape == broken.Shape
+    /// <summary>Returns the nearest successful requests of the same kind, earlier ones first.</summary>
+    public static IEnumerable<Exchange> ExamplesFor(Exchange broken, Traffic traffic) => traffic.Exchanges
+        .Where(other => other != broken && other.Steps.Count > 0 && !other.HasFailed && other.Shape == broken.Shape
             && !other.Steps.Exists(static step => step is Exchange { HasFailed: true }))
-        .MinBy(other => other.Event < broken.Event ? broken.Event - other.Event : other.Event);
+        .OrderBy(other => other.Event < broken.Event ? broken.Event - other.Event : other.Event).Take(NeighborsMax);
 
-    /// <summary>Names the first step that the receiver usually takes for such a request, and that has not arrived.</summary>
-    public static string MissingStepOf(Exchange broken, Traffic traffic) =>
-        ExampleFor(broken, traffic)?.Steps.OfType<Exchange>().FirstOrDefault(usual =>
-            !broken.Steps.Exists(step => step is Exchange { HasArrived: true } && step.Shape == usual.Shape)) is { } missing
-            ? $", before its usual {StoryText.ShapeOf(missing.Brief)} reaches {missing.Request.To}"
-            : string.Empty;
+    /// <summary>Names the first step that all examples have, and that the process has not delivered since it received a request.</summary>
+    public static string MissingStepOf(Exchange broken, Traffic traffic)
+    {
+        // A retry of the broken request may find a part of the work done.
+        Exchange[] examples = [.. ExamplesFor(broken, traffic).Where(other => other.Event < broken.Event || other.Text != broken.Text)];
+
+        // A step may have been attributed to the wrong request, so all messages of the process count.
+        IEnumerable<Exchange> delivered = traffic.Exchanges.Where(one => one.HasArrived && one.Request.From == broken.Request.To
+            && one.Request.Sent > broken.Event && one.Request.Sent < broken.ReceiverRestart);
+        Exchange? missing = examples.FirstOrDefault()?.Steps.OfType<Exchange>().FirstOrDefault(usual =>
+            examples.All(example => example.Steps.Exists(step => step.Shape == usual.Shape))
+            && !delivered.Any(step => OperationOf(step) == OperationOf(usual)));
+        return missing is null ? string.Empty
+            : $"; no {StoryText.ShapeOf(missing.Brief)} has reached {missing.Request.To} since, unlike after {examples[0].Brief}";
+    }
 
     /// <summary>Returns the steps of the transactions that a server has rejected. They have changed nothing.</summary>
     public static IEnumerable<StoryItem> RejectedStepsOf(Exchange request) => request.Steps.OfType<Exchange>()
@@ -75,8 +87,18 @@ internal static class RequestPatterns
             && all.FindLastIndex(all.IndexOf(error), static step => step.BeginsTransaction) is >= 0 and var begin
                 ? all.Skip(begin).TakeWhile((step, i) => i == 0 || !step.BeginsTransaction).Except([error]) : []);
 
-    private static bool IsLike(Exchange read, Exchange other) =>
-        read.Shape == other.Shape && read.Answer!.Text == other.Answer!.Text;
+    // Values that are not numbers give the same step different shapes.
+    private static (string, string, string?) OperationOf(Exchange step) =>
+        (step.Request.To, step.Asked.Split(' ')[0], step.Names.ElementAtOrDefault(0));
+
+    private static string WritesBefore(Exchange commit) =>
+        string.Join('\n', commit.Companions.Where(static step => step.IsWrite).Select(static step => step.Asked));
+
+    private static bool IsSame(Exchange read, Exchange other) => read.Asked == other.Asked && read.Answer!.Text == other.Answer!.Text;
+
+    private static bool TakesEffect(Exchange write) => !RequestData.ChangesNothing(write)
+        && (write.Companions is not [{ BeginsTransaction: true }, .., var last]
+            || (last is { EndsTransaction: true, HasArrived: true, Answer.Text: not ("ROLLBACK" or "nil") }));
 
     // A write in a transaction becomes visible with the commit.
     private static long CommitOf(Exchange write) =>
@@ -100,14 +122,14 @@ internal static class RequestPatterns
             }
             else if (exchange is { IsAnswered: true, IsRead: true })
             {
-                reads.Add(exchange);
+                reads = [.. reads.Where(read => read.Asked != exchange.Asked).TakeLast(NeighborsMax), exchange];
             }
             else if (exchange.HasArrived && reads.Count > 0 && exchange.IsWrite)
             {
-                Exchange[] sources = [.. reads.Where(read => read.Request.To == exchange.Request.To).TakeLast(NeighborsMax)];
+                Exchange[] sources = [.. reads.Where(read => RequestData.SharedName(read, exchange) is not null)];
+                updates.AddRange(sources is [] || !TakesEffect(exchange) ? [] : [(sources, exchange)]);
                 exchange.Companions = exchange.Companions is [] ? sources : exchange.Companions;
-                updates.AddRange(sources is [] ? [] : [(sources, exchange)]);
-                reads.Clear();
+                reads.RemoveAll(sources.Contains);
             }
         }
 

@@ -17,9 +17,18 @@ internal class StoryItem(TraceRecord source, string text, double weight)
     /// <summary>The text without its numbers, which similar items share.</summary>
     public string Shape => field ??= StoryText.ShapeOf(Text);
 
-    public double Weight => weight;
+    public double Weight { get; } = weight;
 
     public bool IsFault { get; init; }
+
+    /// <summary>Whether it is a fault of a kind that is frequent and usually harmless, such as a delay.</summary>
+    public bool IsMinor { get; init; } = weight < StoryWeights.Notable;
+
+    /// <summary>The kind of evidence that it is, if a story always shows some of that kind.</summary>
+    public Evidence Evidence { get; set; }
+
+    /// <summary>The items that a story shows with it, such as the holder of the lock for which it waits.</summary>
+    public IReadOnlyList<StoryItem> Explanations { get; set; } = [];
 
     /// <summary>The number of its connection; 0 for none.</summary>
     public long Connection { get; init; }

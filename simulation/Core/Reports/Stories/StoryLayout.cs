@@ -10,7 +10,7 @@ namespace SimGraph.Simulation.Reports.Stories;
 /// <param name="isCompact">Whether only a fault separates a request that has steps from its answer.</param>
 internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traffic, bool isCompact)
 {
-    public const int LineLengthMax = 320;
+    public const int LineLengthMax = 480;
     private const int RequestLengthMax = 190;
     private const int AnswerLengthMax = 90;
 
@@ -41,8 +41,9 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         TraceMessage request = exchange.Request;
         string label = IsConcurrent(exchange) ? Invariant($" [conn {exchange.Connection}]") : string.Empty;
         string asked = $"{IndentOf(exchange)}{request.From} → {request.To}{label} {StoryText.Clip(exchange.Asked, RequestLengthMax)}";
-        string remark = exchange.Remark + Times(exchange) + (exchange switch
+        string remark = exchange.Remark + exchange.LockRemark + Times(exchange) + (exchange switch
         {
+            { Answer: not null, End: long.MaxValue } => " (the answer has not arrived at the end)",
             { ExpectsAnswer: true, End: long.MaxValue } => " (no answer until the end of the run)",
             { HasArrived: false, End: long.MaxValue } => " (has not arrived at the end)",
             { HasArrived: false } => " (never arrives)",
@@ -59,8 +60,9 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
             return [Line(exchange.Source, $"{asked}{remark}")];
         }
 
-        string answered = StoryText.Clip(answer.Text, AnswerLengthMax) + (exchange.IsAnswered ? string.Empty : " (never arrives)");
-        bool isOvertaken = exchange.IsRead && IsOvertaken(answer);
+        bool isLost = !exchange.IsAnswered && exchange.End < long.MaxValue;
+        string answered = StoryText.Clip(answer.Text, AnswerLengthMax) + (isLost ? " (never arrives)" : string.Empty);
+        bool isOvertaken = exchange.IsRead && IsOvertaken(exchange, answer);
         if (!isOvertaken && !chosen.Any(other => exchange.Event < other.Event && other.Event < answer.Sent
             && (!isCompact || other.IsFault || (other is Exchange && exchange.Parent is not null && other.Source.Machine == request.To
                 && other.Connection != exchange.Connection))))
@@ -78,9 +80,9 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         ];
     }
 
-    private bool IsOvertaken(TraceMessage answer) => chosen.Any(other =>
-        other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer }
-        && newer.To == answer.To && newer.From == answer.From && other.Event > answer.Sent && newer.Delivered < answer.Delivered);
+    private bool IsOvertaken(Exchange read, TraceMessage answer) => chosen.Any(other =>
+        other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer } write && RequestData.SharedName(read, write) is not null
+        && newer.To == answer.To && other.Event > answer.Sent && newer.Delivered < answer.Delivered);
 
     /// <summary>Whether the sender works on several things at once, over different connections to the same machine.</summary>
     private bool IsConcurrent(Exchange exchange) => exchange.ExpectsAnswer && chosen.OfType<Exchange>().Any(other =>

@@ -212,7 +212,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         }
 
         if (best.HasArrived && RequestPatterns.MissingStepOf(best, traffic).Length > 0
-            && RequestPatterns.ExampleFor(best, traffic) is { } example)
+            && RequestPatterns.ExamplesFor(best, traffic).FirstOrDefault() is { } example)
         {
             example.Score = Math.Max(example.Score, 0.6 * best.Score);
         }

@@ -11,6 +11,7 @@ internal static class StorySelection
     /// <summary>Items below this share of the best score are omitted even if there is room, because they would only distract.</summary>
     private const double ShareMin = 0.33;
     private const int CandidatesMax = 60;
+    private const int EvidenceMax = 2;
 
     public static Story Of(RecordedRun run, int linesMax = LinesMax)
     {
@@ -25,15 +26,38 @@ internal static class StorySelection
         }
 
         var traffic = new Traffic(events, run.Messages);
-        List<StoryItem> chosen = Choose(Score(run, events, traffic), traffic, linesMax - own.Length);
+        List<StoryItem> items = Score(run, events, traffic);
+        var faults = new StoryFaults(run, items);
+        StoryItem[] required = [.. faults.Required(), .. new LockHolders(traffic).Link().TakeLast(1), .. EvidenceIn(items)];
+        List<StoryItem> chosen = Choose(required, Best(items), traffic, linesMax - own.Length);
         List<StoryLine> lines = new StoryLayout(chosen, traffic, isCompact: false).Lines();
         lines = lines.Count + own.Length <= linesMax ? lines : new StoryLayout(chosen, traffic, isCompact: true).Lines();
-        StoryItem? deciding = chosen.Find(item => item.IsFault && item.Score > 0.9 * chosen[0].Score)
-            ?? chosen.Find(static item => item is Exchange { Remark.Length: > 0 })
-            ?? chosen.Find(item => item.IsFault && item.Score > 0.5 * chosen[0].Score) ?? chosen.FirstOrDefault();
+        long? deciding = faults.Deciding?.Event ?? (own is [.., { Event: > 0 } last] ? last.Event : Deciding(chosen, run.Need)?.Event);
         return new Story(
             [.. lines.Concat(own).OrderBy(static line => line.At).ThenBy(static line => line.Event)],
-            own is [.., { Event: > 0 } last] ? last.Event : deciding?.Event ?? (run.Violation is null ? 0 : events[^1].Number));
+            deciding ?? (run.Violation is null ? 0 : events[^1].Number))
+        {
+            Faults = faults.Describe(chosen),
+        };
+    }
+
+    private static StoryItem? Deciding(List<StoryItem> chosen, FaultNeed need)
+    {
+        List<StoryItem> best = [.. chosen.OrderByDescending(static item => item.Score)];
+        return best.Find(static item => item is { IsFault: true, IsMinor: false })
+            ?? best.Find(item => item.IsFault && need == FaultNeed.Needed)
+            ?? best.Find(static item => item.Evidence is Evidence.Overlap or Evidence.Switch)
+            ?? best.Find(static item => item is Exchange { Remark.Length: > 0 } or Exchange { LockRemark.Length: > 0 })
+            ?? best.FirstOrDefault();
+    }
+
+    // An overlap includes its switch.
+    private static IEnumerable<StoryItem> EvidenceIn(List<StoryItem> items)
+    {
+        ILookup<Evidence, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
+        Evidence[] shown =
+            [kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch, Evidence.Exception, Evidence.Lock, Evidence.Row];
+        return shown.SelectMany(kind => kinds[kind].DistinctBy(static item => item.Shape).Take(EvidenceMax));
     }
 
     private static List<StoryItem> Score(RecordedRun run, TraceRecord[] events, Traffic traffic)
@@ -45,8 +69,9 @@ internal static class StorySelection
         List<StoryItem> items =
         [
             .. traffic.Exchanges, .. new MachineFaults(events, traffic, isHang).Read(), .. new NetworkFaultItems(events, traffic).Read(),
-            .. LogItems.Read(events, violation),
+            .. LogItems.Read(events, traffic, violation),
         ];
+        items.RemoveAll(item => item.IsFault && run.Need == FaultNeed.NotNeeded);
 
         // The values in an exception's message say more than the number of the machine that has thrown it.
         ViolationTerms.Rate(
@@ -85,22 +110,26 @@ internal static class StorySelection
             ? first.Text == second.Text && first.Steps.Count + second.Steps.Count == 0 && first.Answer?.Text == second.Answer?.Text
                 && (first.HasFailed ? second.HasFailed : first.Connection == second.Connection && !second.HasFailed)
             : next.Affected.Count == 0 && one.Shape == next.Shape && one.Mention == next.Mention
-                && (one.Text == next.Text ? one.Remark == next.Remark : !one.IsFault && one.Mention < 0.5));
+                && (one.Text == next.Text ? one.Remark == next.Remark : !one.IsFault && one.Evidence == Evidence.None && one.Mention < 0.5));
 
-    private static List<StoryItem> Choose(List<StoryItem> items, Traffic traffic, int linesMax)
+    private static IEnumerable<StoryItem> Best(List<StoryItem> items)
+    {
+        double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
+        return items.Where(item => item.Score > scoreMin && item.Evidence is not (Evidence.Switch or Evidence.Overlap))
+            .OrderByDescending(static item => item.Score)
+            .DistinctBy(static item => item.Evidence == Evidence.Exception ? item.Text : (object)item).Take(CandidatesMax);
+    }
+
+    private static List<StoryItem> Choose(StoryItem[] required, IEnumerable<StoryItem> best, Traffic traffic, int linesMax)
     {
         List<StoryItem> chosen = [];
-        double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
-        items.RemoveAll(item => item.Score <= scoreMin);
-        foreach (StoryItem item in items.OrderByDescending(static item => item.Score).Take(CandidatesMax))
+        foreach (StoryItem item in required.Concat(best.Where(item => item.Parent is null || chosen.Contains(item.Root))))
         {
-            if (item.Parent is null || chosen.Contains(item.Root))
+            // An indented line needs the request to which it belongs.
+            List<StoryItem> more = [.. chosen.Union(item.Explanations.Prepend(item).SelectMany(static one => new[] { one.Root, one }))];
+            if (new StoryLayout(more, traffic, isCompact: true).Lines().Count <= linesMax)
             {
-                chosen.Add(item);
-                if (new StoryLayout(chosen, traffic, isCompact: true).Lines().Count > linesMax)
-                {
-                    chosen.Remove(item);
-                }
+                chosen = more;
             }
         }
 

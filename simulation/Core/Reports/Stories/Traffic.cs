@@ -31,8 +31,11 @@ internal sealed class Traffic
 
     public IEnumerable<Exchange> On(long connection) => _byConnection[connection];
 
-    /// <summary>Whether a machine has neither closed a connection, nor learned of a reset, by the end of the run.</summary>
-    public bool StaysOpen(long connection, string machine) => !_closes.ContainsKey((connection, machine));
+    /// <summary>Returns the time of an event, or that of the end for <see cref="long.MaxValue"/>.</summary>
+    public TimeSpan TimeOf(long number) => EventAt(Math.Min(number, _events.Count)).At;
+
+    /// <summary>Returns the event at which a machine closes a connection or learns of a reset, or <see cref="long.MaxValue"/>.</summary>
+    public long CloseOf(long connection, string machine) => _closes.GetValueOrDefault((connection, machine), long.MaxValue);
 
     /// <summary>Returns the machine at the other end of a connection.</summary>
     public string PeerOf(long connection, string machine) =>
@@ -89,7 +92,7 @@ internal sealed class Traffic
             exchange.ExpectsAnswer = request.ExpectsAnswer || (!request.IsAnswer && answered.Contains(VerbOf(request)));
             exchange.End = exchange.IsAnswered ? exchange.Answer!.Delivered
                 : exchange is { ExpectsAnswer: false, HasArrived: true } ? request.Delivered
-                : _closes.GetValueOrDefault((request.Connection, request.From), long.MaxValue);
+                : CloseOf(request.Connection, request.From);
             exchange.ReceiverRestart = boots[request.To].FirstOrDefault(boot => boot > request.Delivered, long.MaxValue);
         }
 

@@ -57,9 +57,8 @@ internal static partial class ViolationLines
         }
 
         IEnumerable<string> printed = run.Events.Count > 0
-            ? run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation)
-                .Where(happened => happened.Kind == TraceKind.Output && happened.Machine == machine)
-                .Select(static happened => happened.Text ?? string.Empty)
+            ? PrintedEntry.Read(run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation)
+                .Where(happened => happened.Machine == machine)).TakeLast(PrintedMax).Select(static entry => entry.ToString())
             : exit.Sections.Where(static section => section.Kind == SectionKind.Output)
                 .SelectMany(static section => section.Text.Split('\n')).Select(line => line.Split($" {machine} | ", 2))
                 .Where(static parts => parts.Length == 2).Select(static parts => parts[1]);

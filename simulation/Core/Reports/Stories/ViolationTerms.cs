@@ -11,23 +11,35 @@ internal static partial class ViolationTerms
 
     /// <summary>A term that occurs more often fades faster, so that several common ones do not add up to a distinctive one.</summary>
     private const double CommonMin = 24;
-    private const int StemLength = 4;
+    private const int StemLength = 3;
 
     public static void Rate(IReadOnlyList<StoryItem> items, string message, IReadOnlyList<string> ratedLines)
     {
         Dictionary<string, double> terms = TermsOf(ratedLines);
+        var row = FailingRow.Find(
+            TokensOf(ratedLines).Where(static term => term.Contains(' ', StringComparison.Ordinal)), items.OfType<Exchange>());
+        row?.LastWrite.Evidence = Evidence.Row;
         List<(StoryItem Item, string Term, double Share)> hits = [];
-        foreach (StoryItem item in items)
+
+        // The numbers in a schema are sizes and versions, and not the keys of rows.
+        foreach (StoryItem item in items
+            .Where(static item => item is not Exchange { HasFailed: false } one || !RequestData.DefinesSchema(one)))
         {
             // The number of a replica, as in "shop-2", is not a value.
-            string text = item is Exchange exchange ? exchange.Asked
+            string text = item is Exchange exchange ? TextOf(exchange)
                 : message.Contains(item.Source.Machine, StringComparison.Ordinal) ? item.Text
                 : item.Text.Replace(item.Source.Machine, null, StringComparison.Ordinal);
 
             // An answer often lists many values, whereas a request is about the ones that it names.
             string[] asked = [.. Find(Quantity().Replace(text, " "))];
             hits.AddRange(asked.Select(term => (item, term, item.Source.Kind == TraceKind.Output ? 0.6 : 1)));
-            hits.AddRange(Find((item as Exchange)?.Answer?.Text ?? string.Empty).Except(asked).Select(term => (item, term, 0.5)));
+            if (item is Exchange { Answer: { } answer } request)
+            {
+                // The rows that a write returns are those that it has changed.
+                double share = answer.IsSql && request.IsWrite ? 1 : 0.5;
+                hits.AddRange(Find(answer.IsSql ? $"{answer.Text}\n{answer.Detail}" : answer.Text).Except(asked)
+                    .Select(term => (item, term, share)));
+            }
         }
 
         foreach (IGrouping<string, (StoryItem Item, string Term, double Share)> term in hits.GroupBy(static hit => hit.Term))
@@ -45,6 +57,9 @@ internal static partial class ViolationTerms
             item.Mention = 2 * item.Mention / (1 + item.Mention);
         }
 
+        string TextOf(Exchange request) =>
+            row is not null && request.Request.IsSql ? row.WithoutCoincidences(request.Asked) : request.Asked;
+
         IEnumerable<string> Find(string text) => TokensOf(text).Where(terms.ContainsKey).Distinct();
     }
 
@@ -53,8 +68,7 @@ internal static partial class ViolationTerms
     {
         var terms = new Dictionary<string, double>(StringComparer.Ordinal);
         double next = 1;
-        foreach (string token in violation.Where(static line => !ViolationLines.IsFrame(line))
-            .SelectMany(static line => TokensOf(Quantity().Replace(line, " "))))
+        foreach (string token in TokensOf(violation))
         {
             if (token.Contains(' ', StringComparison.Ordinal))
             {
@@ -74,7 +88,7 @@ internal static partial class ViolationTerms
     }
 
     /// <summary>Returns the words, and each number also with the stem before it: "account 10" then matches "accountId":10.</summary>
-    private static IEnumerable<string> TokensOf(string text)
+    public static IEnumerable<string> TokensOf(string text)
     {
         string previous = string.Empty;
         foreach (string token in Token().Matches(text).Select(static match => match.Value.ToUpperInvariant()))
@@ -87,6 +101,9 @@ internal static partial class ViolationTerms
             yield return previous = token;
         }
     }
+
+    private static IEnumerable<string> TokensOf(IEnumerable<string> violation) =>
+        violation.Where(static line => !ViolationLines.IsFrame(line)).SelectMany(static line => TokensOf(Quantity().Replace(line, " ")));
 
     [GeneratedRegex(@"(?<![\w$.])-?[0-9]+(\.[0-9]+)*(?!\w)|(?<!\$)\w+")]
     private static partial Regex Token();

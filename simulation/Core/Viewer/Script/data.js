@@ -21,6 +21,7 @@
  * @typedef {object} PageData
  * @property {number} heading
  * @property {number} verdict
+ * @property {number} faults
  * @property {RunData} run
  * @property {{difference: number, failingEvent: number, passingEvent: number, run: RunData}} [similar]
  * @property {number} [explanation]

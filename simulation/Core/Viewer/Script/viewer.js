@@ -34,6 +34,7 @@ export class Viewer {
         this.#showTab(this.page.conflict ? 'conflict' : 'events');
         this.draw();
         this.main.showDeciding();
+        document.querySelector('#story .deciding')?.scrollIntoView({ block: 'nearest' });
         this.draw();
     }
 

@@ -42,6 +42,9 @@ internal sealed class HostedThread(string name)
     /// <summary>A description of the wait condition, for reports.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
 
+    /// <summary>While the thread waits for a lock: returns whether the calling thread holds that lock.</summary>
+    public Func<bool>? HoldsAwaitedLock { get; set; }
+
     /// <summary>The virtual time at which the last wait began.</summary>
     public TimeSpan WaitingSince { get; set; }
 

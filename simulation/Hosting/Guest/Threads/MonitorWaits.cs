@@ -15,7 +15,9 @@ internal static class MonitorWaits
         var limit = new WaitLimit(milliseconds);
         while (!Monitor.TryEnter(subject))
         {
-            if (!control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}"))
+            if (!AwaitLock(
+                () => Monitor.IsEntered(subject),
+                () => control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}")))
             {
                 return false;
             }
@@ -48,7 +50,9 @@ internal static class MonitorWaits
                 // Not interruptible: the caller expects to hold the lock afterwards.
                 while (!Monitor.TryEnter(subject))
                 {
-                    control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}");
+                    AwaitLock(
+                        () => Monitor.IsEntered(subject),
+                        () => control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}"));
                 }
             }
         }
@@ -62,6 +66,21 @@ internal static class MonitorWaits
             {
                 wait.IsPulsed = true;
             }
+        }
+    }
+
+    /// <summary>Performs a wait during which a report can find the holder of the lock.</summary>
+    public static bool AwaitLock(Func<bool> isHeldByCaller, Func<bool> wait)
+    {
+        HostedThread self = ThreadControl.Self!;
+        self.HoldsAwaitedLock = isHeldByCaller;
+        try
+        {
+            return wait();
+        }
+        finally
+        {
+            self.HoldsAwaitedLock = null;
         }
     }
 

@@ -48,7 +48,8 @@ internal sealed class ProcessTiming(Machine machine, Scheduling options)
     {
         World world = machine.World;
         uint longest = (uint)options.StallMax.TotalMilliseconds;
-        if (longest == 0 || _stalls == StallsMax || thread.Initializers > 0 || world.ChancePointsHealed)
+        if (longest == 0 || _stalls == StallsMax || thread.Initializers > 0 || world.ChancePointsHealed
+            || world.Options.Variation?.OmitsFaultsIn(world.Scheduler.Steps) is true)
         {
             return 0;
         }

@@ -53,6 +53,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         else if (Schedule is null && _switches.Decide(self, call, subject) is { } pauses)
         {
             Switch(self, collection, writes, Yield(pauses));
+            _switches.Continue(self, subject);
         }
         else if (Schedule?.Reach(self, call, subject) is { } stall)
         {

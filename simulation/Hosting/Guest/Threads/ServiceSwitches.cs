@@ -18,6 +18,9 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
     private readonly SwitchRate _inPackages = new(machine, "hosted.package-switch", rates: 8);
     private readonly SortedSet<string>? _places = threads.Scheduling.SwitchPlaces is { } only ? new(only, StringComparer.Ordinal) : null;
 
+    // The threads that are switched out before a source line. Only a shrunk run with events lists them, because its switches matter.
+    private readonly List<(HostedThread Thread, string Label)> _paused = [];
+
     /// <summary>Returns null if the thread continues, and otherwise whether it <see cref="SwitchRate.Pauses"/>.</summary>
     public bool? Decide(HostedThread self, ThreadCall call, object? subject)
     {
@@ -30,15 +33,38 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
         };
         if (_places?.Contains(place) == false || !rate.IsDue())
         {
+            Continue(self, subject);
             return null;
         }
 
         threads.SwitchedPlaces.Add(place);
         if (_places is not null && subject is string && machine.World.Trace.IsRecording)
         {
-            machine.World.Trace.Note(machine, "switch", $"{self.Name} paused before it {place}");
+            _paused.Add((self, place));
+            machine.World.Trace.Note(machine, "switch", $"thread '{self.Name}' pauses before it {SourceAccess.ActionOf(place)}");
         }
 
         return rate.Pauses();
+    }
+
+    /// <summary>Called when a thread makes its access. Notes a thread that is paused before a conflicting one.</summary>
+    public void Continue(HostedThread self, object? subject)
+    {
+        if (_paused.Count > 0 && subject is string label)
+        {
+            NoteOverlap(self, label);
+        }
+    }
+
+    private void NoteOverlap(HostedThread self, string label)
+    {
+        _paused.RemoveAll(paused => paused.Thread == self);
+        if (_paused.Find(paused => SourceAccess.Conflict(paused.Label, label)) is ({ } other, { } pending))
+        {
+            machine.World.Trace.Note(
+                machine, "overlap",
+                $"thread '{other.Name}' pauses before it {SourceAccess.ActionOf(pending)}, and meanwhile thread '{self.Name}' "
+                    + SourceAccess.ActionOf(label));
+        }
     }
 }

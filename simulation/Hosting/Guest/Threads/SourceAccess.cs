@@ -16,21 +16,26 @@ internal sealed record SourceAccess(Strand Strand, string Verb, string Target, s
     public ThreadEvent? Event { get; set; }
 
     /// <summary>The access in the present tense, as a story has it.</summary>
-    public string Action => Verb switch
+    public string Action => ActionOf(ToString());
+
+    public static SourceAccess Parse(Strand strand, string label)
+    {
+        (string verb, string target, string line) = Split(label);
+        return new SourceAccess(strand, verb, target, line);
+    }
+
+    public static string ActionOf(string label) => Split(label).Verb switch
     {
         "wrote" => "writes",
         "used" => "uses",
         "changed" => "changes",
         "called" => "calls",
         _ => "reads",
-    } + $" {Target} at {Line}";
+    } + label[label.IndexOf(' ', StringComparison.Ordinal)..];
 
-    public static SourceAccess Parse(Strand strand, string label)
-    {
-        int verb = label.IndexOf(' ', StringComparison.Ordinal);
-        int at = label.IndexOf(" at ", StringComparison.Ordinal);
-        return new SourceAccess(strand, label[..verb], label[(verb + 1)..at], label[(at + " at ".Length)..]);
-    }
+    /// <summary>Like <see cref="ConflictsWith"/>, for two labels.</summary>
+    public static bool Conflict(string label, string other) =>
+        Split(label).Target == Split(other).Target && (Split(label).Verb != "read" || Split(other).Verb != "read");
 
     /// <summary>Returns the innermost line of the tested code on the calling thread's stack, if there is one. This is slow.</summary>
     public static string? LineOfCaller() => Caller.Unsimulated(static () => new StackTrace(fNeedFileInfo: true).GetFrames()
@@ -43,4 +48,11 @@ internal sealed record SourceAccess(Strand Strand, string Verb, string Target, s
     public bool ConflictsWith(SourceAccess other) => Target == other.Target && (Verb != "read" || other.Verb != "read");
 
     public override string ToString() => $"{Verb} {Target} at {Line}";
+
+    private static (string Verb, string Target, string Line) Split(string label)
+    {
+        int verb = label.IndexOf(' ', StringComparison.Ordinal);
+        int at = label.IndexOf(" at ", StringComparison.Ordinal);
+        return (label[..verb], label[(verb + 1)..at], label[(at + " at ".Length)..]);
+    }
 }

@@ -29,8 +29,7 @@ internal sealed class ThreadControl(World world, int[] processor)
     private HostedThread? _running;
     private int _workers;
     private int _busyNanoseconds;
-    private bool _describes;
-    private string _stack = string.Empty;
+    private Action? _inspection;
 
     public Scheduling Scheduling { get; set; } = new();
 
@@ -163,16 +162,14 @@ internal sealed class ThreadControl(World world, int[] processor)
     /// <summary>Returns null for a thread that has not started, or does not belong to this run.</summary>
     public HostedThread? Find(Thread thread) => _all.Find(known => known.Thread == thread).Hosted;
 
-    /// <summary>Describes where a thread is blocked. Briefly wakes the thread so that it can capture its own stack.</summary>
-    public string Describe(HostedThread thread)
-    {
-        _stack = string.Empty;
-        _describes = true;
-        thread.NativeSemaphore.Pass();
-        _owner.Wait();
-        _describes = false;
-        return $"{thread.Name} waits for {thread.WaitsFor}{Environment.NewLine}{_stack}";
-    }
+    /// <summary>Describes where a thread is blocked.</summary>
+    public string Describe(HostedThread thread) => $"{thread.Name} waits for {thread.WaitsFor}{HolderFor(thread)}{Environment.NewLine}"
+        + Inspect(thread, static () => StackText.OfProgram(new StackTrace(fNeedFileInfo: true)));
+
+    /// <summary>Names the blocked thread that holds the lock for which a thread waits; empty if there is none.</summary>
+    public string HolderFor(HostedThread thread) =>
+        thread.HoldsAwaitedLock is { } holds && thread.Process!.Waiting.FirstOrDefault(other => Inspect(other, holds)) is { } holder
+            ? $" (held by {holder.Name})" : string.Empty;
 
     /// <summary>Called first on a thread that a program has started. Blocks until the thread is scheduled.</summary>
     public void Begin(HostedThread self)
@@ -209,6 +206,17 @@ internal sealed class ThreadControl(World world, int[] processor)
         _all.Clear();
     }
 
+    /// <summary>Briefly wakes a blocked thread, because only it can examine its stack and its locks.</summary>
+    private T Inspect<T>(HostedThread thread, Func<T> examine)
+    {
+        T result = default!;
+        _inspection = () => result = examine();
+        thread.NativeSemaphore.Pass();
+        _owner.Wait();
+        _inspection = null;
+        return result;
+    }
+
     private bool Block(Func<bool> until, int milliseconds, string what)
     {
         HostedThread self = t_self!;
@@ -241,9 +249,9 @@ internal sealed class ThreadControl(World world, int[] processor)
     {
         PassToScheduler();
         self.NativeSemaphore.Wait();
-        while (_describes)
+        while (_inspection is { } inspect)
         {
-            _stack = StackText.OfProgram(new StackTrace(fNeedFileInfo: true));
+            inspect();
             _owner.Pass();
             self.NativeSemaphore.Wait();
         }

@@ -72,7 +72,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
     {
         string stack = threads.Describe(thread).Split(Environment.NewLine, 2)[1];
         string[] frames = StackText.OwnFrames(stack);
-        string what = StackText.IsTaskWait(stack) ? "a task" : thread.WaitsFor;
+        string what = StackText.IsTaskWait(stack) ? "a task" : thread.WaitsFor + threads.HolderFor(thread);
         return frames.Where(StackText.IsOwnFrame).All(static frame => frame.Contains(".<Main>(", StringComparison.Ordinal)) ? []
             : [$"{thread.Name} waits for {what} since {FaultLog.Seconds(thread.WaitingSince)}", .. frames];
     }

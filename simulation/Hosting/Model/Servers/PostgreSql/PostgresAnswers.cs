@@ -8,6 +8,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
     private const int RowsMax = 10;
     private const int ColumnsMax = 30;
     private readonly List<string> _rows = [];
+    private readonly List<string> _namedRows = [];
     private int _batch;
     private int _answers;
     private long _rowCount;
@@ -95,6 +96,8 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         }
 
         _rows.Add(values.Count == 1 ? values[0] : $"({string.Join(", ", values)})");
+        _namedRows.Add(string.Join(", ", values.Select((value, i) =>
+            request.Statement.Columns.ElementAtOrDefault(i).Name is { } name ? $"{name} = {value}" : value)));
     }
 
     private void Complete(int end, string tag)
@@ -105,11 +108,10 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
 
         // The tag of an insertion has an obsolete number, which is always 0, before the number of rows.
         tag = tag.Replace("INSERT 0 ", "INSERT ", StringComparison.Ordinal);
-        string columns = string.Join(", ", Request?.Statement.Columns.Select(column => column.Name) ?? []);
         Answer(new ProtocolMessage(false, end, MessageText.Line(isQuery ? rows : _rowCount > 0 ? $"{tag}, {rows}" : tag, 120))
         {
             IsRoutine = tag == "BEGIN" || (Request is { } request && messages[request.Position].IsRoutine),
-            Detail = _rows.Count > 0 ? MessageText.Lines(string.Join('\n', _rows.Prepend(columns))) : string.Empty,
+            Detail = MessageText.Lines(string.Join('\n', _namedRows)),
         });
     }
 
@@ -145,6 +147,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
     {
         messages.Add(answer with { IsAnswer = Request is not null, Request = Request?.Position ?? -1 });
         _rows.Clear();
+        _namedRows.Clear();
         (_rowCount, _answers) = (0, _answers + 1);
     }
 }

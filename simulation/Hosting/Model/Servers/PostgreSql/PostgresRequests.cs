@@ -100,8 +100,8 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
             values.Add(PostgresValue.Read(ref body, type, isBinary, statement.HasSecrets || values.Count >= ParametersMax));
         }
 
-        string text = Parameter().Replace(statement.Sql, match =>
-            values.ElementAtOrDefault(int.Parse(match.ValueSpan[1..], CultureInfo.InvariantCulture) - 1) ?? match.Value);
+        string text = ParameterOrQuoted().Replace(statement.Sql, match => match.Groups["number"] is { Success: true } number
+            ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
         _unexecuted = _portals[portal] = (text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)));
     }
 
@@ -135,8 +135,12 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         messages.Add(new ProtocolMessage(true, end, line) { IsRoutine = isRoutine, Detail = detail == line ? string.Empty : detail });
     }
 
-    [GeneratedRegex(@"\$[0-9]{1,5}")]
-    private static partial Regex Parameter();
+    // Literals, quoted names and comments are matched too, because a "$1" within them is no parameter.
+    [GeneratedRegex(
+        @"\b[Ee]'(?:[^'\\]|''|\\.)*'?|'[^']*'?|""[^""]*""?|--[^\n]*|/\*.*?(?:\*/|\z)"
+            + @"|(?<![\w$])(?:(?<tag>\$(?:[^\W\d]\w*)?\$).*?(?:\k<tag>|\z)|\$(?<number>[0-9]{1,5}))",
+        RegexOptions.Singleline)]
+    private static partial Regex ParameterOrQuoted();
 
     [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
     private static partial Regex Literal();

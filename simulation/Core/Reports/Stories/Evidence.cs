@@ -1,0 +1,22 @@
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>The kinds of items of which a story always shows the best ones.</summary>
+internal enum Evidence
+{
+    None,
+
+    /// <summary>An exception that a program has logged.</summary>
+    Exception,
+
+    /// <summary>A thread switch at a source line that shrinking has kept.</summary>
+    Switch,
+
+    /// <summary>Another thread's access to a field of the same name during such a switch.</summary>
+    Overlap,
+
+    /// <summary>The holder of a file lock that was refused.</summary>
+    Lock,
+
+    /// <summary>The last write of the row that the violation names.</summary>
+    Row,
+}

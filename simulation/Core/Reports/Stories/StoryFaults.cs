@@ -1,0 +1,58 @@
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Selects the faults that a story shows whatever their scores are.</summary>
+internal sealed class StoryFaults
+{
+    /// <summary>Up to this number, all major faults are shown. A shrunk run rarely has more, and needs each of them.</summary>
+    private const int AllMax = 6;
+    private const int BestMax = 3;
+    private const int MinorKindsMax = 2;
+
+    private readonly RecordedRun _run;
+    private readonly StoryItem[] _faults;
+    private readonly StoryItem[] _major;
+
+    /// <param name="run">The failing run.</param>
+    /// <param name="items">Its scored items.</param>
+    public StoryFaults(RecordedRun run, IEnumerable<StoryItem> items)
+    {
+        _run = run;
+        _faults = [.. items.Where(static item => item.IsFault).OrderByDescending(static item => item.Score)];
+        _major = Array.FindAll(_faults, static fault => !fault.IsMinor);
+    }
+
+    /// <summary>The fault without which the run passes. Omitting a minor one may only have shifted the others.</summary>
+    public StoryItem? Deciding => Omitted.FirstOrDefault(fault => !fault.IsMinor || _major is []);
+
+    private IEnumerable<StoryItem> Omitted => ItemsOf([_run.Similar?.OmittedFault ?? 0]).Take(1);
+
+    /// <summary>Returns the faults in the order of their evidence: a passing run, a causal link, and then only the score.</summary>
+    public IEnumerable<StoryItem> Required()
+    {
+        IEnumerable<StoryItem> linked = ItemsOf([]).Where(fault => !fault.IsMinor || _major is []);
+        StoryItem[] minor = [.. _faults.Except(_major).DistinctBy(static fault => KindOf(fault.Source))];
+        return Omitted.Union(linked.Take(BestMax))
+            .Union(_major.Length <= AllMax ? _major : _major.Take(BestMax))
+            .Union(_major is [] || minor.Length <= MinorKindsMax ? minor.Take(MinorKindsMax) : []);
+    }
+
+    /// <summary>Returns the sentence that explains why a story has no faults, or not all of them.</summary>
+    public string Describe(IEnumerable<StoryItem> chosen) => (_run.Need, _major.Except(chosen).Sum(static fault => fault.Count)) switch
+    {
+        (FaultNeed.NoneInjected, _) => "The failure needs no fault: none was injected.",
+        (FaultNeed.NotNeeded, _) => "The failure needs no fault: the run also fails without its faults, so they are not shown.",
+        (_, > 0 and var omitted) => $"The story omits {StoryText.Count(omitted, "fault")} of this run.",
+        _ => string.Empty,
+    };
+
+    private static string KindOf(TraceRecord fault) => fault.Text?.Split(' ')[0] ?? fault.Kind.ToString();
+
+    // The announcement of a fault and its effects are different events of one step.
+    private IEnumerable<StoryItem> ItemsOf(IEnumerable<long> events)
+    {
+        HashSet<long?> steps = [.. events.Select(number => _run.Events.ElementAtOrDefault((int)number - 1)?.Step)];
+        return _faults.Where(fault => steps.Contains(fault.Source.Step));
+    }
+}
