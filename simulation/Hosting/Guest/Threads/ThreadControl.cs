@@ -27,6 +27,7 @@ internal sealed class ThreadControl(World world, int[] processor)
     private readonly List<HostedThread> _idleWorkers = [];
     private readonly List<(HostedThread Hosted, Thread Thread)> _all = [];
     private HostedThread? _running;
+    private Thread? _ending;
     private int _workers;
     private int _busyNanoseconds;
     private Action? _inspection;
@@ -184,6 +185,7 @@ internal sealed class ThreadControl(World world, int[] processor)
     public void End(HostedThread self)
     {
         self.HasEnded = true;
+        _ending = Thread.CurrentThread;
         t_self = null;
         PassToScheduler();
     }
@@ -317,12 +319,20 @@ internal sealed class ThreadControl(World world, int[] processor)
         if (Current is { } process)
         {
             Leave();
+            AwaitRealEnd();
             SynchronizationContext.SetSynchronizationContext(_scheduler.Current);
             process.Mappings.Store();
             _scheduler.Elapse(StepTicks);
             process.CheckWaits();
             Stepped?.Invoke(process);
         }
+    }
+
+    // The runtime marks a thread as stopped a moment after its last step, and programs can read that state.
+    private void AwaitRealEnd()
+    {
+        _ending?.Join();
+        _ending = null;
     }
 
     private void Execute(HostedThread self)
