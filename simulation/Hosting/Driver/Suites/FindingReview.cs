@@ -72,7 +72,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         {
             bool repeats = Repeats(assembly, findings[index], cancellation);
             cancellation.ThrowIfCancellationRequested();
-            findings[index] = findings[index] with { Repeats = repeats };
+            findings[index] = findings[index] with { Repeats = repeats, Rank = repeats ? findings[index].Rank : FindingRank.Warning };
         }
 
         ParallelRunner.For(flaky.Length, options.Jobs, next => Explain(flaky[next]), cancellation);
@@ -81,7 +81,9 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
             findings[index] = findings[index] with { Passing = PassingTestRun.Find(assembly, findings[index], cancellation) };
         }
 
-        int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Rank).Take(options.Confirmations)];
+        // A failure that was seen only once, not even again during its shrinking, may be one of the simulator.
+        int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Rank)
+            .Where((index, place) => place < options.Confirmations || findings[index] is { Smallest: null, Failures: 1, Runs: > 1 })];
         ParallelRunner.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
     }
 

@@ -162,11 +162,13 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
-    public void A_failure_that_a_new_process_does_not_repeat_is_marked()
+    public void A_failure_that_a_new_process_does_not_repeat_is_only_a_warning()
     {
         var suite = new ScriptedSuite([A], static run => run.Seed == 2 ? Failed(A) : Passed) { InNewProcess = static _ => Passed };
 
-        Assert.False(Assert.Single(suite.Explore(Seeds).Findings).Repeats);
+        TestFinding finding = Assert.Single(suite.Explore(Seeds).Findings);
+
+        Assert.Equal((false, FindingRank.Warning), (finding.Repeats, finding.Rank));
     }
 
     [Theory]
