@@ -28,7 +28,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
 
             return parsed.Invoke(new InvocationConfiguration
             {
-                Output = terminal.Out,
+                Output = terminal.Unfiltered,
                 Error = terminal.Error,
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = null,

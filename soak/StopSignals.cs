@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 
 namespace SimGraph.Soak;
@@ -5,6 +6,9 @@ namespace SimGraph.Soak;
 /// <summary>Turns Ctrl-C and SIGTERM into a token. A second Ctrl-C ends the process at once.</summary>
 internal sealed class StopSignals : IDisposable
 {
+    private static readonly TimeSpan CopyDelayMax = TimeSpan.FromSeconds(1);
+
+    private readonly Stopwatch _sinceFirst = new();
     private readonly CancellationTokenSource _source = new();
     private readonly PosixSignalRegistration[] _registrations;
 
@@ -26,7 +30,10 @@ internal sealed class StopSignals : IDisposable
 
     private void Handle(PosixSignalContext context)
     {
-        if (_source.IsCancellationRequested)
+        // Tools such as timeout send SIGTERM twice: to the process, and to its group.
+        bool isCopy = context.Signal == PosixSignal.SIGTERM && _sinceFirst.Elapsed < CopyDelayMax;
+        _sinceFirst.Start();
+        if (_source.IsCancellationRequested && !isCopy)
         {
             Environment.Exit(ExitCodes.Interrupted);
         }

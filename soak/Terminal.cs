@@ -14,6 +14,9 @@ internal sealed record Terminal
     /// <summary>Standard output. Lines that are copied or searched are written here, so that nothing wraps them.</summary>
     public required TextWriter Out { get; init; }
 
+    /// <summary>Standard output without a <see cref="SafeWriter"/>, for another process, or for bulk text that is already safe.</summary>
+    public required TextWriter Unfiltered { get; init; }
+
     public required TextWriter Error { get; init; }
 
     /// <summary>Renders tables and colours onto the same output.</summary>
@@ -34,14 +37,19 @@ internal sealed record Terminal
         }
 
         bool redirected = System.Console.IsOutputRedirected;
-        return Of(System.Console.Out, System.Console.Error, !redirected, interrupted);
+        Terminal terminal = Of(System.Console.Out, System.Console.Error, !redirected, interrupted);
+
+        // The libraries write their notes there.
+        System.Console.SetError(terminal.Error);
+        return terminal;
     }
 
     public static Terminal Of(TextWriter output, TextWriter error, bool isInteractive, CancellationToken interrupted)
     {
+        var safe = new SafeWriter(output);
         IAnsiConsole console = AnsiConsole.Create(new AnsiConsoleSettings
         {
-            Out = new AnsiConsoleOutput(output),
+            Out = new AnsiConsoleOutput(isInteractive ? output : safe),
             Ansi = isInteractive ? AnsiSupport.Detect : AnsiSupport.No,
             ColorSystem = isInteractive ? ColorSystemSupport.Detect : ColorSystemSupport.NoColors,
             Interactive = isInteractive ? InteractionSupport.Detect : InteractionSupport.No,
@@ -56,8 +64,9 @@ internal sealed record Terminal
 
         return new Terminal
         {
-            Out = output,
-            Error = error,
+            Out = safe,
+            Unfiltered = output,
+            Error = new SafeWriter(error),
             Console = console,
             IsInteractive = isInteractive && console.Profile.Capabilities.Ansi,
             Interrupted = interrupted,

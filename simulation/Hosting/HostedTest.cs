@@ -6,6 +6,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting;
 
@@ -28,7 +29,7 @@ internal sealed class HostedTest
     {
         var plan = (HostedPlan)failing.Plan;
         _code = new PlanCode(_types);
-        _options = PlanOptions.Of(plan);
+        _options = PlanOptions.Of(new PlanSecrets([plan]).Conceal(plan));
         _case = HostedCase.Of(failing.Seed, plan);
         _files = [.. plan.System.Files];
 
@@ -85,7 +86,7 @@ internal sealed class HostedTest
             """;
     }
 
-    private static string SummaryOf(Violation violation) => $"{violation.Name}: {violation.Message}".ReplaceLineEndings("\n").Split('\n')[0]
+    private static string SummaryOf(Violation violation) => SafeText.Of($"{violation.Name}: {violation.Message}").Split('\n')[0]
         .Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal);
 
     // The root of a repository lets the user move the test to any project in it.
@@ -148,11 +149,22 @@ internal sealed class HostedTest
     private string ProgramOf(HostedCommand command)
     {
         IEnumerable<string> variables = command.Variables.Select(static text => text.Split('=', 2))
-            .Select(variable => $"[{Code(variable[0])}] = {Code(variable[1])}");
+            .Select(variable => $"[{Code(variable[0])}] = {SettingOf(variable[1])}");
         string environment = command.Variables is [] ? string.Empty
             : $", Environment = new Dictionary<string, string> {{ {string.Join(", ", variables)} }}";
-        return $"new HostedProgram({string.Join(", ", command.Arguments.Select(Code).Prepend(PathOf(command.Program)))}) "
+        return $"new HostedProgram({string.Join(", ", command.Arguments.Select(SettingOf).Prepend(PathOf(command.Program)))}) "
             + $"{{ WorkingFolder = {PathOf(command.WorkingFolder!)}{environment} }}";
+    }
+
+    private string SettingOf(string text)
+    {
+        if (PlanSecrets.Reference.Match(text) is not { Success: true, Index: var start, Groups: [_, { Value: var name }, _] })
+        {
+            return Code(text);
+        }
+
+        return (start > 0 ? $"{Code(text[..start])} + " : null) + $"(Environment.GetEnvironmentVariable({Code(name)}) "
+            + $"?? throw new InvalidOperationException({Code($"Set the variable {name}.")}))";
     }
 
     private string PathOf(string path) => path == _root ? "root" : $"Path.Join(root, {Relative(path)})";

@@ -173,6 +173,11 @@ public sealed class HostedWorld
         using WarmPool? warm = ReusesProcesses ? WarmPool.ForCampaign(Console.Error.WriteLine, seeds, jobs) : null;
         HostedScenario scenario = CreateScenario(print: null, warm);
         scenario.ShrinksWarm = ReusesProcesses;
+        foreach (HostedPlan plan in scenario.Plans)
+        {
+            SystemSwarm.Checked(plan);
+        }
+
         await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
         var campaign = new Explorer(scenario, new ExplorerOptions
         {
@@ -197,7 +202,7 @@ public sealed class HostedWorld
         };
         if (report is { Runs: > 0, Violations: [], Shortcoming: { } shortcoming })
         {
-            var inconclusive = new Violation(ViolationClass.Harness, "hosted.inconclusive", shortcoming, 0, TimeSpan.Zero);
+            var inconclusive = new Violation(ViolationClass.Harness, HostedChecks.Inconclusive, shortcoming, 0, TimeSpan.Zero);
             ShownFailure shown = analysis.ShowViolation(new FoundFailure(inconclusive, fromSeed, CommandsOf(scenario, fromSeed)));
             throw new HostedViolationException(shown, fromSeed, string.Empty);
         }

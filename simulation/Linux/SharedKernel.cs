@@ -17,6 +17,8 @@ internal sealed class SharedKernel(World world, Action healed)
 
     public DiskWriters Writers { get; } = new();
 
+    public RunTraffic Traffic { get; } = new();
+
     public LoopbackRefusals Refusals { get; } = new();
 
     public SystemCallFaults Faults { get; } = new(healed);

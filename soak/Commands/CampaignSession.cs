@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
@@ -58,7 +59,8 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         {
             Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)] : failures,
             SkipReason = report.Interrupted ? "interrupted" : report.Shortcoming,
-            Notes = string.Join('\n', report.Accepted.Select(static group => $"Accepted: {ViolationSignature.Of(group.First)}")),
+            Notes = string.Join('\n', report.Accepted.Select(static group => $"Accepted: {ViolationSignature.Of(group.First)}")
+                .Concat(ExerciseText.Sentences(report.CountersAndFaults()))),
         };
     }
 

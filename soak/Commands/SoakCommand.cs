@@ -1,13 +1,17 @@
 using System.CommandLine;
 using System.Data.Common;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
@@ -91,9 +95,10 @@ internal static class SoakCommand
     private static async Task<SoakReport> RunAsync(
         IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
     {
+        SecretValues? secrets = scenarios is [HostedScenario hosted] ? hosted.Secrets.Values : null;
         IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
-        string work =
-            $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. options.HostOptions, .. options.Tests])}";
+        IEnumerable<string> hostOptions = options.HostOptions.Select(word => Secrets.Hide(secrets?.Hide(word) ?? word));
+        string work = $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. hostOptions, .. options.Tests])}";
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
         if (options.IsChange)
@@ -125,7 +130,7 @@ internal static class SoakCommand
             isComplete = false;
         }
 
-        return new SoakReport(state.History, scenarios, options, isComplete);
+        return new SoakReport(state.History, scenarios, options, isComplete) { Exercised = ExerciseText.Sentences(state.Counters) };
     }
 
     private static async Task<string> RevisionAsync(CancellationToken cancellation)

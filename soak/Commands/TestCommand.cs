@@ -18,7 +18,8 @@ internal static class TestCommand
         Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
         (docs/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
         seeds, and tests that may share state run in other orders and in parallel.
-        Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed. Warnings do not change the code.
+        Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed or a project was skipped.
+        Warnings do not change the code.
         """;
 
     private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
@@ -61,29 +62,28 @@ internal static class TestCommand
                 return options.Selects(test) && shard.Includes(test);
             }
 
-            SuiteReport report = Explore(Build(), options with { Selects = Selects }, terminal);
+            var early = new EarlyRecordings(outputs.FolderOf(parsed));
+            SuiteReport report = Explore(Build(), options with { Selects = Selects, Found = early.Save }, terminal);
             if (!hasMatch && !terminal.Interrupted.IsCancellationRequested)
             {
                 throw new UsageException(arguments.DescribeNoTests(parsed));
             }
 
-            report = publish(report);
+            report = publish(report with { IsShard = shard.Count > 1, IsInterrupted = terminal.Interrupted.IsCancellationRequested });
+            early.Remove();
             SuiteView.Write(report, terminal);
-            return ExitCodeOf(report, terminal.Interrupted.IsCancellationRequested);
+            return ExitCodeOf(report);
         });
         return command;
     }
 
-    internal static int ExitCodeOf(SuiteReport report, bool isInterrupted = false)
+    internal static int ExitCodeOf(SuiteReport report)
     {
         IEnumerable<ViolationClass> errors = report.Findings.Where(static one => one is { Rank: FindingRank.Error, IsAccepted: false })
             .Select(static one => one.Result.Verdict == TestVerdict.NotRepeatable ? ViolationClass.Nondeterminism : ViolationClass.Safety);
-        int executed = report.Tests.Count(static test => test.Quiet != TestVerdict.Skipped);
-        int neverPassed = report.Tests.Count(static test => test.Quiet is TestVerdict.NotSimulated or TestVerdict.Excused)
-            + report.Findings.Count(static finding => finding.Rank == FindingRank.AlwaysFails);
 
-        // A shard may have no tests, or only skipped ones.
-        return CommandExit.CodeOf(errors, isInterrupted, isInconclusive: executed > 0 && neverPassed == executed);
+        // The findings of an interrupted campaign may lack their final rank.
+        return CommandExit.CodeOf(report.IsInterrupted ? [] : errors, report.IsInterrupted, isInconclusive: report.Shortcoming is not null);
     }
 
     private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal) =>

@@ -16,6 +16,8 @@ internal sealed class TestOutputs
     /// <exception cref="UsageException">The value is malformed.</exception>
     public Shard ShardOf(ParseResult parsed) => _results.ShardOf(parsed);
 
+    public string FolderOf(ParseResult parsed) => parsed.GetRequiredValue(_artifacts);
+
     /// <summary>Reads the baseline and creates the files before the tests run, so that a bad path fails immediately.</summary>
     /// <returns>A function that marks the accepted findings of a report, writes all files, and returns the marked report.</returns>
     /// <exception cref="UsageException">A file cannot be read or written, or the baseline is malformed.</exception>
@@ -27,7 +29,7 @@ internal sealed class TestOutputs
         {
             files.Update(report.Findings.Select(TestOutcome.EntryOf), output);
             report = report with { Findings = [.. report.Findings.Select(Marked)] };
-            report = TestPages.Write(report, parsed.GetRequiredValue(_artifacts), output);
+            report = TestPages.Write(report, FolderOf(parsed), output);
             files.Write(TestOutcome.Of(report), report.Elapsed);
             return report;
         };

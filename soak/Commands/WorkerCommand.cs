@@ -25,7 +25,8 @@ internal static class WorkerCommand
         Option<string?> assembly = new ScenarioArguments(scenarios).Assembly;
         var command = new Command(Name, "Runs scenarios for `soak`.") { assembly };
         command.Hidden = true;
-        command.SetAction(parsed => Serve(parsed.GetValue(assembly) is { } path ? ScenarioAssembly.Load(path) : scenarios, terminal.Out));
+        command.SetAction(parsed =>
+            Serve(parsed.GetValue(assembly) is { } path ? ScenarioAssembly.Load(path) : scenarios, terminal.Unfiltered));
         return command;
     }
 

@@ -110,7 +110,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
                 ["SIMGRAPH_FAILURE"] = $"{failure.Scenario}: {failure.Name}",
 
                 // Operating systems limit the length of a variable.
-                ["SIMGRAPH_MESSAGE"] = Secrets.Hide(failure.Message[..Math.Min(failure.Message.Length, 16_000)]),
+                ["SIMGRAPH_MESSAGE"] = SafeText.Of(failure.Message[..Math.Min(failure.Message.Length, 16_000)]),
                 ["SIMGRAPH_ORIGIN"] = origin,
                 ["SIMGRAPH_REPRODUCE"] = failure.ToCommand(scenarios),
             },

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>The figures of a campaign in at most eleven lines.</summary>
+/// <summary>The figures of a campaign in a few lines, and one for each service.</summary>
 internal static class BriefSummary
 {
     private const int NameWidth = 16;
@@ -22,6 +22,7 @@ internal static class BriefSummary
         string[] untested = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
         int hit = report.Probes.Count(static probe => probe.Value.Hits > 0);
         IReadOnlyList<KeyValuePair<string, long>> tolerated = HostedChecks.ToleratedIn(report.Counters);
+        string[] requests = [.. ExerciseText.Requests(report.Counters)];
         string twice = report.RunsTwice > 0 ? $", {Quantity.Count(report.RunsTwice)} run twice and compared" : string.Empty;
         string sweeps = report.Sweeps == 0 ? string.Empty
             : $" and {Quantity.Count(report.Sweeps)} {(report.Sweeps == 1 ? "sweep" : "sweeps")}";
@@ -30,7 +31,9 @@ internal static class BriefSummary
             Row("runs", $"{Quantity.Count(report.Runs)}{sweeps} in {Quantity.Time(report.WallTime)}{twice}"),
             Row("virtual time", Quantity.Time(report.VirtualTime)),
             .. Counted("commits", report.Counters.GetValueOrDefault(Counters.Commits), string.Empty),
+            .. requests.Select(static (line, index) => Row(index == 0 ? "requests" : string.Empty, line)),
             .. List("faults", faults, room, FaultLinesMax),
+            .. List("struck", requests is [] ? [] : [.. ExerciseText.Struck(report.CountersAndFaults())], room, FaultLinesMax),
             .. Counted("probes", hit, $" of {hit + untested.Length} hit"),
             .. List("untested", untested, room, ProbeLinesMax),
             .. Counted("undecided", report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter), " histories, too long to check"),

@@ -35,7 +35,7 @@ internal sealed class EventLog : IDisposable
     {
         if (path is null)
         {
-            return new EventLog(terminal.Out, ownsOutput: false, isWatched: terminal.IsInteractive);
+            return new EventLog(terminal.Unfiltered, ownsOutput: false, isWatched: terminal.IsInteractive);
         }
 
         try

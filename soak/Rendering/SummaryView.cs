@@ -20,6 +20,11 @@ internal static class SummaryView
         if (isVerbose)
         {
             WriteNumbers(report, console);
+            foreach (string line in ExerciseText.Requests(report.Counters))
+            {
+                terminal.Out.WriteLine($"  requests to {line}");
+            }
+
             WriteFaults(report, console);
             ToleratedView.Write(report.Counters, terminal);
             WriteProbes(report, console);
@@ -59,6 +64,8 @@ internal static class SummaryView
         grid.AddRow("real time", Quantity.Time(report.WallTime), $"{Quantity.Time(report.CpuTime)} of CPU time");
         foreach ((string name, long count) in report.Counters
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
+            .Where(static counter => !counter.Key.StartsWith(HostedChecks.RequestsPrefix, StringComparison.Ordinal))
+            .Where(static counter => !Premises.Includes(counter.Key))
             .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {
             string label = name == Counters.Commits ? "commits" : name;
@@ -139,7 +146,8 @@ internal static class SummaryView
 
         if (report.Violations.Count == 0)
         {
-            console.MarkupLine("[bold]Violations[/]: [green bold]none[/]");
+            bool isInconclusive = report is { Shortcoming: not null, Interrupted: false };
+            console.MarkupLine($"[bold]Violations[/]: {(isInconclusive ? "none, but the result is inconclusive" : "[green bold]none[/]")}");
             return;
         }
 

@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
@@ -87,7 +88,7 @@ internal sealed class Baseline
     private static string LineOf(Entry finding) => string.Join(
         '\t', Field(finding.Suite), Field(finding.Subject), Ranks[finding.Rank], Field(finding.Signature));
 
-    private static string Field(string text) => PrintableText.Of(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
+    private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
 
     /// <summary>Identifies a finding of a test or of a scenario.</summary>
     internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature);

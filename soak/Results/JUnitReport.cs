@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
@@ -24,12 +25,12 @@ internal static class JUnitReport
     // The schema of Jenkins allows three decimals and no exponent.
     private static XAttribute Time(double seconds) => new("time", Math.Round((decimal)seconds, 3));
 
-    private static XAttribute Text(string name, string value) => new(name, PrintableText.Of(value));
+    private static XAttribute Text(string name, string value) => new(name, SafeText.Of(value));
 
     private static XElement TestCase(ResultRow test) => new(
         "testcase", Text("classname", test.Class), Text("name", test.Name), Time(test.Elapsed.TotalSeconds),
         test.Failures.Select(static failure =>
-            new XElement("failure", Text("type", failure.Type), Text("message", failure.Summary), PrintableText.Of(failure.Details))),
+            new XElement("failure", Text("type", failure.Type), Text("message", failure.Summary), SafeText.Of(failure.Details))),
         test.IsSkipped ? new XElement("skipped", Text("message", test.SkipReason!)) : null,
-        test.Notes is { Length: > 0 } notes ? new XElement("system-out", PrintableText.Of(notes)) : null);
+        test.Notes is { Length: > 0 } notes ? new XElement("system-out", SafeText.Of(notes)) : null);
 }

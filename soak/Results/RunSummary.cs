@@ -39,6 +39,9 @@ internal sealed record RunSummary
 
     public required int ExitCode { get; init; }
 
+    /// <summary>Why the campaign is inconclusive.</summary>
+    public string? Shortcoming { get; init; }
+
     public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
 
     /// <summary>Ordered by first seed.</summary>
@@ -60,6 +63,7 @@ internal sealed record RunSummary
         CpuSeconds = report.CpuTime.TotalSeconds,
         Interrupted = report.Interrupted,
         ExitCode = report.ExitCode,
+        Shortcoming = report.Shortcoming,
         RequiredProbesMissed = report.RequiredProbesMissed,
         Violations = [.. report.Violations.Select(RunSummaryViolation.Of)],
     };

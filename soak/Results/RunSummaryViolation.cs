@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Results;
@@ -12,7 +13,7 @@ internal sealed record RunSummaryViolation
 
     public required string Name { get; init; }
 
-    public required string Message { get; init; }
+    public required string Message { get; init => field = SafeText.Of(value); }
 
     /// <summary>The smallest seed that shows the violation.</summary>
     public required ulong Seed { get; init; }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Xml.Linq;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
@@ -67,5 +68,5 @@ internal static class TrxReport
     private static XElement Element(string name, (string Name, object Value)[] attributes, params object?[] content) =>
         new(Trx + name, attributes.Select(static one => new XAttribute(one.Name, Printable(one.Value)!)), content.Select(Printable));
 
-    private static object? Printable(object? value) => value is string text ? PrintableText.Of(text) : value;
+    private static object? Printable(object? value) => value is string text ? SafeText.Of(text) : value;
 }

@@ -4,7 +4,6 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Scenarios;
 
@@ -32,8 +31,7 @@ internal static class HostedPrograms
         ShippedScenario.CheckRecording(artifact);
         try
         {
-            var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
-            return artifact with { Plan = PlanText.Write(PlanPaths.MoveTo(recorded, Environment.CurrentDirectory)) };
+            return RecordedPlans.Complete(artifact, Environment.CurrentDirectory);
         }
         catch (FormatException exception)
         {
@@ -80,7 +78,7 @@ internal static class HostedPrograms
             string[] names = [.. system.Services.Select(static service => service.Name)];
             return options.Unreliable.Except(names).FirstOrDefault() is { } unknown
                 ? throw new UsageException($"--unreliable: there is no service '{unknown}'; there are: {string.Join(", ", names)}")
-                : SystemPlan.Of(system, options);
+                : SystemSwarm.Checked(SystemPlan.Of(system, options));
         }
         catch (FormatException exception)
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Properties.Tracing;
 using SimGraph.Shipped;
@@ -21,7 +22,9 @@ internal static class ShippedScenario
         TimeSpan runTimeout = runLimit ?? DefaultRunTimeout;
         Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
             ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
-        var options = new HostedPlan { RunTimeout = runTimeout };
+
+        // Each seed picks one of many systems, so a short campaign cannot reach every step of their scripts.
+        var options = new HostedPlan { RunTimeout = runTimeout, IgnoredChecks = [HostedChecks.Inconclusive] };
         try
         {
             var cluster = new ShippedCluster(checkout.Root, "Release");

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -11,13 +12,20 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
 {
     public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
 
+    private IReadOnlyList<SkippedProject> Skipped { get; init; } = [];
+
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
     public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, params string[] compose) => Checked(
-        () => new BuiltSuites(
-            new TestProjects(terminal.Error.WriteLine).Build(paths, terminal.Interrupted),
-            PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted),
-            compose),
+        () =>
+        {
+            var projects = new TestProjects(terminal.Error.WriteLine);
+            return new BuiltSuites(
+                projects.Build(paths, terminal.Interrupted), PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), compose)
+            {
+                Skipped = projects.Skipped,
+            };
+        },
         terminal.Interrupted);
 
     /// <summary>Reports bad input as a usage error.</summary>
@@ -36,7 +44,7 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     }
 
     /// <summary>One instance for each assembly.</summary>
-    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime, compose));
+    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime, compose) { Skipped = Skipped });
 
     /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
     public string CommandOf(string assembly, TestRun run) =>
@@ -52,7 +60,7 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     /// <exception cref="UsageException">No assembly has tests that can be listed.</exception>
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
-        var all = new SuiteReport([], [], TimeSpan.Zero);
+        var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
         foreach ((int index, string path) in Assemblies.Index())
         {
             TimeSpan? left = (options.Time - all.Elapsed) / (built.Count - index), least = options.Time / built.Count;
@@ -68,6 +76,8 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
                 all = new SuiteReport([.. all.Tests, .. one.Tests], [.. all.Findings, .. findings], all.Elapsed + one.Elapsed)
                 {
                     CombinedRuns = all.CombinedRuns + one.CombinedRuns,
+                    Counters = Premises.Sum(all.Counters.Concat(one.Counters)),
+                    Skipped = all.Skipped,
                 };
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
@@ -77,13 +87,8 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
             catch (UsageException exception) when (all.Tests.Count > 0 || index < built.Count - 1)
             {
                 // One assembly that cannot run must not cost the findings of the others.
-                var reason = new TestRunResult
-                {
-                    Verdict = TestVerdict.NotSimulated,
-                    Test = name,
-                    Message = exception.Message.Replace("\n ", string.Empty, StringComparison.Ordinal),
-                };
-                all = all with { Findings = [.. all.Findings, new(FindingRank.NotSimulated, name, new([], TestRun.QuietSeed), reason)] };
+                string reason = exception.Message.Replace("\n ", string.Empty, StringComparison.Ordinal);
+                all = all with { Skipped = [.. all.Skipped, new SkippedProject(name, reason)] };
             }
         }
 

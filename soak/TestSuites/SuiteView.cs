@@ -41,7 +41,12 @@ internal static class SuiteView
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
         WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
+        WriteSkipped(report, terminal.Out);
         WriteSummary(report, ranks, terminal);
+        if (report.Shortcoming is { } shortcoming)
+        {
+            terminal.Out.WriteLine($"Inconclusive: {shortcoming}.");
+        }
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
@@ -55,6 +60,7 @@ internal static class SuiteView
             (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
             (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
+            (report.Skipped.Count, report.Skipped.Count == 1 ? "project skipped" : "projects skipped"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Excused), "ended by a scripted fault"),
             (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
         ];
@@ -62,11 +68,28 @@ internal static class SuiteView
         long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
+        Array.ForEach(ExerciseText.Sentences(report.Counters), terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
         terminal.Out.WriteLine(
             $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
             + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
+    }
+
+    private static void WriteSkipped(SuiteReport report, TextWriter output)
+    {
+        string[] tests = [.. report.Tests.Where(static test => test.Quiet == TestVerdict.Skipped).Select(static test => test.Test.Name)];
+        string[] lines = [.. report.Skipped.Select(static one => $"the project {one.Name}: {one.Reason}"), FindingText.List(tests)];
+        if (lines is not [""])
+        {
+            output.WriteLine();
+            output.WriteLine("Skipped:");
+        }
+
+        foreach (string line in lines.SelectMany(static text => TestText.Lines(text, 1)))
+        {
+            output.WriteLine($"  {line}");
+        }
     }
 
     private static void WriteFaults(IReadOnlyList<TestTotals> tests, TextWriter output)

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.TestSuites;
@@ -24,16 +25,23 @@ internal static class TestOutcome
             .ExceptBy(report.Tests.Select(static test => (test.Assembly, test.Test.Name)), static group => group.Key)
             .Select(static group => RowOf(
                 new TestTotals(group.Key.Assembly, new TestMethod(group.Key.Assembly, group.Key.Test), default, 0, default), [.. group]));
-        return [.. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])), .. unlisted];
+        ResultRow[] rows =
+        [
+            .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
+            .. unlisted,
+            .. report.Skipped.Select(static one => new ResultRow(one.Name, one.Name, "all tests", default) { SkipReason = one.Reason }),
+        ];
+        var campaign = new ResultRow(ResultRow.Simulation, "campaign", "conclusive", TimeSpan.Zero);
+        return report.Shortcoming is { } reason ? [.. rows, campaign with { Failures = [new("inconclusive", reason, reason)] }] : rows;
     }
 
     /// <summary>The failure, its explanation and its story.</summary>
-    public static string Describe(TestFinding finding) => PrintableText.Of(string.Join('\n', FindingText.Lines(finding, int.MaxValue)));
+    public static string Describe(TestFinding finding) => SafeText.Of(string.Join('\n', FindingText.Lines(finding, int.MaxValue)));
 
     private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)
     {
         TestRunResult? decisive = findings.OrderByDescending(Fails).FirstOrDefault()?.Result;
-        string summary = PrintableText.Of(decisive?.Message ?? string.Empty).Split('\n')[0];
+        string summary = SafeText.Of(decisive?.Message ?? $"{totals.Quiet}").Split('\n')[0];
         return new ResultRow(totals.Assembly, totals.Test.Class, totals.Test.Method, totals.Elapsed)
         {
             Failures = findings.Any(Fails) ? [new($"{decisive!.Verdict}", summary, Describe(findings.Where(Fails)))] : [],

@@ -1,11 +1,47 @@
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Runs the first case of each kind of violation again, with its choices recorded and stacks captured, and saves it.</summary>
+/// <summary>
+/// Saves the first case of each kind of violation when it is found. After the campaign, it runs the case again with its choices recorded
+/// and stacks captured, and replaces the file.
+/// </summary>
 internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions options)
 {
     private const int ArtifactsMax = 20;
+
+    private static readonly TimeSpan InterruptGrace = TimeSpan.FromSeconds(5);
+
+    private readonly Dictionary<string, int> _savedByStrategy = new(StringComparer.Ordinal);
+
+    /// <summary>Saves a recording that takes all choices from its seed, and so needs no further run. Returns its path, or null.</summary>
+    public string? SaveAtOnce(RunDigest run)
+    {
+        string strategy = run.Case.Strategy ?? string.Empty;
+        if (options.ArtifactFolder is not { } folder || run is not { Outcome: { } outcome, Case.Choices: null }
+            || (_savedByStrategy[strategy] = _savedByStrategy.GetValueOrDefault(strategy) + 1) > ArtifactsMax)
+        {
+            return null;
+        }
+
+        var request = new ScenarioRequest { Seed = run.Case.Seed, Profile = options.Profile };
+        RunArtifact artifact = RunRecorder.ArtifactOf(scenario, request, outcome, new ChoiceRecording()) with
+        {
+            Choices = new ChoiceRecording { Omitted = long.MaxValue },
+            Plan = run.Case.Plan is { } plan ? ISecretPlans.Write(scenario, plan) : RunRecorder.DrawnPlanOf(scenario, request),
+            Variant = run.Case.Label,
+        };
+        try
+        {
+            return artifact.Save(Path.Combine(folder, strategy));
+        }
+        catch (ArtifactException)
+        {
+            // SaveAll tries again, and reports the problem.
+            return null;
+        }
+    }
 
     public CampaignReport SaveAll(CampaignReport report, CancellationToken cancellation)
     {
@@ -14,6 +50,9 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
             return report;
         }
 
+        // The choices of a strategy can only be saved by another run, which gets some time after an interrupt.
+        using var late = new CancellationTokenSource();
+        using CancellationTokenRegistration grace = cancellation.Register(() => late.CancelAfter(InterruptGrace));
         var groups = new List<ViolationGroup>();
         foreach (ViolationGroup group in report.Violations)
         {
@@ -25,7 +64,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
                 continue;
             }
 
-            (ViolationGroup saved, ViolationGroup? other) = Save(group, folder, cancellation);
+            (ViolationGroup saved, ViolationGroup? other) = Save(group, folder, group.ArtifactPath is null ? late.Token : cancellation);
             groups.Add(saved);
             if (other is not null && !groups.Exists(known => known.First.Name == other.First.Name))
             {
@@ -47,10 +86,11 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
             CaptureStacks = group.First.Class == ViolationClass.Leak,
             Abort = cancellation,
         };
-        RunArtifact artifact = group.Case.Record(scenario, request, out bool stopped);
-        if (stopped)
+        bool stopped = cancellation.IsCancellationRequested;
+        RunArtifact? artifact = stopped ? null : group.Case.Record(scenario, request, out stopped);
+        if (artifact is null || stopped || cancellation.IsCancellationRequested)
         {
-            return (group with { ArtifactProblem = "interrupted" }, null);
+            return (group with { ArtifactProblem = group.ArtifactPath is null ? "interrupted" : null }, null);
         }
 
         try

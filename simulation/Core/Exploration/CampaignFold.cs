@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Aggregates the results of a campaign. Not thread-safe.</summary>
-internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
+internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, CampaignArtifacts artifacts)
 {
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
@@ -128,6 +128,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
                 Hash = run.Result?.Hash ?? 0,
                 Runs = 1,
                 CanRunAgain = run.Result is not null,
+                ArtifactPath = options.Accepts(violation) ? null : artifacts.SaveAtOnce(run),
             };
         Ended = !options.KeepGoing && !options.Accepts(violation);
     }

@@ -81,14 +81,15 @@ public sealed record CampaignReport
     public long RunsForProbes { get; init; } = DefaultRunsForProbes;
 
     /// <summary>
-    /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or no history
-    /// of hosted programs could have failed, or a required probe was not hit in <see cref="RunsForProbes"/> runs with the
-    /// <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
+    /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or hosted
+    /// programs have exercised nothing or skipped a scripted step, or no history could have failed, or a required probe was not hit in
+    /// <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
     /// </summary>
     public string? Shortcoming => this switch
     {
         { Runs: 0 } => "no run was completed: this proves nothing",
         _ when Accepted.Sum(static group => group.Runs) == Runs + Sweeps => "every run had an accepted violation: this proves nothing",
+        { Violations: [], Interrupted: false } when Premises.ShortcomingOf(Counters) is { } unmet => unmet,
         _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
             "no history has a successful read: this proves nothing",
         _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)
@@ -104,6 +105,10 @@ public sealed record CampaignReport
     /// Without violations it is 130 for an interrupted campaign, 7 for a <see cref="Shortcoming"/>, and otherwise 0.
     /// </summary>
     public int ExitCode => CommandExit.CodeOf(Violations.Select(static group => group.First.Class), Interrupted, Shortcoming is not null);
+
+    /// <summary>The counters, and the total of each kind of fault, for commands that add up several campaigns.</summary>
+    internal SortedDictionary<string, long> CountersAndFaults() =>
+        Premises.Sum(Counters.Concat(Faults.Select(static kind => KeyValuePair.Create(kind.Key, kind.Value.Total))));
 
     /// <summary>For statistics, in which a run with an accepted violation has failed too.</summary>
     internal CampaignReport WithAccepted() => this with { Violations = [.. Violations.Concat(Accepted).OrderBy(group => group.FirstSeed)] };

@@ -18,6 +18,7 @@ public sealed class Explorer
     private readonly ExplorerOptions _options;
     private readonly CaseRunner _runner;
     private readonly CaseQueue _queue;
+    private readonly CampaignArtifacts _artifacts;
     private readonly CampaignFold _fold;
     private readonly Stopwatch _clock = new();
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
@@ -47,7 +48,8 @@ public sealed class Explorer
         _options = options;
         _lastSeed = options.FromSeed;
         _runner = new CaseRunner(scenario, options);
-        _fold = new CampaignFold(scenario, options);
+        _artifacts = new CampaignArtifacts(scenario, options);
+        _fold = new CampaignFold(scenario, options, _artifacts);
         _queue = new CaseQueue(source ?? new SeedSource(options.FromSeed, options.Sweeps), _fold, options);
     }
 
@@ -104,7 +106,7 @@ public sealed class Explorer
         threads.ThrowIfFailed();
         _queue.Finish();
         CampaignReport report = _fold.Report(_clock.Elapsed, cpu.Elapsed, cancellation.IsCancellationRequested);
-        return new CampaignArtifacts(_scenario, _options).SaveAll(report, cancellation);
+        return _artifacts.SaveAll(report, cancellation);
     }
 
     private bool RunNext(CpuClock cpu, CancellationToken cancellation)
@@ -116,6 +118,14 @@ public sealed class Explorer
         }
 
         RunDigest digest = _runner.Run(run.Case, abort.Token);
+
+        // Ctrl-C in a terminal also ends builds and the processes of hosted runs.
+        bool isOwnTrouble = digest is { Exception: not null } or { Violation.Class: ViolationClass.Harness };
+        if (isOwnTrouble && cancellation.IsCancellationRequested)
+        {
+            digest = new RunDigest(digest.Case) { Unfinished = true };
+        }
+
         lock (_gate)
         {
             return Complete(run, digest.Unfinished && run.IsTooLong ? TooLong(digest.Case) : digest);

@@ -56,9 +56,10 @@ public static class Replay
     {
         try
         {
-            return scenario is IPlannedScenario planned
-                ? planned.Run(request, PlanText.Read(plan, planned.PlanType))
-                : throw new ArtifactException($"the recorded run was given a plan, and scenario {scenario.Name} takes none in this build");
+            IPlannedScenario planned = scenario as IPlannedScenario
+                ?? throw new ArtifactException($"the recorded run was given a plan, and scenario {scenario.Name} takes none in this build");
+            object recorded = PlanText.Read(plan, planned.PlanType);
+            return planned.Run(request, (scenario as ISecretPlans)?.Reveal(recorded) ?? recorded);
         }
         catch (FormatException exception)
         {

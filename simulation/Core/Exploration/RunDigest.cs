@@ -23,7 +23,7 @@ internal sealed record RunDigest(RunCase Case)
     /// <summary>Steps of the second run; -1 when there was none.</summary>
     public long RepeatedSteps { get; init; } = -1;
 
-    public bool Unfinished => Result is { Stopped: true };
+    public bool Unfinished { get => field || Result is { Stopped: true }; init; }
 
     public bool IsSweep => Case.Swept is not null;
 }

@@ -26,11 +26,12 @@ public static class RunRecorder
             : new RecordingChoices(new SeededChoices(request.Seed)) { KeptMax = KeptMax };
         ScenarioOutcome outcome = scenario.Run(request with { Choices = choices });
         stopped = outcome.Result.Stopped;
-        return ArtifactOf(scenario, request, outcome, choices.Recording) with
-        {
-            Plan = scenario is IPlannedScenario { IsPlanRecorded: true } planned ? PlanText.Write(planned.Plan(request)) : null,
-        };
+        return ArtifactOf(scenario, request, outcome, choices.Recording) with { Plan = DrawnPlanOf(scenario, request) };
     }
+
+    /// <summary>Returns null unless the scenario records every plan.</summary>
+    internal static string? DrawnPlanOf(IScenario scenario, ScenarioRequest request) =>
+        scenario is IPlannedScenario { IsPlanRecorded: true } planned ? ISecretPlans.Write(scenario, planned.Plan(request)) : null;
 
     /// <summary>Runs a case and returns its artifact, which includes the plan.</summary>
     public static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view) =>
@@ -46,7 +47,7 @@ public static class RunRecorder
         outcome = scenario.Run(request, failing.Plan);
         return ArtifactOf(scenario, request, outcome, choices.Recording) with
         {
-            Plan = PlanText.Write(failing.Plan),
+            Plan = ISecretPlans.Write(scenario, failing.Plan),
             Fixed = failing.Fixed,
         };
     }

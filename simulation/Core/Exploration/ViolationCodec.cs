@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -23,7 +24,7 @@ internal static class ViolationCodec
         foreach (ViolationSection section in violation.Sections)
         {
             writer.Number((ulong)section.Kind);
-            writer.Text(section.Text);
+            writer.Text(Secrets.Hide(section.Text));
             writer.Text(section.Machine ?? string.Empty);
         }
     }

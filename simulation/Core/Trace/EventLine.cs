@@ -59,7 +59,7 @@ public static class EventLine
         Column(line, record.Machine, MachineWidth);
         Column(line, kind, KindWidth);
         Column(line, reference, ReferenceWidth);
-        return line.Append(' ').Append(detail).ToString().TrimEnd();
+        return line.Append(' ').Append(SafeText.WithoutCommands(detail)).ToString().TrimEnd();
     }
 
     private static string NumbersOf(TraceRecord record) => record.Kind switch

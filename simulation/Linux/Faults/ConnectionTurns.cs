@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Linux.Faults;
 /// Divides the bytes of a TCP connection into requests and answers without knowing its protocol. A request is all that the connecting side
 /// sends until the accepting side sends, and that is its answer. Both ends share this object.
 /// </summary>
-internal sealed class ConnectionTurns(Machine client, Machine server)
+internal sealed class ConnectionTurns(MachineTraffic traffic)
 {
     public const string Request = "request";
     public const string Answer = "answer";
@@ -24,15 +24,17 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
     private Func<bool>? _confirmLoss;
     private bool _losesRequest;
 
-    public Machine Client => client;
+    public MachineTraffic Traffic => traffic;
 
-    public Machine Server => server;
+    public Machine Client => traffic.Client;
+
+    public Machine Server => traffic.Server;
 
     /// <summary>Whether the latest message is a request.</summary>
     public bool AwaitsAnswer { get; private set; }
 
     /// <summary>The machine to which the latest message was sent.</summary>
-    public Machine Receiver => AwaitsAnswer ? server : client;
+    public Machine Receiver => AwaitsAnswer ? Server : Client;
 
     public static bool IsEvent(string name) => name is Request or Answer or Message;
 
@@ -48,16 +50,22 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
     public void OnSent(SimulatedConnection end, ReadOnlySpan<byte> bytes, SystemCallFaults faults)
     {
         Machine sender = end.Host.Machine;
-        if (client == server || AwaitsAnswer == (sender == client))
+        traffic.HasData = true;
+        if (Client == Server || AwaitsAnswer == (sender == Client))
         {
             return;
         }
 
-        AwaitsAnswer = sender == client;
+        AwaitsAnswer = sender == Client;
         if (AwaitsAnswer)
         {
             _headLength = Math.Min(bytes.Length, HeadBytes);
             bytes[.._headLength].CopyTo(_head);
+            traffic.Requests++;
+        }
+        else
+        {
+            traffic.CountAnswer(bytes);
         }
 
         faults.Sending = this;

@@ -110,6 +110,7 @@ internal sealed class DatagramNetwork(World world)
         ];
         foreach (UdpSocket receiver in isBroadcast ? receivers : receivers.TakeLast(1))
         {
+            sender.Process.Shared.Traffic.Between(sender.Process.Machine, to).Datagrams++;
             Trace(TraceKind.Deliver, to, datagram);
             if (!receiver.TryDeliver(datagram))
             {

@@ -42,6 +42,7 @@ internal sealed partial class TcpSocket
             }
 
             Process.Ports.Add(this);
+            Process.Shared.Traffic.OnListen(Process.Machine, LocalPort);
         }
 
         (_backlogLimit, _isReset, Error) = (LimitOf(backlog), false, 0);
@@ -164,6 +165,7 @@ internal sealed partial class TcpSocket
         }
         catch (NetworkException failure)
         {
+            _turns?.Traffic.CountFailedConnect(target.Port);
             IsConnecting = false;
             Break(failure.Error == NetworkError.Refused ? ErrorNumber.ConnectionRefused : ErrorNumber.HostUnreachable);
         }
@@ -183,7 +185,7 @@ internal sealed partial class TcpSocket
         Machine machine = Process.Machine;
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
         Machine server = machine.World.Machines.First(one => one.Name == target.Host);
-        _turns = new ConnectionTurns(machine, server);
+        _turns = new ConnectionTurns(Process.Shared.Traffic.Between(machine, server));
 
         // The server of a published port sees a client on another machine.
         attempt.Route = server != machine && MachineAddresses.IsLoopback(RemoteAddress)

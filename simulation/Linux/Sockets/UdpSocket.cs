@@ -34,6 +34,11 @@ internal sealed class UdpSocket : HostedSocket
             : Process.Shared.Datagrams.TryBind(this, host, port) ? 0
             : ErrorNumber.AddressInUse;
         _boundAddress = error == 0 ? host : _boundAddress;
+        if (error == 0 && port != 0)
+        {
+            Process.Shared.Traffic.OnListen(Process.Machine, port);
+        }
+
         return error;
     }
 

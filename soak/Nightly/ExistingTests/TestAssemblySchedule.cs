@@ -75,13 +75,15 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
         ulong seed = state.History.NextSeed(scenario, profile: null, options.FirstSeed, options.LastSeed);
-        var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0 };
+        var early = new EarlyRecordings(options.Folder);
+        var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0, Found = early.Save };
         SuiteReport report = suite.Explore(campaign, progress: null, terminal.Interrupted);
 
         // The findings of an interrupted campaign may lack their final rank.
         terminal.Interrupted.ThrowIfCancellationRequested();
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns);
+        early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
             + $"errors: {report.Findings.Count(TestOutcome.Fails)}");
         return report.Elapsed >= time;

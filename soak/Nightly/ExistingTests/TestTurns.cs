@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.TestSuites;
 
@@ -20,10 +21,11 @@ internal static class TestTurns
             CpuTime = time,
             Violations = [.. failures[profile].Select(StoredTestRun.ViolationOf)],
         });
+        (Turn together, TurnResult combined) = TurnOf(Together, report.CombinedRuns, TimeSpan.Zero);
         return
         [
             .. report.Tests.Select(test => TurnOf(test.Test.Name, test.Runs, test.Elapsed)),
-            TurnOf(Together, report.CombinedRuns, TimeSpan.Zero),
+            (together, combined with { Counters = Premises.Sum(report.CountersWithPremises()) }),
         ];
     }
 }

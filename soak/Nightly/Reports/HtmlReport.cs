@@ -2,10 +2,10 @@
 
 using System.Globalization;
 using System.Xml.Linq;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
@@ -51,7 +51,7 @@ internal static class HtmlReport
     // The picture may come from the file of another machine. It inherits the report's policy, which admits only the viewer's script.
     private static XElement Picture(string page) => new(
         "details", Text("summary", "The whole run"),
-        new XElement("iframe", new XAttribute("sandbox", "allow-scripts"), new XAttribute("srcdoc", PrintableText.Of(page)), ""));
+        new XElement("iframe", new XAttribute("sandbox", "allow-scripts"), new XAttribute("srcdoc", SafeText.Printable(page)), ""));
 
     private static XElement Policy() => new(
         "meta", new XAttribute("http-equiv", "Content-Security-Policy"),
@@ -93,7 +93,7 @@ internal static class HtmlReport
         Text("h2", "Probes never hit in this session"),
         Table(
             ["scenario", "probes"],
-            missed.Select(static probes => (object[])[probes.Key, PrintableText.Of(string.Join(", ", probes))])),
+            missed.Select(static probes => (object[])[probes.Key, SafeText.Of(string.Join(", ", probes))])),
     ];
 
     private static object[] Bar(long value, long most, string label) =>
@@ -103,5 +103,5 @@ internal static class HtmlReport
         "table", new XElement("tr", heads.Select(static head => Text("th", head))),
         rows.Select(static row => new XElement("tr", row.Select(static cell => new XElement("td", cell)))));
 
-    private static XElement Text(string tag, string text) => new(tag, PrintableText.Of(text));
+    private static XElement Text(string tag, string text) => new(tag, SafeText.Of(text));
 }

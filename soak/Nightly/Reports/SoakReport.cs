@@ -3,7 +3,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Reports;
@@ -24,11 +23,17 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         Failures.Where(failure => options.IsChange ? failure.Status == FailureStatus.New : failure.Occurred);
 
     /// <summary>Why the absence of failures proves nothing; null if it does.</summary>
-    public string? Shortcoming =>
-        Canary is { IsFound: false } ? "Invalid: the checks did not find a planted defect"
-        : !isComplete ? "Incomplete: the same command continues the session"
-        : Totals.Sum(static total => total.Runs) == 0 ? "Invalid: no run was completed"
-        : null;
+    public string? Shortcoming => this switch
+    {
+        { Canary.IsFound: false } => "Invalid: the checks did not find a planted defect",
+        _ when !isComplete => "Incomplete: the same command continues the session",
+        _ when Totals.Sum(static total => total.Runs) == 0 => "Invalid: no run was completed",
+        { UnmetPremises: { } unmet } when !Reasons.Any() => $"Inconclusive: {unmet}",
+        _ => null,
+    };
+
+    /// <summary>The sentences about requests and faults.</summary>
+    public IReadOnlyList<string> Exercised { get; init; } = [];
 
     public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
 
@@ -40,8 +45,11 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
             + $"commit {options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
         .. options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
+        .. Exercised,
         .. Canary is null ? [] : new[] { Canary.Description },
     ];
+
+    private string? UnmetPremises { get; } = history.UnmetPremises();
 
     private CanaryResult? Canary { get; } = history.Canary();
 
@@ -73,12 +81,12 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
         {
             // The report is that of the first failing run, whose files may be gone in a later session.
-            return PrintableText.Of(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
+            return SafeText.Of(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
         }
 
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
-        return PrintableText.Of($"{failure.Class}: {Secrets.Hide(failure.Message)}\n\n{events}Repeat it: {command}{schedule}");
+        return SafeText.Of($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}{schedule}");
     }
 
     private string SummaryOf(TestSuite suite)

@@ -1,5 +1,5 @@
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
@@ -26,7 +26,7 @@ internal static class TextReport
             }
         }
 
-        return PrintableText.Of($"{string.Join("\n\n", blocks)}\n");
+        return SafeText.Of($"{string.Join("\n\n", blocks)}\n");
     }
 
     private static string Escape(string text) =>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Variants;
@@ -59,15 +60,19 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     /// <summary>The probes that no run of this session hit, by scenario.</summary>
     public ILookup<string, string> ProbesMissed() => database
         .Query("SELECT scenario, name FROM probe WHERE session = @p0 GROUP BY scenario, name HAVING max(hit) = 0 ORDER BY 1, 2", session)
-        .ToLookup(static row => (string)row[0], static row => (string)row[1]);
+        .Where(static row => !Premises.Includes((string)row[1])).ToLookup(static row => (string)row[0], static row => (string)row[1]);
+
+    /// <summary>The <see cref="Premises"/> that no run of this session has met, or null. They are stored as probes.</summary>
+    public string? UnmetPremises() => Premises.ShortcomingOf(database.Query("SELECT name, hit FROM probe WHERE session = @p0", session)
+        .Select(static row => KeyValuePair.Create((string)row[0], (long)row[1])));
 
     /// <summary>The last 30 sessions, the newest first.</summary>
     public List<SessionTotals> Sessions() => database.Query(
-        """
+        $"""
         SELECT s.started, s.revision, CAST(sum(t.runs) AS BIGINT), sum(t.virtual_seconds),
             (SELECT CAST(coalesce(sum(runs), 0) AS BIGINT) FROM failure WHERE session = s.id),
-            (SELECT count(*) FROM probe WHERE session = s.id AND hit = 1),
-            (SELECT count(DISTINCT scenario || ' ' || name) FROM probe WHERE session = s.id)
+            (SELECT count(*) FROM probe WHERE session = s.id AND hit = 1 AND name NOT LIKE '{Premises.Prefix}%'),
+            (SELECT count(DISTINCT scenario || ' ' || name) FROM probe WHERE session = s.id AND name NOT LIKE '{Premises.Prefix}%')
         FROM session s JOIN turn t ON t.session = s.id GROUP BY s.id ORDER BY s.started DESC LIMIT 30
         """).ConvertAll(static row => new SessionTotals(
             TimeOf(row[0]), (string)row[1], (long)row[2], SpanOf(row[3]), (long)row[4], (long)row[5], (long)row[6]));

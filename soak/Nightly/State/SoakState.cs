@@ -2,6 +2,7 @@
 
 using System.Data.Common;
 using System.Globalization;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Variants;
 
@@ -19,6 +20,9 @@ internal sealed class SoakState(SoakDatabase database, string session)
         get => TimeSpan.FromSeconds((double)database.Query("SELECT seconds FROM unfinished WHERE session = @p0", session)[0][0]);
         set => database.Execute("UPDATE unfinished SET seconds = @p1 WHERE session = @p0", session, value.TotalSeconds);
     }
+
+    /// <summary>The sum of the turns that this process has added.</summary>
+    public IReadOnlyDictionary<string, long> Counters { get; private set; } = new Dictionary<string, long>();
 
     public bool HasBegun => database.Query("SELECT 1 FROM session WHERE id = @p0", session).Count > 0;
 
@@ -125,5 +129,12 @@ internal sealed class SoakState(SoakDatabase database, string session)
         {
             database.TryInsert("probe", session, turn.Scenario, probe, result.ProbesHit.Contains(probe) ? 1L : 0L);
         }
+
+        foreach ((string premise, long count) in Premises.Sum(result.Counters).Where(static one => Premises.Includes(one.Key)))
+        {
+            database.TryInsert("probe", session, turn.Scenario, premise, count > 0 ? 1L : 0L);
+        }
+
+        Counters = Premises.Sum(Counters.Concat(result.Counters));
     }
 }

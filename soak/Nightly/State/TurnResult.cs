@@ -13,9 +13,15 @@ internal sealed record TurnResult(
     /// <summary>Seeds of a guided turn that have shown new behaviour.</summary>
     public IReadOnlyList<ulong> NovelSeeds { get; init; } = [];
 
+    /// <summary>See <see cref="CampaignReport.CountersAndFaults"/>. Only the <see cref="Premises"/> among them are stored.</summary>
+    public IReadOnlyDictionary<string, long> Counters { get; init; } = new Dictionary<string, long>();
+
     public static TurnResult Of(CampaignReport report) => new(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
-        [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed);
+        [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed)
+    {
+        Counters = report.CountersAndFaults(),
+    };
 
     public TurnResult Plus(TurnResult next) => new(
         Runs + next.Runs,
@@ -29,5 +35,6 @@ internal sealed record TurnResult(
         [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
     {
         NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
+        Counters = Premises.Sum(Counters.Concat(next.Counters)),
     };
 }

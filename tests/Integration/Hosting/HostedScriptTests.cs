@@ -35,6 +35,24 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
         Assert.Equal(["db-1 1r1111rr", "db-2 111ttt11", $"not executed: {Skipped}"], lines);
         Assert.Equal([Skipped], result.Probes.Where(static probe => probe.Value.Hits == 0).Select(static probe => probe.Key));
         Assert.Equal(1, result.Faults["network.lost-in-flight"]);
+        Assert.Matches("^step 5 of the script never ran: [^.]+[.] Give[^.]+[.]inconclusive$", Premises.ShortcomingOf(result.Counters));
+        Assert.InRange(result.Counters["requests to db: answered"], 10, 16);
+    }
+
+    [Theory]
+    [InlineData("polled 1", "poll 1 localhost", "no request of the workload m reached a service")]
+    [InlineData("udp-print", "udp-send db", null)]
+    [InlineData("poll 20 localhost", "poll 1 db", "the server db never became healthy")]
+    public void A_workload_must_reach_a_server(string server, string client, string? shortcoming)
+    {
+        var plan = new HostedPlan
+        {
+            Machines = [$"db={BuiltPrograms.Hosted} {server}", $"m={BuiltPrograms.Hosted} {client}"],
+            RunTimeout = RealTime.NoTimeout,
+        };
+        RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+        Assert.Null(result.Violation);
+        Assert.Matches(shortcoming ?? "^$", Premises.ShortcomingOf(result.Counters) ?? string.Empty);
     }
 
     [Fact]

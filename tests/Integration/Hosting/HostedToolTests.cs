@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using Xunit;
@@ -52,14 +53,20 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
         string test = await File.ReadAllTextAsync(Path.Join(_tool.Folder, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
         Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
+
+        string recording = Path.Join(_tool.Folder, "artifacts", "host-compose-swarm-1.simgraph");
+        Assert.DoesNotContain("madeup", await File.ReadAllTextAsync(recording, Cancellation), StringComparison.Ordinal);
+        Assert.Contains("madeup1", RecordedPlans.Complete(RunArtifact.Load(recording), _tool.Folder).Plan, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_session_takes_the_machines_and_options_of_host()
     {
-        string output = await RunAsync(2, "soak", "--machine", "me=/bin/false", "--leaks", "--time", "1ms");
+        string output = await RunAsync(2, "soak", "--machine", "me=API_KEY=madeup1 /bin/false", "--leaks", "--time", "1ms");
         Assert.Contains("New: hosted.exit-code (me, exit code 1) in host-me", output, StringComparison.Ordinal);
-        Assert.Contains("--machine \"me=/bin/false\" --leaks", output, StringComparison.Ordinal);
+        Assert.Contains("--machine \"me='API_KEY=${API_KEY?}' /bin/false\" --leaks", output, StringComparison.Ordinal);
+        string[] files = [.. Directory.GetFiles(Path.Join(_tool.Folder, "artifacts")), Path.Join(_tool.Folder, "soak.db")];
+        Assert.DoesNotContain(files, static file => File.ReadAllText(file).Contains("madeup", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -81,7 +88,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         string file = Path.Join(_tool.Folder, "compose.yaml");
         File.WriteAllText(file, $$"""
             services:
-              db: { build: "{{BuiltPrograms.Hosted}}", command: [orders, /simgraph-orders] }
+              db: { build: "{{BuiltPrograms.Hosted}}", command: [orders, /simgraph-orders], environment: [API_KEY=madeup1] }
               m: { build: "{{BuiltPrograms.Hosted}}", command: [order, db, "3"], depends_on: [db] }
             x-simgraph: { workload: m, forbidden-output: [saved as 4], {{settings}} }
             """);

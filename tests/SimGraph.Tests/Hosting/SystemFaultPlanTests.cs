@@ -49,6 +49,18 @@ public sealed class SystemFaultPlanTests
                 .Distinct().Order(StringComparer.Ordinal)];
     }
 
+    [Theory]
+    [InlineData("", Crash, "crash cannot occur without a service in 'unreliable'")]
+    [InlineData("db", Upgrade, "upgrade cannot occur without a service in 'upgrade'")]
+    [InlineData("client", Clog, "no fault can strike client")]
+    public void A_campaign_refuses_faults_that_cannot_occur(string unreliable, MachineFaultKind kind, string error)
+    {
+        var system = new HostedSystem([new("db", Program), new("client", Program)], "client") { RandomFaults = [Partition, kind] };
+        HostedPlan plan = SystemPlan.Of(system, new HostedPlan { Unreliable = [unreliable] });
+        Assert.Contains(error, Assert.Throws<FormatException>(() => SystemSwarm.Checked(plan)).Message, StringComparison.Ordinal);
+        SystemSwarm.Checked(SystemPlan.Of(Shop with { RandomFaults = [Partition, kind] }, new HostedPlan()));
+    }
+
     [Fact]
     public void Runs_have_few_faults_with_outages_from_milliseconds_to_minutes()
     {

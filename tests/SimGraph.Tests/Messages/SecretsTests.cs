@@ -22,6 +22,8 @@ public sealed class SecretsTests
     [InlineData("HELLO 3 AUTH me abc", "HELLO 3 AUTH ***")]
     [InlineData("got eyJhbGciOiJIUzI1NiJ9.e30.abc from Bearer abcdefgh1", "got *** from Bearer ***")]
     [InlineData("<Password>abc</Password>", "<Password>***</Password>")]
+    [InlineData("Jwt:Key=abc JwtSettings__Key=abc STRIPE_KEY=sk_test_4eC39HqLy", "Jwt:Key=*** JwtSettings__Key=*** STRIPE_KEY=***")]
+    [InlineData("GET /maps?key=madeup4003&n=1", "GET /maps?key=***&n=1")]
     public void A_secret_is_hidden(string text, string expected)
     {
         Assert.Equal(expected, Secrets.Hide(text));
@@ -34,5 +36,20 @@ public sealed class SecretsTests
     [InlineData("password authentication failed for user \"me\"")]
     [InlineData("at Store.AddAsync(Int32 id, CancellationToken token) in Store.cs:line 3")]
     [InlineData("PASS: 3 tests passed")]
+    [InlineData("Shop, Version=1.0.0.0, Culture=neutral, PublicKeyToken=cc7b13ffcd2ddd51")]
+    [InlineData("GET /value?key=account-12&idempotency_key=4eC39HqLy")]
+    [InlineData("--machine \"api='PGPASSWORD=${PGPASSWORD?}' PWD=/srv Api.dll --token '${API_TOKEN?}'\"")]
+    [InlineData("prints Authorization: *** (3 times)")]
     public void Other_text_stays(string text) => Assert.Equal(text, Secrets.Hide(text));
+
+    [Theory]
+    [InlineData("a\r  ::error file=a::b\n::stop-commands::x", "a\n  : :error file=a::b\n: :stop-commands::x")]
+    [InlineData("a ##vso[task.complete] ###[error] ##teamcity[x]", "a ## vso[task.complete] ### [error] ## teamcity[x]")]
+    [InlineData("#\e[0m#[error] password\e[1m=abc \0\e]0", "## [error] password=*** \uFFFD\uFFFD]0")]
+    [InlineData("listens on ::1, SELECT 'a'::text::int", "listens on ::1, SELECT 'a'::text::int")]
+    public void Controls_and_commands_stay_text(string text, string expected)
+    {
+        Assert.Equal(expected, SafeText.Of(text));
+        Assert.Equal(expected, SafeText.Of(expected));
+    }
 }

@@ -98,6 +98,53 @@ public sealed class CampaignCommandTests : IDisposable
     public void Bad_options_are_refused(string problem, params string[] options) =>
         Run("run", Failing(), options).AssertIsUsageError(problem);
 
+    [Fact]
+    public void No_output_has_a_secret_or_a_command_of_a_message()
+    {
+        Subject scenario = new(static (world, _) => world.Fail(ViolationClass.Safety, "test.fails", "Password=madeup1; \0\n::error::x"));
+        CommandRun run = Run("run", scenario, ["--seeds", "1", "--verbose", "--junit", PathOf("junit"), "--trx", PathOf("trx")]);
+        Assert.All(Directory.GetFiles(_folder.Path).Select(File.ReadAllText).Append(run.Out), static text =>
+        {
+            Assert.Contains("Password=***", text, StringComparison.Ordinal);
+            Assert.DoesNotContain("madeup", text, StringComparison.Ordinal);
+        });
+        Assert.DoesNotMatch("\0|::error", run.Out + Summary().Violations[0].Message);
+    }
+
+    [Fact]
+    public void A_failure_is_saved_before_the_next_run_and_an_interrupt_adds_none()
+    {
+        using var interrupt = new CancellationTokenSource();
+        string[] saved = [];
+        Subject scenario = new((world, _) =>
+        {
+            if (world.Options.Seed == 1)
+            {
+                world.Fail(ViolationClass.Safety, "test.fails", "first");
+                return;
+            }
+
+            saved = Directory.GetFiles(_folder.Path);
+            interrupt.Cancel();
+            world.Fail(ViolationClass.Harness, "test.ended", "by the signal");
+        });
+        var options = new ExplorerOptions { Seeds = 2, Jobs = 1, KeepGoing = true, ArtifactFolder = _folder.Path };
+        ViolationGroup found = Assert.Single(new Explorer(scenario, options).Run(interrupt.Token).Violations);
+        Assert.Equal(Assert.Single(saved), found.ArtifactPath);
+        ReplayReport replay = Replay.Run(scenario, RunArtifact.Load(saved[0]), new ScenarioRequest { Seed = 0 });
+        Assert.True(replay is { HashCameBack: true, ViolationCameBack: true });
+    }
+
+    [Theory]
+    [InlineData(3, 0)]
+    [InlineData(4, 7)]
+    public void Some_run_must_meet_each_premise(int kind, int code)
+    {
+        Subject scenario = new((world, plan) => world.Count(Premises.Prefix + "nothing arrived", plan.Kind == kind ? 1 : 0));
+        Assert.Equal(code, Run("run", scenario, ["--seeds", "30"]).ExitCode);
+        Assert.Equal(code == 0 ? null : "nothing arrived", Summary().Shortcoming);
+    }
+
     /// <summary>A quarter of the plans fails each of the checks.</summary>
     private static Subject Failing(params string[] checks) => new((world, plan) =>
     {

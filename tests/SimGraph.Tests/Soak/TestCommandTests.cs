@@ -58,6 +58,7 @@ public sealed class TestCommandTests
         Assert.DoesNotContain("Prices", output.ToString(), StringComparison.Ordinal);
         Assert.Matches(@"\n2 tests, 20 runs in .*: 1 error, 0 warnings\.\n$", output.ToString());
         Assert.Equal(2, TestCommand.ExitCodeOf(report));
+        Assert.Equal(130, TestCommand.ExitCodeOf(report with { IsInterrupted = true }));
         Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { IsAccepted = true }] }));
         Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { Rank = FindingRank.Warning }] }));
     }
@@ -75,6 +76,44 @@ public sealed class TestCommandTests
             run => run.Tests.Contains(Adds) ? Failed(Adds) : Failed(AddsTwice) with { Verdict = Enum.Parse<TestVerdict>(other) });
 
         Assert.Equal(exitCode, TestCommand.ExitCodeOf(suite.Explore(new SuiteOptions { Seeds = 2 })));
+    }
+
+    [Fact]
+    public void Only_a_shard_may_skip_all_its_tests()
+    {
+        SuiteReport report = new ScriptedSuite([Adds], static _ => new() { Verdict = TestVerdict.Skipped }).Explore(new() { Seeds = 1 });
+        Assert.Equal((7, 0), (TestCommand.ExitCodeOf(report), TestCommand.ExitCodeOf(report with { IsShard = true })));
+        Assert.Single(TestOutcome.Of(report), static row => row.HasFailed);
+    }
+
+    [Fact]
+    public void A_skipped_project_has_a_row_with_its_cause_and_prevents_a_pass()
+    {
+        string reason = TestProjects.ReasonIn("possibly because:\nRequested SDK version: 9.0.100\nglobal.json file: /a/global.json\n")!;
+        SuiteReport report =
+            new ScriptedSuite([Adds], static _ => new()).Explore(new() { Seeds = 1 }) with { Skipped = [new("Pinned", reason)] };
+        Assert.Equal(7, TestCommand.ExitCodeOf(report));
+        Assert.Equal(
+            "/a/global.json requires the .NET SDK 9.0.100, which is not installed",
+            Assert.Single(TestOutcome.Of(report), static row => row.IsSkipped).SkipReason);
+    }
+
+    [Fact]
+    public void A_failure_is_on_disk_before_the_next_run()
+    {
+        using var folder = new TemporaryFolder();
+        string artifacts = Path.Join(folder.Path, "artifacts");
+        var early = new EarlyRecordings(artifacts);
+        string[] saved = [];
+        var suite = new ScriptedSuite([Adds], run =>
+        {
+            saved = run.Seed == 2 ? Directory.GetFiles(artifacts) : saved;
+            return (run.Seed == 1 ? Failed(Adds) : new()) with { Usage = TestUsage.Threads };
+        });
+        suite.Explore(new SuiteOptions { Seeds = 2, Found = early.Save });
+        Assert.EndsWith("-1-found.simgraph", Assert.Single(saved), StringComparison.Ordinal);
+        early.Remove();
+        Assert.False(Path.Exists(artifacts));
     }
 
     [Fact]

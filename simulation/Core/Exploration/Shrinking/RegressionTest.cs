@@ -5,6 +5,7 @@ using System.Globalization;
 using System.Text;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -37,7 +38,7 @@ public static class RegressionTest
 
             namespace SimGraph.Regressions;
 
-            /// <summary>{{Escape(violation.Name)}}: {{Escape(FirstLine(violation.Message))}}</summary>
+            /// <summary>{{Escape(violation.Name)}}: {{Escape(FirstLine(SafeText.Of(violation.Message)))}}</summary>
             public sealed class {{name}}
             {
                 [Fact]

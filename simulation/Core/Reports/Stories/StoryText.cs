@@ -9,7 +9,7 @@ internal static partial class StoryText
 {
     /// <summary>Removes secrets, terminal escapes and other control characters, and limits the length.</summary>
     public static string Printable(string text, int lengthMax) =>
-        Clip(Secrets.Hide(Controls().Replace(text.Replace('\t', ' '), string.Empty)).TrimEnd(), lengthMax);
+        Clip(SafeText.Of(Controls().Replace(text.Replace('\t', ' '), string.Empty)).TrimEnd(), lengthMax);
 
     /// <summary>Shortens a text, by default in the middle: a statement ends with its values, and a list with its latest entries.</summary>
     public static string Clip(string text, int lengthMax, double headShare = 0.5)

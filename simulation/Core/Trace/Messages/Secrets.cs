@@ -10,20 +10,34 @@ internal static partial class Secrets
     public const string Mask = "***";
 
     // Some tokens are no credentials, and their values explain failures.
-    private const string Token = @"(?<!(?:fenc(?:e|ing)|cancellation|idempotency|continuation|concurrency|lock|lease)[ _-]?)tokens?";
-    private const string Name = @"(?:(?:pass(?:word|wd|phrase|code)|secret|credential)[\w-]{0,16}|pwd|" + Token
-        + @"|(?:api|access|private|account|subscription|functions|signing|master)[_-]?key|signature|session[_-]?id|requirepass|masterauth)";
+    private const string Token =
+        @"(?<!(?:fenc(?:e|ing)|cancellation|idempotency|continuation|concurrency|lock|lease|publickey)[ _-]?)tokens?";
+
+    private const string Name = @"(?:(?:pass(?:word|wd|phrase|code)|secret|credential)[\w-]{0,16}|pwd(?!=/)|" + Token
+        + @"|(?:api|access|private|account|subscription|functions|signing|master|encryption|hmac|license|security|(?:jwt|auth)[a-z]{0,8})"
+        + @"[_:.-]{0,2}key|signature|session[_-]?id|requirepass|masterauth)";
+
+    // Most other keys identify data. In text, they are hidden only if their value looks generated.
+    private const string OtherKey = @"(?<!(?:idempotency|partition|routing|cache|primary|foreign|sort|row|lock|public)[_:.-]{0,2})key";
+    private const string Generated = @"(?=[\w%+/-]{0,40}?(?:(?=[a-z]{0,40}\d)(?=\d{0,40}[a-z])[a-z\d]{8}|[a-z]{20}))";
+
+    // Text passes through several outputs, and commands refer to variables. Neither loses the words that follow.
+    private const string Hidden = @"\*{3,}(?![\w*])|'?\$\{\w+\?\}'?";
 
     private const string ShortName = @"(?<![a-z])(?:pass|auth|sig|jwt)";
     private const string Assignment = @"(?:\\?[""'])?[ \t]{0,8}[:=][ \t]{0,8}";
     private const string Quoted = @"""(?:[^""\\]|\\.)*""?|\\""(?:(?!\\"").)*(?:\\"")?|'(?:[^']|'')*'?";
     private const string Word = @"(?:(?!&[\w.%-]{1,40}=|[""'](?:[\s,})\]]|$))[^\s;])+";
-    private const string Value = "(?<secret>" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;\r\n""'=]{1,100}(?=;)|" + Word + ")";
-
-    private const string Header = "(?:authorization|cookie)" + Assignment + "(?<secret>" + Quoted + @"|(?:=""[^""\r\n]*""|[^\r\n""'])+)";
-    private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;
-    private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}?" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Quoted + "|"
+    private const string Value = "(?<secret>" + Hidden + "|" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;\r\n""'=]{1,100}(?=;)|"
         + Word + ")";
+
+    private const string Header = "(?:authorization|cookie)" + Assignment + "(?<secret>" + Hidden + "|" + Quoted
+        + @"|(?:=""[^""\r\n]*""|[^\r\n""'])+)";
+
+    private const string Key = "(?<=[?&_:])" + OtherKey + "=" + Generated + "(?<secret>" + Word + ")";
+    private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;
+    private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}?" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
+        + Quoted + "|" + Word + ")";
 
     private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300})@";
     private const string Sql = @"(?:password|identified\s{1,8}by)\s{1,8}E?(?<secret>'(?:[^'\\]|''|\\.)*'?|\$\w{0,20}\$.*)";
@@ -39,12 +53,24 @@ internal static partial class Secrets
     /// <summary>Returns the text with <see cref="Mask"/> in place of each secret. Call it before the text is shortened.</summary>
     public static string Hide(string text) => text.AsSpan().ContainsAny(Hints) ? Secret().Replace(text, Masked) : text;
 
+    /// <summary>Returns what <see cref="Hide"/> replaces.</summary>
+    public static IEnumerable<string> FindIn(string text) =>
+        Secret().Matches(text).Select(static match => match.Groups["secret"].Value.Trim('"', '\''));
+
     /// <summary>Whether a name, path or statement suggests that the values which belong to it are secret.</summary>
     public static bool AreMentionedIn(ReadOnlySpan<char> text) => Mention().IsMatch(text);
+
+    /// <summary>Whether a variable or an option with this name has a secret as its value.</summary>
+    public static bool IsNameOfSecret(string name) => SecretName().IsMatch(name);
 
     private static string Masked(Match match)
     {
         Group secret = match.Groups["secret"];
+        if (secret.ValueSpan.Trim('\'') is ['$', '{', .., '?', '}'])
+        {
+            return match.Value;
+        }
+
         string quote = secret.ValueSpan switch
         {
             ['\\', '"', ..] => "\\\"",
@@ -56,7 +82,7 @@ internal static partial class Secrets
     }
 
     [GeneratedRegex(
-        Header + "|" + Setting + "|" + Flag + "|" + Url + "|" + Sql + "|" + Redis + "|" + Xml + "|" + Bearer + "|" + Pem,
+        Header + "|" + Setting + "|" + Key + "|" + Flag + "|" + Url + "|" + Sql + "|" + Redis + "|" + Xml + "|" + Bearer + "|" + Pem,
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
     private static partial Regex Secret();
 
@@ -64,4 +90,9 @@ internal static partial class Secrets
         Name + "|" + ShortName + "(?![a-z])|authoriz|authentic|oauth|cookie|bearer|log[_-]?in(?!g)|sign[_-]?(?:in|up)|crypt",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Mention();
+
+    [GeneratedRegex(
+        "(?:" + Name + "|" + ShortName + "|" + OtherKey + @"s?)[_\d]{0,4}$(?<!file|path|dir|ur[il]|name|length|^(?:old)?pwd|^-+keys?)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex SecretName();
 }

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
@@ -13,6 +14,11 @@ internal sealed partial class TestProjects(Action<string> progress)
     private const string Forms = "pass a test project, a solution, a folder with one of them, or a built test assembly";
 
     private static readonly string[] Frameworks = ["xunit", "NUnit", "MSTest", "TUnit", "Microsoft.NET.Test.Sdk"];
+
+    private readonly List<SkippedProject> _skipped = [];
+
+    /// <summary>The projects that <see cref="Build"/> has left out, although they have or may have tests.</summary>
+    public IReadOnlyList<SkippedProject> Skipped => [.. _skipped.Distinct()];
 
     /// <summary>Returns each test assembly once, with the full path of its project, or its own if it was passed directly.</summary>
     /// <exception cref="FormatException">A path has no tests, or a project does not build.</exception>
@@ -44,6 +50,14 @@ internal sealed partial class TestProjects(Action<string> progress)
         };
     }
 
+    /// <summary>Finds the cause in the output of the SDK, which mentions a missing version only after general advice.</summary>
+    internal static string? ReasonIn(string output) => MissingSdk().Match(output) is { Success: true, Groups: var parts }
+        ? $"{parts[2].Value.Trim()} requires the .NET SDK {parts[1]}, which is not installed"
+        : ToolProcess.ErrorsIn(output).FirstOrDefault();
+
+    [GeneratedRegex(@"Requested SDK version: (\S+)\s+global\.json file: (.+)")]
+    private static partial Regex MissingSdk();
+
     private static bool IsSolution(string path) => Path.GetExtension(path) is ".sln" or ".slnx";
 
     private static IEnumerable<string> ProjectsBelow(string folder) => Directory.GetFiles(folder).Where(ProjectBuild.IsProject)
@@ -72,7 +86,7 @@ internal sealed partial class TestProjects(Action<string> progress)
             }
 
             return ProjectsIn(path).Where(project => HasTests(project, cancellation)).ToArray() is [_, ..] projects ? projects
-                : throw new FormatException($"there is no test project in {path}; {Forms}");
+                : throw new FormatException($"there is no test project in {path}{(_skipped is [] ? null : " that can run")}; {Forms}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException)
         {
@@ -92,7 +106,7 @@ internal sealed partial class TestProjects(Action<string> progress)
             ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
         if (code != 0 || ProjectBuild.JsonIn(output) is not { } evaluated)
         {
-            progress($"Skipping {project}, which cannot be loaded: {ToolProcess.ErrorsIn($"{error}\n{output}").FirstOrDefault()}");
+            Skip(project, $"it cannot be loaded: {ReasonIn($"{error}\n{output}")}");
             return false;
         }
 
@@ -103,11 +117,17 @@ internal sealed partial class TestProjects(Action<string> progress)
         string targets = $"{Property("TargetFramework")};{Property("TargetFrameworks")}";
         if (hasTests && ProjectBuild.Newest(targets) is null)
         {
-            progress($"Skipping {project}: .NET {Environment.Version.Major} on Linux cannot run {targets.Trim(';')}");
+            Skip(project, $".NET {Environment.Version.Major} on Linux cannot run {targets.Trim(';')}");
             return false;
         }
 
         return hasTests;
+    }
+
+    private void Skip(string project, string reason)
+    {
+        progress($"Skipping {project}: {reason}");
+        _skipped.Add(new SkippedProject(Path.GetFileNameWithoutExtension(project), reason));
     }
 
     // Libraries of test utilities refer to parts of a framework, such as xunit.assert, and have no tests.

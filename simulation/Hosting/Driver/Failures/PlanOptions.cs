@@ -69,7 +69,12 @@ internal static class PlanOptions
         return path.All(static letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '-' or '_') ? path : Quote(path);
     }
 
-    // Quotes an argument for a POSIX shell.
-    private static string Quote(string text) =>
-        $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
+    // Quotes an argument for a POSIX shell, which substitutes the secrets, and stops if one is not set.
+    private static string Quote(string text)
+    {
+        HashSet<int> references = [.. PlanSecrets.Reference.Matches(text).Select(static match => match.Index)];
+        IEnumerable<string> escaped =
+            text.Select((letter, at) => letter is '"' or '\\' or '$' or '`' && !references.Contains(at) ? $"\\{letter}" : $"{letter}");
+        return $"\"{PlanSecrets.Reference.Replace(string.Concat(escaped), static match => $"${{{match.Groups[1]}?}}")}\"";
+    }
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
@@ -27,6 +28,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
     private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
     private int _hasPrecompiled;
+
+    public SecretValues Secrets { get; init; } = SecretValues.None;
 
     /// <summary>The folder that contains the private runtime.</summary>
     public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
@@ -56,7 +59,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         return run(process, request with { IsWarm = request.IsWarm || request.Plan.System.Rules.HasContainers });
     }
 
-    public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));
+    public RunProcess Start(HostedRequest request) => new(StartInfoOf(request)) { Secrets = Secrets };
 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
     public string SettingsOf(HostedRequest request) => $"{request.Plan.FindsRaces} {string.Join('\n', StartInfoOf(request).Environment)}";

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Choices;
@@ -14,6 +15,10 @@ namespace SimGraph.Hosting.Driver.Launching;
 internal sealed class RunProcess : IDisposable
 {
     private const int ErrorLinesMax = 40;
+    private const int EndedByInterrupt = 128 + 2;
+    private const int EndedByTerminate = 128 + 15;
+
+    private static readonly TimeSpan SignalDelayMax = TimeSpan.FromSeconds(3);
 
     private readonly Process _process;
     private readonly List<string> _errors = [];
@@ -31,6 +36,9 @@ internal sealed class RunProcess : IDisposable
         };
         _process.BeginErrorReadLine();
     }
+
+    /// <summary>They are hidden in everything that the process sends.</summary>
+    public SecretValues Secrets { get; init; } = SecretValues.None;
 
     public bool AcceptsMore { get; private set; }
 
@@ -55,9 +63,9 @@ internal sealed class RunProcess : IDisposable
             {
                 case [ChannelMarks.Mark, ChannelMarks.Result or ChannelMarks.LastResult, .. var content, ChannelMarks.Mark]:
                     AcceptsMore = line[1] == ChannelMarks.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
-                    return RecordCodec.Decode<RunResult>(content) with { Workload = tests };
+                    return Secrets.Hide(RecordCodec.Decode<RunResult>(content)) with { Workload = tests };
                 case [ChannelMarks.Mark, ChannelMarks.Event, .. var content, ChannelMarks.Mark]:
-                    caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
+                    caller.TraceListener!(Secrets.Hide(RecordCodec.Decode<TraceRecord>(content)));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Choice, .. var content, ChannelMarks.Mark]:
                     Answer(content.Split(' ', 4), caller.Choices!);
@@ -66,22 +74,28 @@ internal sealed class RunProcess : IDisposable
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
-                    tests = RecordCodec.Decode<TestRunResult>(content);
+                    tests = Secrets.Hide(RecordCodec.Decode<TestRunResult>(content));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
                     tests = content;
                     break;
                 case not [ChannelMarks.Mark, ..]:
-                    print(line);
+                    print(Secrets.Hide(line));
                     break;
             }
         }
 
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
+        if (_process.ExitCode is EndedByInterrupt or EndedByTerminate)
+        {
+            // A signal to the process group can end the child before this process has handled its own copy.
+            caller.Abort.WaitHandle.WaitOne(SignalDelayMax);
+        }
+
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
         Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
-        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure) with { Workload = tests };
+        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : Secrets.Hide(failure)) with { Workload = tests };
     }
 
     public void Dispose()

@@ -24,7 +24,7 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
 internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
-    : PlannedScenario<HostedPlan>, IShrinkingScenario, ISweptScenario, IProtocolSource
+    : PlannedScenario<HostedPlan>, IShrinkingScenario, ISweptScenario, IProtocolSource, ISecretPlans
 {
     public const string ScenarioName = "host";
 
@@ -38,6 +38,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     private IReadOnlyList<string>? _probes;
 
     public IReadOnlyList<HostedPlan> Plans => plans;
+
+    public PlanSecrets Secrets => field ??= new PlanSecrets(plans);
 
     /// <summary>Builds the programs. Scenarios that share it build each project once.</summary>
     public ProgramFiles Programs { get; init; } = new(Console.Error.WriteLine);
@@ -96,7 +98,12 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     }
 
     /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
-    public string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
+    public string ToOptions() => Arguments ?? PlanOptions.ToArguments(Secrets.Conceal(plans[0]));
+
+    // The tool generates the credentials of a built-in system, so a user could not supply them.
+    object ISecretPlans.Conceal(object plan) => Arguments is null ? Secrets.Conceal((HostedPlan)plan) : plan;
+
+    object ISecretPlans.Reveal(object plan) => Secrets.Reveal((HostedPlan)plan);
 
     /// <summary>Names the builds of this scenario's programs that a recording has run.</summary>
     public IEnumerable<string> BuildsIn(RunArtifact artifact) =>
@@ -218,8 +225,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     }
 
     // The description of a system is long, and its variables may be secret.
-    private static IReadOnlyList<KeyValuePair<string, string>> List(HostedPlan plan)
+    private IReadOnlyList<KeyValuePair<string, string>> List(HostedPlan plan)
     {
+        plan = plan.System.Rules.ListsMachines || plan.Variables is not [] ? Secrets.Conceal(plan) : plan;
         IReadOnlyList<KeyValuePair<string, string>> options =
             PlanListing.Of(plan with { Folder = null, Machines = plan.System.Rules.ListsMachines ? plan.Machines : [] });
         return plan.System.Name is { } name ? [new(nameof(plan.System), name), .. options] : options;
@@ -252,7 +260,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 RunHistory.CheckModels(plans);
                 string[] commands = BuildAll(cancellation);
                 PrivateRuntime runtime = Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation);
-                _launcher = new RunLauncher(runtime, commands, cancellation);
+                _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
             }
 
             return _launcher;

@@ -38,6 +38,24 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
                 && SystemPlan.AwaitsCompletion(other, service)))),
     ];
 
+    /// <summary>Returns the plan, if a campaign can have the faults that it asks for. Recorded runs are not checked.</summary>
+    /// <exception cref="FormatException">A listed kind can strike no service, or no unreliable service can fail.</exception>
+    public static HostedPlan Checked(HostedPlan plan)
+    {
+        var swarm = new SystemSwarm(plan, new PlanChoices(new SeededChoices(0)), Profiles.Swarm);
+        if (plan is { Unreliable: not [], System.RandomFaults: not [] } && !swarm._services.Any(one => swarm.MayHave(one, Crash)))
+        {
+            throw new FormatException(
+                $"no fault can strike {string.Join(", ", plan.Unreliable)}, because random faults spare the workload, the check and jobs; "
+                + "list a server in 'unreliable'");
+        }
+
+        IEnumerable<string> problems = (plan.System.RandomFaults ?? []).GroupBy(swarm.NeedOf).Where(static kinds => kinds.Key is not null)
+            .Select(static kinds => $"{string.Join(", ", kinds.Select(FaultKinds.NameOf))} cannot occur without {kinds.Key}");
+        return string.Join("; ", problems) is [_, ..] text
+            ? throw new FormatException($"faults: {text}; add one, or shorten the list") : plan;
+    }
+
     /// <summary>Returns the plan with drawn rates and additional faults.</summary>
     public HostedPlan Draw()
     {
@@ -81,6 +99,14 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         DnsFailure or DnsStall or DeadAddress => [Message, "close"],
         _ when kind == DiskStall || FaultKinds.IsDiskError(kind) => ["write", "flush"],
         _ => [Message, Message, "deliver"],
+    };
+
+    /// <summary>Returns what the system lacks for a kind of fault, or null.</summary>
+    private string? NeedOf(MachineFaultKind kind) => kind switch
+    {
+        Upgrade => _services.Any(static service => service.Upgrade is not null) ? null : "a service in 'upgrade'",
+        _ when TargetsOf(kind) is not [] => null,
+        _ => FaultKinds.IsOfNetwork(kind) ? "a second service" : "a service in 'unreliable'",
     };
 
     private bool IsAllowed(MachineFaultKind kind) => _system.RandomFaults?.Contains(kind) ?? !IsOptIn(kind);

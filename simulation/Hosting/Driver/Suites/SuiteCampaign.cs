@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
@@ -13,6 +14,7 @@ internal sealed class SuiteCampaign(
     ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
 {
     private readonly SuiteOptions _options = options.Validated();
+    private BuildIdentity? _build;
 
     /// <summary>Lists the tests of an assembly, in the order of its framework.</summary>
     /// <exception cref="FormatException">The tests cannot be listed.</exception>
@@ -28,10 +30,15 @@ internal sealed class SuiteCampaign(
     /// <exception cref="FormatException">The tests cannot be listed.</exception>
     public SuiteReport Run(CancellationToken cancellation)
     {
+        if (_options.InjectsFaults)
+        {
+            SystemSwarm.Checked(assembly.Plan);
+        }
+
         long start = clock.GetTimestamp();
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         SoloTrial[] tests = [.. List(assembly, cancellation).Where(_options.Selects).Select(test => new SoloTrial(test, _options))];
-        var source = new TrialSource(assembly, tests, _options, clock) { Progressed = progress, Cancellation = cancellation };
+        var source = new TrialSource(assembly, tests, _options, clock) { Progressed = progress, Failed = Keep, Cancellation = cancellation };
 
         // The source divides the time among its stages, and a hosted run limits its own CPU time.
         var campaign = new ExplorerOptions
@@ -42,7 +49,7 @@ internal sealed class SuiteCampaign(
             RunTimeMax = TimeSpan.MaxValue,
             RunTwicePercent = _options.RunTwicePercent,
         };
-        new Explorer(assembly.Scenario, campaign, source).Run(cancellation);
+        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source).Run(cancellation);
         TestFinding[] findings = Review(SuiteFindings.Of(name, tests, source.Further, source.Fields), source, cancellation);
         var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
         TestTotals[] totals =
@@ -53,7 +60,14 @@ internal sealed class SuiteCampaign(
         return new SuiteReport(totals, [.. findings.OrderBy(static finding => finding.Rank)], clock.GetElapsedTime(start))
         {
             CombinedRuns = source.Further.Where(static trial => trial is not FaultTrial).Sum(static trial => (long)trial.Runs),
+            Counters = explored.CountersAndFaults(),
         };
+    }
+
+    private void Keep(TestRun run, TestRunResult result)
+    {
+        var finding = new TestFinding(FindingRank.Error, Path.GetFileNameWithoutExtension(assembly.Path), run, result);
+        _options.Found?.Invoke(finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) });
     }
 
     private TestFinding[] Review(TestFinding[] findings, TrialSource source, CancellationToken cancellation)

@@ -42,6 +42,9 @@ internal sealed record SuiteOptions
     /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
     public int Comparisons { get; init; }
 
+    /// <summary>Receives each failure with its recording as soon as it is found, before its rank is known.</summary>
+    public Action<TestFinding>? Found { get; init; }
+
     /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
     public SuiteOptions Validated() => Jobs < 1 || (Seeds is null && Limit is null) || Seeds < 0 || Limit < TimeSpan.Zero
         ? throw new ArgumentException("A campaign needs a number of seeds or a time, and at least one job.") : this;

@@ -1,3 +1,6 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+
 namespace SimGraph.Hosting.Driver.Suites;
 
 /// <summary>The result of exploring test assemblies.</summary>
@@ -8,4 +11,35 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 {
     /// <summary>The number of runs of several tests, which <see cref="Tests"/> does not count.</summary>
     public long CombinedRuns { get; init; }
+
+    /// <summary>See <see cref="CampaignReport.CountersAndFaults"/>.</summary>
+    public IReadOnlyDictionary<string, long> Counters { get; init; } = new Dictionary<string, long>();
+
+    /// <summary>The projects and assemblies none of whose tests could run.</summary>
+    public IReadOnlyList<SkippedProject> Skipped { get; init; } = [];
+
+    /// <summary>Whether it is one of several shards, which may have no tests, only skipped ones, or none that call a service.</summary>
+    public bool IsShard { get; init; }
+
+    public bool IsInterrupted { get; init; }
+
+    /// <summary>Why the absence of errors proves too little; null if it does not, or if there are errors.</summary>
+    public string? Shortcoming => IsInterrupted || Findings.Any(static one => one is { Rank: FindingRank.Error, IsAccepted: false }) ? null
+        : Premises.ShortcomingOf(CountersWithPremises());
+
+    public IEnumerable<KeyValuePair<string, long>> CountersWithPremises()
+    {
+        int executed = Tests.Count(static test => test.Quiet != TestVerdict.Skipped);
+        int neverPassed = Tests.Count(static test => test.Quiet is TestVerdict.NotSimulated or TestVerdict.Excused)
+            + Findings.Count(static finding => finding.Rank == FindingRank.AlwaysFails);
+        string skipped = string.Join(", ", Skipped.Select(static project => project.Name));
+        return
+        [
+            .. Counters.Where(counter => !IsShard || !Premises.Includes(counter.Key)),
+            Premises.Of(
+                executed > neverPassed || (IsShard && executed == 0),
+                "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
+            Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
+        ];
+    }
 }

@@ -57,7 +57,7 @@ internal static class TestRecording
             Scenario = assembly.Scenario.Name,
             Profile = Profiles.Swarm,
             Seed = failing.Seed,
-            Plan = PlanText.Write(failing.Plan),
+            Plan = ISecretPlans.Write(assembly.Scenario, failing.Plan),
             Options = [],
             Build = build,
             Violation = world.Violation,

@@ -81,6 +81,7 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
             parent.SendTests(_tests.Complete(result));
         }
 
+        result = _system is null ? result : new RunExercise(request.Plan, _system.Machines, _kernel.Traffic).AddTo(result);
         return _system is null ? result : _system.Explain(result) with { BegunFaults = _system.BegunFaults };
     }
 

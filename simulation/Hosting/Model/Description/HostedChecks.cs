@@ -12,12 +12,16 @@ internal static class HostedChecks
     public const string Leak = "hosted.leak";
     public const string CollectionRace = "hosted.collection-race";
     public const string MissedProbe = "hosted.missed-probe";
+    public const string Inconclusive = "hosted.inconclusive";
+
+    /// <summary>Starts the names of the counters of requests. The service, a colon and the outcome follow.</summary>
+    public const string RequestsPrefix = "requests to ";
 
     /// <summary>Starts the names of the counters of exceptions that were not violations. The rest describes the exception.</summary>
     public const string ToleratedPrefix = "tolerated ";
 
     public static IReadOnlyList<string> All { get; } =
-        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe];
+        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe, Inconclusive];
 
     /// <summary>Returns the error message for the first unknown name, or null.</summary>
     public static string? FindUnknown(IEnumerable<string> names) => names.Except(All)

@@ -46,6 +46,17 @@ public sealed class ExistingTestsTests
         Assert.Equal((runs, violations), ((int)result.Runs, result.Violations.Count));
     }
 
+    [Fact]
+    public void A_session_in_which_no_test_passes_is_inconclusive()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SuiteReport passing = TestOutputsTests.Report(Race) with { Findings = [] };
+        Assert.Null(Session(database, passing).UnmetPremises());
+        SoakHistory skipped = Session(database, passing with { Tests = [passing.Tests[0] with { Quiet = TestVerdict.Skipped }] });
+        Assert.StartsWith("no test passed", skipped.UnmetPremises(), StringComparison.Ordinal);
+        Assert.Empty(skipped.ProbesMissed());
+    }
+
     private static SoakHistory Session(SoakDatabase database, SuiteReport report)
     {
         var state = SoakState.BeginOrResume(database, "commit", "options");

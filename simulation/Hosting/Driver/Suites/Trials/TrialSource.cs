@@ -19,6 +19,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private readonly long _start = clock.GetTimestamp();
     private readonly CpuClock? _cpu = options.CpuTime is null ? null : new CpuClock(countsChildren: true);
     private readonly HashSet<string?> _failing = [];
+    private readonly HashSet<(string? Test, string Signature)> _reported = [];
     private Stage _stage;
     private TrialShare[] _shares = [];
     private (TimeSpan? Time, TimeSpan? Cpu) _budget;
@@ -35,6 +36,9 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     /// <summary>Is called after each run.</summary>
     public Action<SuiteProgress>? Progressed { get; init; }
+
+    /// <summary>Is called for the first run in which a test fails in each way.</summary>
+    public Action<TestRun, TestRunResult>? Failed { get; init; }
 
     /// <summary>A process that Ctrl-C has ended is not a failure of its test, so no run counts after this is cancelled.</summary>
     public CancellationToken Cancellation { get; init; }
@@ -90,6 +94,10 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         if (result.IsFailure)
         {
             _failing.Add(result.Test);
+            if (result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
+            {
+                Failed?.Invoke(tried.Tests, result);
+            }
         }
         else if (run.Violation is { Class: ViolationClass.Nondeterminism })
         {

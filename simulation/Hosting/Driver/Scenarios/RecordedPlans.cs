@@ -1,0 +1,37 @@
+using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>Completes the plan of a recording with what belongs to this machine: its paths and its secrets.</summary>
+internal static class RecordedPlans
+{
+    /// <exception cref="FormatException">The plan cannot be read, or a secret is missing.</exception>
+    public static RunArtifact Complete(RunArtifact artifact, string folder)
+    {
+        HostedPlan plan = PlanPaths.MoveTo((HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan)), folder);
+        var changed = new SortedSet<string>(StringComparer.Ordinal);
+        plan = PlanSecrets.Reference.IsMatch(artifact.Plan!) ? new PlanSecrets(ReadAgain(plan)).Reveal(plan, changed) : plan;
+
+        // As with another build, a run with another value may differ without being nondeterministic.
+        IEnumerable<KeyValuePair<string, Guid>> inputs = changed.Select(static one => KeyValuePair.Create($"variable {one}", Guid.Empty));
+        return artifact with { Plan = PlanText.Write(plan), Build = new BuildIdentity([.. artifact.Build.Modules, .. inputs]) };
+    }
+
+    private static HostedPlan[] ReadAgain(HostedPlan plan)
+    {
+        try
+        {
+            HostedService? tests = TestPlan.AssemblyOf(plan) is { } assembly ? TestPlan.ServiceOf(assembly) : null;
+            return plan.System.Files is [] ? []
+                : [new HostedPlan { System = SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests) }];
+        }
+        catch (FormatException)
+        {
+            // A recording also replays without its Compose files, if the environment has the values.
+            return [];
+        }
+    }
+}

@@ -1,0 +1,139 @@
+using System.Collections;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Plans;
+
+/// <summary>Finds the secret settings of plans, and replaces them with references to variables, as docs/formats.md describes.</summary>
+internal sealed partial class PlanSecrets
+{
+    private const int FileBytesMax = 1 << 16;
+    private const int NumberLengthMax = 3;
+
+    private readonly IReadOnlyDictionary<string, string> _environment;
+    private readonly PlanSetting[] _settings;
+
+    /// <param name="plans">Plans with their values.</param>
+    /// <param name="environment">Null for the variables of this process.</param>
+    public PlanSecrets(IReadOnlyList<HostedPlan> plans, IReadOnlyDictionary<string, string>? environment = null)
+    {
+        _environment = environment ?? Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+            .ToDictionary(static one => (string)one.Key, static one => (string)one.Value!, StringComparer.Ordinal);
+        _settings = [.. plans.SelectMany(PlanSetting.AllOf)];
+        HostedService[] services = [.. plans.SelectMany(static plan => plan.System.Services)];
+        IEnumerable<string> values =
+        [
+            .. _settings.SelectMany(static one => SecretsOf(one.Name, one.Value)),
+            .. _environment.SelectMany(static one => SecretsOf(one.Key, one.Value)),
+            .. plans.SelectMany(static plan => plan.System.Files.Take(1)).SelectMany(SecretsBeside),
+            .. services.SelectMany(static one => one.Volumes)
+                .Where(static one => one.Target.StartsWith("/run/secrets/", StringComparison.Ordinal))
+                .SelectMany(static one => LinesOf(one.Source)),
+        ];
+        Values = new SecretValues(values.Where(value => !services.Any(one => one.Name.Contains(value, StringComparison.Ordinal))));
+    }
+
+    /// <summary>Matches what <see cref="Conceal"/> writes. The groups are the name of the variable and the check of its value.</summary>
+    [GeneratedRegex(@"\$\{secret (\w+) ([0-9a-f]{2})\}")]
+    public static partial Regex Reference { get; }
+
+    public SecretValues Values { get; }
+
+    public HostedPlan Conceal(HostedPlan plan)
+    {
+        plan = PlanSetting.Replace(plan, one => IsSecret(one) ? $"${{secret {VariableOf(one)} {CheckOf(one.Value)}}}" : one.Value);
+        return plan with { System = plan.System with { Notes = [.. plan.System.Notes.Select(note => Secrets.Hide(Values.Hide(note)))] } };
+    }
+
+    /// <summary>Takes each value from the same setting of this instance's plans, or from the environment.</summary>
+    /// <param name="plan">A recorded plan.</param>
+    /// <param name="changed">Receives the names of the variables whose values are not the recorded ones.</param>
+    /// <exception cref="FormatException">A value is missing.</exception>
+    public HostedPlan Reveal(HostedPlan plan, ICollection<string>? changed = null)
+    {
+        var missing = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        HostedPlan revealed = PlanSetting.Replace(plan, ValueOf);
+        return missing.Count == 0 ? revealed : throw new FormatException(
+            $"a recording has no secret values; set these environment variables as in the recorded run:{string.Concat(missing.Values)}");
+
+        string ValueOf(PlanSetting setting)
+        {
+            if (Reference.Match(setting.Value) is not { Success: true, Groups: [_, { Value: var name }, { Value: var check }] })
+            {
+                return setting.Value;
+            }
+
+            PlanSetting[] same = Array.FindAll(_settings, one => one with { Value = setting.Value } == setting);
+            string? given = _environment.GetValueOrDefault(name);
+            string?[] candidates = [.. same.Select(static one => one.Value), given];
+            if (candidates.FirstOrDefault(one => one is [_, ..] && CheckOf(one) == check) is { } equal)
+            {
+                return equal;
+            }
+
+            string? other = Array.Find(same, IsSecret)?.Value ?? given;
+            if (string.IsNullOrEmpty(other))
+            {
+                missing.TryAdd(name, $"\n  {name}, for '{setting.Name}' of {setting.Owner}");
+            }
+
+            changed?.Add(name);
+            return other ?? string.Empty;
+        }
+    }
+
+    private static IEnumerable<string> SecretsOf(string name, string value)
+    {
+        // Options about passwords, and the paths of keys, are not secret themselves.
+        bool isPlain = bool.TryParse(value, out _) || (value.Length <= NumberLengthMax && value.All(char.IsAsciiDigit))
+            || (value is ['/' or '.', ..] && Path.HasExtension(value));
+        return Secrets.IsNameOfSecret(name) && !isPlain ? [value] : Secrets.FindIn(value);
+    }
+
+    // Compose can substitute these variables into settings of any name.
+    private static IEnumerable<string> SecretsBeside(string compose) => LinesOf(Path.Join(Path.GetDirectoryName(compose), ".env"))
+        .Select(static line => line.Split(" #")[0].Split('=', 2, StringSplitOptions.TrimEntries))
+        .SelectMany(static parts => parts is [var name, var value] ? SecretsOf(name, value.Trim('"', '\'')) : []);
+
+    private static string[] LinesOf(string? path)
+    {
+        try
+        {
+            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= FileBytesMax ? File.ReadAllLines(path) : [];
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            // The programs cannot read it either.
+            return [];
+        }
+    }
+
+    // One byte notices another value, but cannot confirm a guess.
+    private static string CheckOf(string value) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 1);
+
+    private static string ShellNameOf(string name) =>
+        (name is [>= '0' and <= '9', ..] ? "_" : null) + string.Concat(name.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
+
+    private bool IsSecret(PlanSetting one) => SecretsOf(one.Name, one.Value).Any() || Values.Hide(one.Value) != one.Value;
+
+    // The variable that has the value now is the one that the user will set again.
+    private string VariableOf(PlanSetting setting)
+    {
+        string[] holders = [.. _environment.Keys.Where(name => _environment[name] == setting.Value && name == ShellNameOf(name))];
+        if (holders is not [] && !holders.Contains(setting.Name) && SecretValues.IsDistinctive(setting.Value))
+        {
+            return holders.Min(StringComparer.Ordinal)!;
+        }
+
+        PlanSetting[] namesakes = Array.FindAll(_settings, one => one.Name == setting.Name);
+        if (setting.IsVariable && namesakes.All(one => one.Value == setting.Value))
+        {
+            return ShellNameOf(setting.Name);
+        }
+
+        int earlier = namesakes.Where(one => one.Owner == setting.Owner).TakeWhile(one => one != setting).Count();
+        return ShellNameOf($"{setting.Owner}_{setting.Name.TrimStart('-')}{(earlier > 0 ? $"_{earlier + 1}" : null)}").ToUpperInvariant();
+    }
+}
