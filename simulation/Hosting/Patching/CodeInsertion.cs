@@ -1,9 +1,10 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Adds instructions to existing methods.</summary>
+/// <summary>Finds places in existing methods, and adds instructions there.</summary>
 internal static class CodeInsertion
 {
     /// <summary>Inserts code before an instruction and its prefixes. Jumps to the instruction then reach that code.</summary>
@@ -41,4 +42,28 @@ internal static class CodeInsertion
             il.Create(OpCodes.Ldsfld, hook.Pointer(HookType.Threading, module)), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Pop),
         ];
     }
+
+    public static void InsertFirst(MethodDefinition method, Func<Instruction, IEnumerable<Instruction>> before)
+    {
+        method.Body.SimplifyMacros();
+        Instruction first = method.Body.Instructions[0];
+        foreach (Instruction next in before(first))
+        {
+            method.Body.GetILProcessor().InsertBefore(first, next);
+        }
+
+        method.Body.OptimizeMacros();
+    }
+
+    public static IEnumerable<Instruction> Callees(MethodDefinition method) =>
+        method.Body.Instructions.Where(static instruction => instruction.OpCode.Code is Code.Call or Code.Callvirt);
+
+    public static Instruction CallOf(MethodDefinition caller, string name) =>
+        Callees(caller).FirstOrDefault(call => ((MethodReference)call.Operand).Name == name)
+        ?? throw new MissingMethodException($"the call of {name} in {caller.FullName}");
+
+    public static MethodDefinition Find(this ModuleDefinition module, string type, string name, params string[] parameters) =>
+        (module.GetType(type)?.Methods ?? []).FirstOrDefault(method => method.Name == name
+            && (parameters.Length == 0 || method.Parameters.Select(static one => one.ParameterType.Name).SequenceEqual(parameters)))
+        ?? throw new MissingMethodException($"{type}.{name}({string.Join(", ", parameters)})");
 }

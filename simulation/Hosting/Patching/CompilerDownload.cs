@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
@@ -27,7 +28,7 @@ internal static class CompilerDownload
 
         progress($"The download failed, so programs start more slowly: {error}");
         progress($"It is tried again after a day, or when {failure} is deleted.");
-        RuntimeCache.Try(() =>
+        CacheFiles.Try(() =>
         {
             Directory.CreateDirectory(cache);
             File.WriteAllText(failure, error);

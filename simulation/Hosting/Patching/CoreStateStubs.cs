@@ -1,13 +1,14 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using static SimGraph.Hosting.Patching.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
 /// Patches the methods of System.Private.CoreLib whose results depend on what the operating system process did earlier: ids, hash codes,
-/// pooled and uninitialized arrays, locks of shared objects, type initialization and stack traces. Each calls its own function pointer,
-/// once that is set.
+/// pooled and uninitialized arrays, locks of shared objects, type initialization, stack traces and reflection. Each calls its own
+/// function pointer, once that is set.
 /// </summary>
 internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 {
@@ -20,6 +21,10 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string UseModule = "UseModule";
     public const string OpenMutex = "OpenMutex";
     public const string HidesFrame = "HidesFrame";
+    public const string HideMembers = "HideMembers";
+
+    /// <summary>An unassigned bit, which marks a static field that was read-only before it became resettable.</summary>
+    public const FieldAttributes WasInitOnly = (FieldAttributes)0x0008;
 
     private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
     private const string Thread = "System.Threading.Thread";
@@ -29,7 +34,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         ["RuntimeMethodInfo", "RuntimeConstructorInfo", "RuntimeEventInfo", "RuntimePropertyInfo", "RtFieldInfo", "MdFieldInfo"];
 
     public static IEnumerable<string> Pointers =>
-        [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame];
+        [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
     public IReadOnlyList<string> Apply()
@@ -43,6 +48,8 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchMutexes();
             PatchInitialization();
             PatchStackTraces();
+            PatchReflection();
+            new CollectorStubs(core, hook).PatchCore();
             return [];
         }
         catch (MissingMethodException missing)
@@ -54,18 +61,6 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private static Instruction[] This() => [Instruction.Create(OpCodes.Ldarg_0)];
 
     private static Instruction[] Call(MethodReference method) => [Instruction.Create(OpCodes.Call, method)];
-
-    private static void InsertFirst(MethodDefinition method, Func<Instruction, IEnumerable<Instruction>> before)
-    {
-        method.Body.SimplifyMacros();
-        Instruction first = method.Body.Instructions[0];
-        foreach (Instruction next in before(first))
-        {
-            method.Body.GetILProcessor().InsertBefore(first, next);
-        }
-
-        method.Body.OptimizeMacros();
-    }
 
     private void PatchIds()
     {
@@ -176,6 +171,30 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         Instruction.Create(OpCodes.Ldc_I4_0), Instruction.Create(OpCodes.Ret),
     ]);
 
+    private void PatchReflection()
+    {
+        FilterMembers(Find("System.RuntimeType", "GetMethodCandidates"), "GetMethodList");
+        FilterMembers(Find("System.RuntimeType", "GetFieldCandidates"), "GetFieldList");
+        FilterMembers(Find("System.Reflection.RuntimeModule", "GetDefinedTypes"), callee: null);
+        InsertFirst(Find("System.Reflection.FieldInfo", "get_IsInitOnly"), first =>
+        [
+            .. This(), Instruction.Create(OpCodes.Callvirt, Find("System.Reflection.FieldInfo", "get_Attributes")),
+            Instruction.Create(OpCodes.Ldc_I4, (int)WasInitOnly), Instruction.Create(OpCodes.And),
+            Instruction.Create(OpCodes.Brfalse, first), Instruction.Create(OpCodes.Ldc_I4_1), Instruction.Create(OpCodes.Ret),
+        ]);
+    }
+
+    /// <summary>The simulator replaces the array that the callee returns, or without a callee, that of the method.</summary>
+    private void FilterMembers(MethodDefinition method, string? callee)
+    {
+        method.Body.SimplifyMacros();
+        Instruction? call = callee is null ? null : CallOf(method, callee);
+        TypeReference array = (call?.Operand as MethodReference ?? method).ReturnType;
+        Instruction done = Instruction.Create(OpCodes.Nop);
+        method.Body.GetILProcessor().Precede(call?.Next ?? method.Body.Instructions[^1], [.. Ask(HideMembers, array, [], done), done]);
+        method.Body.OptimizeMacros();
+    }
+
     /// <summary>The method returns the simulator's result, unless that is zero or null.</summary>
     private void Answer(MethodDefinition method, string pointer, Instruction[] subject, int numbers = 0) => InsertFirst(method, first =>
     {
@@ -206,15 +225,5 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         ];
     }
 
-    private static IEnumerable<Instruction> Callees(MethodDefinition method) =>
-        method.Body.Instructions.Where(static instruction => instruction.OpCode == OpCodes.Call);
-
-    private static Instruction CallOf(MethodDefinition caller, string name) =>
-        Callees(caller).FirstOrDefault(call => ((MethodReference)call.Operand).Name == name)
-        ?? throw new MissingMethodException($"the call of {name} in {caller.FullName}");
-
-    private MethodDefinition Find(string type, string name, params string[] parameters) =>
-        (core.GetType(type)?.Methods ?? []).FirstOrDefault(method => method.Name == name
-            && (parameters.Length == 0 || method.Parameters.Select(static one => one.ParameterType.Name).SequenceEqual(parameters)))
-        ?? throw new MissingMethodException($"{type}.{name}({string.Join(", ", parameters)})");
+    private MethodDefinition Find(string type, string name, params string[] parameters) => core.Find(type, name, parameters);
 }

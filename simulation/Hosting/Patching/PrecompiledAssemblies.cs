@@ -6,6 +6,7 @@
 
 using System.Collections.Concurrent;
 using System.Reflection;
+using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -17,7 +18,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
     public const int LoadsMin = 256;
 
     private readonly string _root = Path.Join(runtime, "precompiled");
-    private readonly ContentCache _code = new(Path.Join(runtime, "precompiled", "code"));
+    private readonly ContentCache _code = new(Path.Join(runtime, "precompiled", "code"), CacheLimits.Precompiled);
 
     // Threads of the runtime also load assemblies.
     private readonly ConcurrentDictionary<string, int> _copies = [];
@@ -25,7 +26,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
     private string Loads => Path.Join(_root, "loads");
 
     /// <summary>Returns the cache of the rewritten assemblies, from which the copies are compiled.</summary>
-    public static ContentCache SourcesOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"));
+    public static ContentCache SourcesOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"), CacheLimits.Rewritten);
 
     /// <summary>Returns a path of the precompiled copy that this process has not used yet. Without a copy, counts the load.</summary>
     /// <param name="key">The key of the rewritten assembly.</param>
@@ -35,11 +36,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
         using FileStream? code = _code.Open(key);
         if (code is null)
         {
-            RuntimeCache.Try(() =>
-            {
-                Directory.CreateDirectory(Loads);
-                File.AppendAllLines(Path.Join(Loads, key), [Path.GetDirectoryName(original)!]);
-            });
+            CacheFiles.Try(() => CountLoad(key, original));
             return null;
         }
 
@@ -47,7 +44,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
         string link = Path.Join(_root, $"{_copies.AddOrUpdate(key, 0, static (_, count) => count + 1)}");
         if (!Directory.Exists(link))
         {
-            RuntimeCache.Try(() => Directory.CreateSymbolicLink(link, "code"));
+            CacheFiles.Try(() => Directory.CreateSymbolicLink(link, "code"));
         }
 
         return Directory.Exists(link) ? Path.Join(link, key) : null;
@@ -56,8 +53,8 @@ internal sealed class PrecompiledAssemblies(string runtime)
     /// <summary>Precompiles the assemblies that have been loaded often enough. A cache that is read-only or full keeps nothing.</summary>
     public void CompileFrequent(ReadyToRunCompiler compiler, Action<string> progress, CancellationToken cancellation)
     {
-        string temporary = RuntimeCache.Temporary(runtime);
-        RuntimeCache.Try(() =>
+        string temporary = CacheFiles.Temporary(runtime);
+        CacheFiles.Try(() =>
         {
             try
             {
@@ -71,6 +68,23 @@ internal sealed class PrecompiledAssemblies(string runtime)
                 }
             }
         });
+    }
+
+    private void CountLoad(string key, string original)
+    {
+        // Without a compiler, nothing resets a count.
+        const int CountBytesMax = LoadsMin * 512;
+        var count = new FileInfo(Path.Join(Loads, key));
+        if (!count.Exists)
+        {
+            Directory.CreateDirectory(Loads);
+            ContentCache.RemoveOld(Loads, CacheLimits.LoadCounts);
+        }
+
+        if (!count.Exists || count.Length < CountBytesMax)
+        {
+            File.AppendAllLines(count.FullName, [Path.GetDirectoryName(original)!]);
+        }
     }
 
     private void Compile(List<Input> inputs, ReadyToRunCompiler compiler, Action<string> progress, CancellationToken cancellation)
@@ -87,7 +101,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
             .Concat(inputs.Select(static input => input.Origin).Where(Directory.Exists)).Distinct();
         string[] arguments = ["--Od", .. folders.SelectMany(static folder => (string[])["--reference", Path.Join(folder, "*.dll")])];
         compiler.Compile([.. inputs.Select(static input => input.File)], arguments, progress, cancellation);
-        inputs.ForEach(input => _code.Add(input.Key, input.File));
+        inputs.ForEach(input => _code.Add(input.Key, File.ReadAllBytes(input.File)));
     }
 
     /// <summary>Copies the assemblies to a folder, and removes their counts so that no other process compiles them too.</summary>
@@ -97,7 +111,7 @@ internal sealed class PrecompiledAssemblies(string runtime)
         List<Input> inputs = [];
         foreach (string loads in Directory.Exists(Loads) ? Directory.GetFiles(Loads) : [])
         {
-            RuntimeCache.Try(() =>
+            CacheFiles.Try(() =>
             {
                 string key = Path.GetFileName(loads);
                 string[] origins = File.ReadAllLines(loads);

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Security.Cryptography;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Patching;
@@ -22,10 +23,7 @@ internal static class PrecompiledSimulator
         string folder = Path.Join(root, "simulators", $"{runtime.Version}-{Convert.ToHexStringLower(hash, 0, 8)}");
         try
         {
-            if (!Directory.Exists(folder))
-            {
-                RuntimeBuilder.CreateAtomically(folder, Fill);
-            }
+            CachedFolder.Ensure(folder, CacheLimits.Simulators, Fill);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -33,8 +31,6 @@ internal static class PrecompiledSimulator
             return simulator.Location;
         }
 
-        RuntimeCache.MarkAsUsed(folder);
-        RuntimeCache.RemoveOld(Path.GetDirectoryName(folder)!);
         return Path.Join(folder, Path.GetFileName(simulator.Location));
 
         void Fill(string temporary)

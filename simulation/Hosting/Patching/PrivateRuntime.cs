@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -37,25 +38,34 @@ internal sealed class PrivateRuntime
         InstalledRuntime installed = InstalledRuntime.Find();
         using HandlerList handlers =
             HandlerList.Read(SystemCallHandlersAttribute.OfSimulator.Classes, Path.Join(installed.Root, installed.Framework));
-        cache = Path.GetFullPath(cache ?? RuntimeCache.OfUser());
+        cache = Path.GetFullPath(cache ?? CacheFiles.FolderOfUser());
         ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Ensure(installed.Version, cache, progress, cancellation) : null;
         string folder = Path.Join(cache, Name(installed, handlers, compiler));
-        if (!Directory.Exists(folder))
+        try
         {
-            progress($"Creating a private runtime {installed.Version} in {folder}; this happens once for each version.");
-            try
+            CachedFolder.Ensure(folder, CacheLimits.Runtimes, empty =>
             {
-                new RuntimeBuilder(installed, handlers, compiler, progress).Build(folder, cancellation);
-            }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-            {
-                throw new PrivateRuntimeException($"A private runtime cannot be created in {cache}: {e.Message}", e);
-            }
+                progress(Path.Exists(folder) ? $"The private runtime in {folder} is damaged; creating it again."
+                    : $"Creating a private runtime {installed.Version} in {folder}; this happens once for each version.");
+                new RuntimeBuilder(installed, handlers, compiler, progress).Build(empty, cancellation);
+            });
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new PrivateRuntimeException($"A private runtime cannot be created in {cache}: {e.Message}", e);
         }
 
-        RuntimeCache.MarkAsUsed(folder);
-        RuntimeCache.RemoveOld(cache);
         return new PrivateRuntime(folder, installed.Version, compiler);
+    }
+
+    /// <summary>Creates this runtime again if it has been damaged or deleted since it was found.</summary>
+    public void Repair(Action<string> progress, CancellationToken cancellation)
+    {
+        string folder = Path.GetDirectoryName(Dotnet)!;
+        if (!CachedFolder.TryUse(folder))
+        {
+            _ = Ensure(progress, cancellation, Path.GetDirectoryName(folder), precompile: Compiler is not null);
+        }
     }
 
     /// <summary>The folder name, which includes a hash of everything that distinguishes private runtimes.</summary>

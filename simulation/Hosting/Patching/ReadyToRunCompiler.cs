@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
@@ -15,7 +16,7 @@ internal sealed class ReadyToRunCompiler
     private ReadyToRunCompiler(string program, string version, string cache)
     {
         _program = program;
-        _compiled = new ContentCache(Path.Join(cache, "compiled"));
+        _compiled = new ContentCache(Path.Join(cache, "compiled"), CacheLimits.Compiled);
         Version = version;
     }
 
@@ -84,7 +85,7 @@ internal sealed class ReadyToRunCompiler
 
                 if (key is not null)
                 {
-                    _compiled.Add(key, compiled);
+                    _compiled.Add(key, File.ReadAllBytes(compiled));
                 }
             }
 

@@ -1,50 +1,18 @@
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>
-/// Builds a private runtime in a temporary folder and then renames it, so a folder with the final name is always complete.
-/// </summary>
+/// <summary>Fills an empty folder with a private runtime.</summary>
 internal sealed class RuntimeBuilder(
     InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler, Action<string> progress)
 {
-    public void Build(string folder, CancellationToken cancellation) => CreateAtomically(folder, temporary =>
+    public void Build(string folder, CancellationToken cancellation)
     {
-        Copy(temporary, cancellation);
-        string framework = Path.Join(temporary, installed.Framework);
+        Copy(folder, cancellation);
+        string framework = Path.Join(folder, installed.Framework);
         IReadOnlyList<string> patched = FrameworkPatcher.Patch(framework, handlers, cancellation);
         if (compiler is not null)
         {
             progress($"Precompiling {patched.Count} assemblies, which takes up to a minute.");
             compiler.Compile(patched, [], progress, cancellation);
-        }
-    });
-
-    public static void CreateAtomically(string folder, Action<string> fill)
-    {
-        string temporary = RuntimeCache.Temporary(folder);
-        Directory.CreateDirectory(temporary);
-        try
-        {
-            fill(temporary);
-            Publish(temporary, folder);
-        }
-        finally
-        {
-            if (Directory.Exists(temporary))
-            {
-                Directory.Delete(temporary, recursive: true);
-            }
-        }
-    }
-
-    /// <summary>Another process may have won the race, which is harmless: its runtime is identical.</summary>
-    private static void Publish(string temporary, string folder)
-    {
-        try
-        {
-            Directory.Move(temporary, folder);
-        }
-        catch (IOException) when (Directory.Exists(folder))
-        {
         }
     }
 

@@ -75,6 +75,9 @@ internal enum ThreadCall
     /// <summary><c>Environment.FailFast</c>: the message.</summary>
     FailFast = 23,
 
+    /// <summary><c>Lock.TryEnterSlow</c>: the lock.</summary>
+    ContendLock = 24,
+
     /// <summary>Like <see cref="Switch"/>, in a package.</summary>
     SwitchInPackage = 60,
 

@@ -29,6 +29,7 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Interrupt, "System.Threading.Thread", "Interrupt", 0),
         new(ThreadCall.EnterLock, "System.Threading.Monitor", "TryEnter_Slowpath", 0, "Object", "Int32"),
         new(ThreadCall.EnterLock, "System.Threading.Monitor", "Enter_Slowpath", 0, "Object"),
+        new(ThreadCall.ContendLock, "System.Threading.Lock", "TryEnterSlow", 0, "Int32", "ThreadId"),
         new(ThreadCall.WaitForPulse, "System.Threading.Monitor", "Wait", 0, "Object", "Int32"),
         new(ThreadCall.Pulse, "System.Threading.Monitor", "Pulse", 0, "Object"),
         new(ThreadCall.PulseAll, "System.Threading.Monitor", "PulseAll", 0, "Object"),

@@ -56,7 +56,7 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
             il.Create(OpCodes.Ret),
         ]);
 
-        // Garbage collections happen at unpredictable times, so finalizers are disabled.
+        // Garbage collections happen at unpredictable times, so the runtime runs no finalizers.
         InsertFirst(Finalizers.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
 
         SplitSignalAndWait(SignalAndWait.Find(core)!);

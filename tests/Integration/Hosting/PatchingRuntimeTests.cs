@@ -13,19 +13,6 @@ namespace SimGraph.Tests.Hosting;
 public sealed class PatchingRuntimeTests(PatchingFixture fixture)
 {
     [Fact]
-    public void The_first_of_two_overlapping_creations_to_finish_wins()
-    {
-        using var cache = new TemporaryFolder();
-        string runtime = Path.Join(cache.Path, "runtime");
-        RuntimeBuilder.CreateAtomically(runtime, slower =>
-        {
-            File.WriteAllText(Path.Join(slower, "slower"), "");
-            RuntimeBuilder.CreateAtomically(runtime, static faster => File.WriteAllText(Path.Join(faster, "faster"), ""));
-        });
-        Assert.Equal([runtime, Path.Join(runtime, "faster")], Directory.GetFileSystemEntries(cache.Path, "*", SearchOption.AllDirectories));
-    }
-
-    [Fact]
     public void An_existing_runtime_is_reused_silently()
     {
         string created = fixture.Runtime.Dotnet;

@@ -14,7 +14,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
     private static readonly string Programs = BuiltPrograms.Hosted;
 
     [Fact]
-    public void Ids_hash_codes_pools_locks_and_initializers_belong_to_one_process()
+    public void Ids_hash_codes_pools_locks_garbage_and_initializers_belong_to_one_process()
     {
         var reports = new List<string>();
         using var pool = new WarmPool(reports.Add);
@@ -33,7 +33,9 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         [
             "threads: 1 4 4", "task: 1", "worker: 5", "lookups: True True b",
             "class constructor", "reflection: Int32", "generated: Int64", "failing",
-            "frames: PrintFrames", "module initializer 1", "registrations: 1", "rented: 131072 0 0", "locks: True True True",
+            "frames: PrintFrames", "allocated: alive 111111, finalized []", "collected: alive 000001, finalized [1 2 3 4]",
+            "members: readonly Value", "module initializer 1", "registrations: 1", "rented: 131072 0 0",
+            "locks: True True True",
         ];
         Assert.Equal([.. ofEachProcess, .. ofEachProcess], lines.Where(ofEachProcess.Contains));
         Assert.Single(lines.Where(static line => line.StartsWith("lasting:", StringComparison.Ordinal)).Distinct());

@@ -21,6 +21,7 @@ internal static class Survivors
         HashTables.Print();
         PrintInitializers();
         PrintFrames();
+        Garbage.Print();
         Console.WriteLine("before the plugin");
         UsePlugin();
 

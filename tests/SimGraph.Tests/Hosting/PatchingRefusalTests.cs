@@ -67,29 +67,6 @@ public sealed class PatchingRefusalTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
     }
 
-    [Fact]
-    public void Cleanup_keeps_the_most_recently_used_runtimes()
-    {
-        string[] runtimes = [.. Enumerable.Range(0, 9).Select(i => Path.Join(_folder, $"10.0.{i}-0123456789abcdef"))];
-        foreach (string runtime in runtimes)
-        {
-            Directory.CreateDirectory(runtime);
-            Directory.SetLastWriteTimeUtc(runtime, DateTime.UnixEpoch);
-        }
-
-        string other = Directory.CreateDirectory(Path.Join(_folder, "other")).FullName;
-        string abandoned = Directory.CreateDirectory(RuntimeCache.Temporary(runtimes[0])).FullName;
-        Directory.SetLastWriteTimeUtc(abandoned, DateTime.UnixEpoch);
-        string growing = Directory.CreateDirectory(RuntimeCache.Temporary(runtimes[0])).FullName;
-        RuntimeCache.MarkAsUsed(runtimes[3]);
-        RuntimeCache.RemoveOld(_folder);
-
-        string[] left = Directory.GetDirectories(_folder);
-        Assert.Equal(6, left.Intersect(runtimes).Count());
-        Assert.Contains(runtimes[3], left);
-        Assert.Equal([growing, other], left.Except(runtimes).Order(StringComparer.Ordinal));
-    }
-
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private static MethodDefinition Handler(MethodDefinition call, IEnumerable<FieldDefinition> fields)

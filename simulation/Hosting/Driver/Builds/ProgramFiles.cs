@@ -2,6 +2,7 @@ using System.Reflection.PortableExecutable;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native.Processes;
@@ -134,7 +135,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         byte[] executable = ReadExecutable(path);
         return SingleFileBundle.FindManifest(executable) switch
         {
-            > 0 => SingleFileBundle.Extract(path, executable, RuntimeCache.OfUser()),
+            > 0 => SingleFileBundle.Extract(path, executable, CacheFiles.FolderOfUser()),
 
             // An apphost contains the file name of its assembly, also after it has been renamed.
             0 => AssembliesWithConfiguration(Path.GetDirectoryName(path)!)

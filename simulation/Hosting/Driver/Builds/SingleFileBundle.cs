@@ -3,7 +3,7 @@
 
 using System.Buffers.Binary;
 using System.IO.Compression;
-using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
@@ -30,10 +30,7 @@ internal static class SingleFileBundle
         string folder = Path.Join(cache, "bundles", $"{Environment.Version}-{ContentCache.KeyOf(executable, neighbors)[..16]}");
         try
         {
-            if (!Directory.Exists(folder))
-            {
-                RuntimeBuilder.CreateAtomically(folder, temporary => Fill(temporary, executable, neighbors));
-            }
+            CachedFolder.Ensure(folder, CacheLimits.Bundles, empty => Fill(empty, executable, neighbors));
         }
         catch (Exception e) when (e is IOException or InvalidDataException or ArgumentException or OverflowException
             or UnauthorizedAccessException)
@@ -41,8 +38,6 @@ internal static class SingleFileBundle
             throw new FormatException($"the single-file program {path} cannot be extracted ({e.Message}); pass its project instead", e);
         }
 
-        RuntimeCache.MarkAsUsed(folder);
-        RuntimeCache.RemoveOld(Path.GetDirectoryName(folder)!, kept: 32);
         return folder;
     }
 

@@ -3,11 +3,11 @@
 
 using System.Security.Cryptography;
 using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
@@ -20,24 +20,15 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 /// <param name="progress">Receives a message before each job.</param>
 internal sealed class DataFolders(string cache, RunLauncher launcher, Action<string> progress) : IDataFolders
 {
-    private const int Kept = 12;
     private const int PrintedMax = 8;
-    private const string Unfinished = ".unfinished-";
     private const string LockFile = ".lock";
 
     private static readonly TimeSpan LockPoll = TimeSpan.FromMilliseconds(100);
 
-    // A campaign marks its folders in each run, so a folder that is older than this is not in use.
-    private static readonly TimeSpan UnusedTime = TimeSpan.FromHours(1);
-
     private readonly List<string> _used = [];
 
-    /// <summary>Protects the folders that this instance has returned from removal. Returns false if one is gone.</summary>
-    public bool MarkAsUsed()
-    {
-        _used.ForEach(RuntimeCache.MarkAsUsed);
-        return _used.RemoveAll(static folder => !Directory.Exists(folder)) == 0;
-    }
+    /// <summary>Returns whether a folder that this instance has returned was deleted since the last call.</summary>
+    public bool HasLostFolder() => _used.RemoveAll(static folder => !Directory.Exists(folder)) > 0;
 
     public string Create(InstalledServer server, string what, HostedService job, ServiceVolume data, CancellationToken cancellation)
     {
@@ -50,24 +41,23 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         };
         try
         {
-            string folder = Path.Join(cache, KeyOf(server, anonymous, data));
-            if (!Directory.Exists(folder))
+            // The data is in a subfolder, so that the server does not see the manifest. Its name is part of the keys of later jobs.
+            string key = KeyOf(server, anonymous, data);
+            string entry = Path.Join(cache, key);
+            if (!CachedFolder.TryUse(entry))
             {
                 Directory.CreateDirectory(cache);
                 using FileStream exclusive = Lock(cancellation);
-                if (!Directory.Exists(folder))
+                CachedFolder.Ensure(entry, CacheLimits.DataFolders, empty =>
                 {
-                    progress($"Running {what} of {job.Name}; this happens once, and the result is kept in {cache}.");
-                    RemoveOld();
-                    var export = new DiskExport(data.Target, NewUnfinishedPath());
-                    Run(anonymous, export, $"{what} of '{job.Name}'", cancellation);
-                    Directory.Move(export.Destination, folder);
-                }
+                    progress(Path.Exists(entry) ? $"Running {what} of {job.Name} again, because {entry} is damaged."
+                        : $"Running {what} of {job.Name}; this happens once, and the result is kept in {cache}.");
+                    Run(anonymous, new DiskExport(data.Target, Path.Join(empty, key)), $"{what} of '{job.Name}'", cancellation);
+                });
             }
 
-            _used.Add(folder);
-            RuntimeCache.MarkAsUsed(folder);
-            return folder;
+            _used.Add(entry);
+            return Path.Join(entry, key);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -126,24 +116,6 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         {
             printed.Add($"  {line.Split(" | ", 2)[^1]}");
             printed.RemoveRange(0, Math.Max(0, printed.Count - PrintedMax));
-        }
-    }
-
-    // The name is unique, because the job of a killed process may still be writing.
-    private string NewUnfinishedPath() => Path.Join(cache, Unfinished + Path.GetRandomFileName());
-
-    // Only the owner of the lock calls this. A folder is renamed first, because a folder with a key as its name must be complete.
-    private void RemoveOld()
-    {
-        foreach (DirectoryInfo old in new DirectoryInfo(cache).GetDirectories().OrderByDescending(static one => one.LastWriteTimeUtc)
-            .Skip(Kept).Where(static one => DateTime.UtcNow - one.LastWriteTimeUtc > UnusedTime))
-        {
-            old.MoveTo(NewUnfinishedPath());
-        }
-
-        foreach (string left in Directory.GetDirectories(cache, $"{Unfinished}*"))
-        {
-            RuntimeCache.Try(() => Directory.Delete(left, recursive: true));
         }
     }
 }

@@ -47,7 +47,7 @@ internal sealed class PresetServices(Action<string> progress)
         lock (_gate)
         {
             _folders ??= new DataFolders(Path.Join(launcher.Cache, "data"), launcher, progress);
-            if (!_folders.MarkAsUsed())
+            if (_folders.HasLostFolder())
             {
                 _prepared.Clear();
             }

@@ -167,7 +167,8 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
             Directory.CreateDirectory(Path.GetDirectoryName(link)!);
             try
             {
-                Directory.CreateSymbolicLink(link, SharedFrameworks);
+                // Relative, so that the cache can be moved or copied.
+                Directory.CreateSymbolicLink(link, Path.Join("..", Path.GetFileName(SharedFrameworks)));
             }
             catch (IOException) when (Directory.Exists(link))
             {

@@ -14,6 +14,10 @@ internal static unsafe class CoreStateCalls
     {
         RuntimeHelpers.RunClassConstructor(typeof(ObjectHashes).TypeHandle);
         RuntimeHelpers.RunClassConstructor(typeof(HashSeed).TypeHandle);
+
+        // Loads the assemblies that the handlers need: loading one later would call a handler that is being compiled.
+        _ = AnswerCollector(CollectorCall.ReferWeakly, null, null);
+        _ = AddedMembers.Hide(Type.EmptyTypes);
         Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
         Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
@@ -23,7 +27,12 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
         Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
         Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
+        Set(CoreStateStubs.HideMembers, (delegate*<object, object>)&AddedMembers.Hide);
+        Set(CollectorStubs.Pointer, (delegate*<CollectorCall, object?, object?, bool>)&AnswerCollector);
     }
+
+    private static bool AnswerCollector(CollectorCall call, object? subject, object? dependent) =>
+        Caller.Process?.Core.Heap.Answer(call, subject, dependent) ?? false;
 
     private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, Caller.Process?.Core);
 

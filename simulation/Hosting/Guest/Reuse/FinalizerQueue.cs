@@ -10,18 +10,25 @@ internal static unsafe class FinalizerQueue
         typeof(GC).GetMethod("GetNextFinalizeableObject", BindingFlags.Static | BindingFlags.NonPublic)!.MethodHandle.GetFunctionPointer();
 
     /// <summary>Empties the queue between runs. Calls only the finalizers that free resources of the runtime itself.</summary>
-    public static void Drain()
+    public static void Drain() => TakeAll(static (target, finalizer) =>
+    {
+        Type type = target.GetType();
+        if (type.Assembly == typeof(object).Assembly
+            && (target is Thread || type.Name == "ThreadLocal`1"
+                || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
+        {
+            ((delegate*<object, void>)finalizer)(target);
+        }
+    });
+
+    /// <summary>Removes each object from the queue, and passes it on with the address of its finalizer.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static void TakeAll(Action<object, nint> receive)
     {
         object? target = null;
         while (((delegate*<void*, nint>)TakeNext)(Unsafe.AsPointer(ref target)) is not 0 and nint finalizer)
         {
-            Type type = target!.GetType();
-            if (type.Assembly == typeof(object).Assembly
-                && (target is Thread || type.Name == "ThreadLocal`1"
-                    || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
-            {
-                ((delegate*<object, void>)finalizer)(target);
-            }
+            receive(target!, finalizer);
         }
     }
 }

@@ -62,7 +62,7 @@ internal static class ObjectHashes
     private static bool IsOfRuntime(object subject) =>
         subject.GetType().Assembly == typeof(object).Assembly && subject.GetType().Namespace is "System" or "System.Reflection";
 
-    private sealed class Entry(ulong hash)
+    internal sealed class Entry(ulong hash)
     {
         public int Value { get; } = (int)(hash % ValueMax) + 1;
 

@@ -26,6 +26,8 @@ internal sealed class ProcessCore(Machine machine)
     /// <summary>Identifies the process without keeping its memory alive.</summary>
     public object Token { get; } = new();
 
+    public ProcessHeap Heap { get; } = new();
+
     /// <summary>See <see cref="HashSeed"/>.</summary>
     public int HashSeed => (int)StableHash.Mix(_hashSeed + 1);
 

@@ -109,7 +109,7 @@ internal sealed unsafe class UsedStatics
             return null;
         }
 
-        MethodInfo[] globals = owner is Module ? module.GetMethods(Declared) : [];
+        MethodInfo[] globals = owner is Module ? Caller.Unsimulated(() => module.GetMethods(Declared)) : [];
         nint reset = PointerOf(StaticsRewriter.Reset);
         if (reset != 0 && PointerOf(StaticsRewriter.ResetThread) is not 0 and var ofThread)
         {
@@ -120,8 +120,8 @@ internal sealed unsafe class UsedStatics
         return reset == 0 ? null : new Statics(copy, name, PointerOf(StaticsRewriter.Initialize), reset);
 
         nint PointerOf(string method) =>
-            (owner is Type type ? type.GetMethod(method, Declared) : Array.Find(globals, one => one.Name == method))
-                ?.MethodHandle.GetFunctionPointer() ?? 0;
+            (owner is Type type ? Caller.Unsimulated(() => type.GetMethod(method, Declared))
+                : Array.Find(globals, one => one.Name == method))?.MethodHandle.GetFunctionPointer() ?? 0;
     }
 
     private static void Call(nint method)

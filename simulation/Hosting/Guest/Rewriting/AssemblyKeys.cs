@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
 

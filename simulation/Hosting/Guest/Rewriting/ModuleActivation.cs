@@ -2,7 +2,7 @@
 // so in a reusable assembly each such method begins with a check instead. For each other module that has an initializer, the global type
 // gets a flag, which is reset with the other static fields, and this method:
 //
-//     static void $Use1() { if (!$uses1) $uses1 = UsedStatics.UseModule(typeof(SomeTypeOfThatModule)); }
+//     static void Use1() { if (!Use1Done) Use1Done = UsedStatics.UseModule(typeof(SomeTypeOfThatModule)); }
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -70,9 +70,9 @@ internal sealed class ModuleActivation(ModuleDefinition module, HookType hook)
     private MethodDefinition AddCheck(TypeReference ofModule)
     {
         TypeDefinition global = module.Types[0];
-        int number = _checks.Count;
-        var uses = new FieldDefinition($"$uses{number}", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
-        var check = new MethodDefinition($"$Use{number}", MethodAttributes.Assembly | MethodAttributes.Static, module.TypeSystem.Void);
+        string name = $"{StaticsRewriter.Prefix}Use{_checks.Count}";
+        var uses = new FieldDefinition($"{name}Done", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
+        var check = new MethodDefinition(name, MethodAttributes.Assembly | MethodAttributes.Static, module.TypeSystem.Void);
         global.Fields.Add(uses);
         global.Methods.Add(check);
         ILProcessor il = check.Body.GetILProcessor();

@@ -100,7 +100,8 @@ internal sealed class NativeCallStubs(ModuleDefinition module, HookType hook)
         }
 
         module.Types.Add(new TypeDefinition(
-            string.Empty, $"<NativeCall>{_delegates++}", TypeAttributes.Sealed, module.ImportReference(typeof(MulticastDelegate)))
+            string.Empty, $"{StaticsRewriter.Prefix}NativeCall{_delegates++}", TypeAttributes.Sealed,
+            module.ImportReference(typeof(MulticastDelegate)))
         {
             Methods = { constructor, invoke },
             CustomAttributes = { AttributeOf(call.PInvokeInfo) },

@@ -56,12 +56,16 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
 
+    private static bool HasNativeCallOrFinalizer(MetadataReader metadata) => metadata.GetTableRowCount(TableIndex.ModuleRef) > 0
+        || metadata.MethodDefinitions.Any(
+            method => metadata.StringComparer.Equals(metadata.GetMethodDefinition(method).Name, CollectorStubs.Finalizer));
+
     private bool NeedsPatch(string path)
     {
         try
         {
             using var image = new PEReader(File.OpenRead(path));
-            return image.HasMetadata && (GetsSwitchPoints(path) || image.GetMetadataReader().GetTableRowCount(TableIndex.ModuleRef) > 0);
+            return image.HasMetadata && (GetsSwitchPoints(path) || HasNativeCallOrFinalizer(image.GetMetadataReader()));
         }
         catch (BadImageFormatException)
         {
@@ -95,6 +99,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             }
 
             new NativeCallStubs(module, Hook).Insert();
+            new CollectorStubs(module, Hook).PatchProgram();
         }
 
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook).Rewrite();

@@ -1,8 +1,9 @@
 // A cached file is the rewritten assembly, followed by its symbols and their length. The runtime ignores the bytes after an image, so a
-// file without symbols is loaded in place. An empty file records that the assembly needs no change.
+// file without symbols is loaded in place. Empty content records that the assembly needs no change.
 
 using System.Reflection;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
@@ -41,7 +42,7 @@ internal sealed class RewrittenAssemblies
             {
                 _cache.Add(key, content = Encode(_patcher.Patch(path, folders)));
             }
-            else if (cached.Length > 0 && !HasSymbols(cached))
+            else if (cached.Length > ContentCache.ChecksumBytes && !HasSymbols(cached))
             {
                 // Precompiled code may run class constructors at other times, unless they have been replaced with explicit calls.
                 bool mayBePrecompiled = ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
@@ -52,7 +53,7 @@ internal sealed class RewrittenAssemblies
             else
             {
                 cached.Position = 0;
-                cached.ReadExactly(content = new byte[cached.Length]);
+                cached.ReadExactly(content = new byte[cached.Length - ContentCache.ChecksumBytes]);
             }
         }
 
@@ -72,7 +73,7 @@ internal sealed class RewrittenAssemblies
     private static bool HasSymbols(FileStream file)
     {
         Span<byte> length = stackalloc byte[sizeof(int)];
-        file.Position = file.Length - length.Length;
+        file.Position = file.Length - ContentCache.ChecksumBytes - length.Length;
         file.ReadExactly(length);
         return BitConverter.ToInt32(length) != 0;
     }

@@ -1,9 +1,9 @@
 // The runtime initializes a type once. To start a program again on code that is already loaded and compiled, the class constructor becomes
 // an ordinary method, and each type with static state gets:
 //
-//     static void $Ensure() { if (!$ready) $Start(); }      called where the runtime would initialize the type
-//     static void $Start()  { $ready = UsedStatics.UseType(typeof(T)); }      which calls the former class constructor
-//     static void $Reset()  { each static field = default; }
+//     static void Ensure() { if (!ready) Start(); }      called where the runtime would initialize the type
+//     static void Start()  { ready = UsedStatics.UseType(typeof(T)); }      which calls the former class constructor
+//     static void Reset()  { each static field = default; }
 //
 // A module initializer is the class constructor of the global type, which every method of the module checks.
 
@@ -17,10 +17,12 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <summary>Makes the static fields of an assembly resettable.</summary>
 internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 {
-    public const string Initialize = "$Initialize";
-    public const string Reset = "$Reset";
-    public const string ResetThread = "$ResetThread";
-    public const string Ensure = "$Ensure";
+    /// <summary>Begins the name of each added member, which a program's reflection does not see.</summary>
+    public const string Prefix = "$Hosted";
+    public const string Initialize = $"{Prefix}Initialize";
+    public const string Reset = $"{Prefix}Reset";
+    public const string ResetThread = $"{Prefix}ResetThread";
+    public const string Ensure = $"{Prefix}Ensure";
 
     // The statics of these assemblies are constants and caches that are expensive to refill. The core library has ProcessFields.
     private static readonly HashSet<string> Unchanged = new(StringComparer.Ordinal)
@@ -147,7 +149,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 
     private void AddMembers(TypeDefinition type)
     {
-        var ready = new FieldDefinition("$ready", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
+        var ready = new FieldDefinition($"{Prefix}Ready", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
         type.Fields.Add(ready);
         FieldDefinition[] fields = [.. type.Fields.Where(IsState)];
         foreach (IGrouping<bool, FieldDefinition> group in fields.GroupBy(IsThreadStatic))
@@ -155,9 +157,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
             AddReset(type, group.Key ? ResetThread : Reset, group);
         }
 
-        // Public only when necessary, so that reflection over public methods rarely finds the added method.
-        bool isVisible = fields.Any(static field => !field.IsPrivate && !field.IsAssembly);
-        ILProcessor il = AddMethod(type, Ensure, isVisible ? MethodAttributes.Public : MethodAttributes.Assembly);
+        ILProcessor il = AddMethod(type, Ensure, MethodAttributes.Public);
         Instruction end = il.Create(OpCodes.Ret);
         il.Emit(OpCodes.Ldsfld, ReferenceTo(ready));
         il.Emit(OpCodes.Brtrue_S, end);
@@ -167,7 +167,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 
     private MethodDefinition AddStart(TypeDefinition type, FieldDefinition ready)
     {
-        ILProcessor il = AddMethod(type, "$Start", MethodAttributes.Private);
+        ILProcessor il = AddMethod(type, $"{Prefix}Start", MethodAttributes.Private);
         il.Body.Method.NoInlining = true;
         EmitUse(il, hook, type == module.Types[0] ? CoreStateStubs.UseModule : CoreStateStubs.UseType, SelfOf(type));
         il.Emit(OpCodes.Stsfld, ReferenceTo(ready));
@@ -187,6 +187,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         foreach (FieldDefinition field in fields)
         {
             // The JIT compiler would treat the value of a read-only field as a constant.
+            field.Attributes |= field.IsInitOnly ? CoreStateStubs.WasInitOnly : 0;
             field.IsInitOnly = false;
             TypeReference stored = field.FieldType is IModifierType modified ? modified.ElementType : field.FieldType;
             il.Emit(OpCodes.Ldsflda, ReferenceTo(field));

@@ -56,6 +56,7 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
             HostsPrograms = true,
         };
         var world = new World(options);
+        using var errors = new SimulatorErrors();
         using ProgramStacks? stacks = request.CapturesStacks ? new ProgramStacks() : null;
         world.Trace.Stacks = stacks is null ? null : stacks.Capture;
         _kernel = new SharedKernel(world, CheckWaits);
@@ -75,6 +76,7 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
         }
 
         result = _kernel.Refusals.Explain(_verdicts.Explain(result));
+        result = result.Violation is not null || _tests is { HasFailed: true } ? errors.Explain(result) : result;
         _natives.Release();
         if (_tests is not null)
         {

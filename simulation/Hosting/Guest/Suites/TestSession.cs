@@ -48,6 +48,8 @@ internal sealed class TestSession
 
     public HostedProcess Process { get; }
 
+    public bool HasFailed => _worst is { IsFailure: true };
+
     public bool IsInTest => _running.Count > 0;
 
     /// <summary>The running test that began last; between tests, the previous one; before them, the first. Null in a listing run.</summary>

@@ -1,4 +1,4 @@
-// Finalizers do not run in the simulator, so TaskScheduler.UnobservedTaskException is never raised. This class reads the same flag.
+// TaskScheduler.UnobservedTaskException depends on a finalizer, which runs only on request. This class reads the same flag.
 
 using System.Diagnostics;
 using System.Reflection;

@@ -1,0 +1,66 @@
+using System.Buffers;
+using System.Numerics;
+using System.Runtime.InteropServices;
+
+namespace SimGraph.Hosting.Model.Cache;
+
+/// <summary>The operations on files that all kinds of cache entries share.</summary>
+internal static class CacheFiles
+{
+    public const string TemporaryPrefix = ".unfinished-";
+
+    private const int BlockBytes = 1 << 16;
+
+    public static string FolderOfUser()
+    {
+        // The XDG specification requires a relative path to be ignored.
+        string? configured = Environment.GetEnvironmentVariable("XDG_CACHE_HOME");
+        string root = Path.IsPathRooted(configured) ? configured
+            : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
+        return Path.Join(root, "simgraph");
+    }
+
+    /// <summary>Returns a unique temporary path in the same folder as the entry.</summary>
+    public static string Temporary(string entry) => Path.Join(Path.GetDirectoryName(entry), TemporaryPrefix + Path.GetRandomFileName());
+
+    /// <summary>Fails while any process has the file open. The system releases such locks when a process ends, however it ends.</summary>
+    public static FileStream LockUnused(string path) => new(path, FileMode.Open, FileAccess.Read, FileShare.None);
+
+    /// <summary>The CRC-32C of the next bytes of a stream.</summary>
+    public static uint ChecksumOf(Stream stream, long length)
+    {
+        uint checksum = uint.MaxValue;
+        byte[] buffer = ArrayPool<byte>.Shared.Rent(BlockBytes);
+        for (long left = length; left > 0; left -= BlockBytes)
+        {
+            Span<byte> block = buffer.AsSpan(0, (int)Math.Min(left, BlockBytes));
+            stream.ReadExactly(block);
+            foreach (ulong word in MemoryMarshal.Cast<byte, ulong>(block))
+            {
+                checksum = BitOperations.Crc32C(checksum, word);
+            }
+
+            foreach (byte rest in block[^(block.Length % sizeof(ulong))..])
+            {
+                checksum = BitOperations.Crc32C(checksum, rest);
+            }
+        }
+
+        ArrayPool<byte>.Shared.Return(buffer);
+        return checksum;
+    }
+
+    /// <summary>Returns false after an I/O error: another process may make the same change, and a cache may be read-only.</summary>
+    public static bool Try(Action change)
+    {
+        try
+        {
+            change();
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}
