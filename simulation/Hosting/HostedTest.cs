@@ -140,6 +140,8 @@ internal sealed class HostedTest
             (nameof(HostedWorld.HistoryModel), _options.HistoryModel is not null, Code(_options.HistoryModel)),
             (nameof(HostedWorld.RunLimit), _options.RunTimeout != new HostedPlan().RunTimeout, Code(_options.RunTimeout)),
             (nameof(HostedWorld.Duration), _options.Calendar.Duration is not null, Code(_options.Calendar.Duration)),
+            (nameof(HostedWorld.TimeZone), _options.Calendar.TimeZone is not null, Code(_options.Calendar.TimeZone)),
+            (nameof(HostedWorld.Culture), _options.Calendar.Culture is not null, Code(_options.Calendar.Culture)),
             (nameof(HostedWorld.Start), _options.Calendar.ChosenStart is not null, _options.Calendar.Start().ToString(
                 "'new DateTimeOffset('yyyy, M, d, H, m, s', TimeSpan.Zero)'", CultureInfo.InvariantCulture)),
         ];

@@ -107,6 +107,12 @@ public sealed class HostedWorld
     /// <summary>The virtual time after which a run that has not ended is a violation. Defaults to ten years.</summary>
     public TimeSpan? Duration { get; init; }
 
+    /// <summary>The time zone of programs without their own <c>TZ</c>, such as <c>Asia/Tokyo</c>. By default, most seeds have UTC.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>The culture of .NET programs without their own <c>LANG</c>, such as <c>de-DE</c>. Defaults to <c>invariant</c>.</summary>
+    public string? Culture { get; init; }
+
     /// <summary>Like <see cref="HostedSystem.HistoryModel"/>, and also for added machines. It takes precedence.</summary>
     public string? HistoryModel { get; init; }
 
@@ -297,7 +303,7 @@ public sealed class HostedWorld
         var plan = new HostedPlan
         {
             Machines = [.. _machines],
-            Calendar = RunCalendar.Of(Start, Duration),
+            Calendar = RunCalendar.Of(Start, Duration).In(TimeZone, Culture),
             Unreliable = [.. _unreliable],
             ChecksLeaks = ChecksLeaks,
             AllowedLeaks = [.. AllowedLeaks],

@@ -1,7 +1,9 @@
+using SimGraph.Hosting.Linux.Files;
+
 namespace SimGraph.Hosting.Native;
 
 /// <summary>How the first process of a native machine starts.</summary>
-/// <param name="Program">The full path of a real executable file.</param>
+/// <param name="Program">The full path of an executable file, as the program sees it.</param>
 /// <param name="Arguments">The arguments after the program's name.</param>
 /// <param name="Variables">The whole environment, as <c>NAME=VALUE</c>.</param>
 /// <param name="WorkingFolder">A full path.</param>
@@ -9,4 +11,6 @@ internal sealed record NativeCommand(string Program, IReadOnlyList<string> Argum
 {
     /// <summary>The signal that requests a graceful stop. Defaults to SIGTERM.</summary>
     public int StopSignal { get; init; } = 15;
+
+    public FolderMounts Mounts { get; init; } = FolderMounts.None;
 }

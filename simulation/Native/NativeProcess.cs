@@ -7,8 +7,8 @@ namespace SimGraph.Hosting.Native;
 /// <summary>A process of a native program. Its real process is a child of the tracer, so it never sees a real SIGCHLD.</summary>
 internal sealed class NativeProcess
 {
-    /// <summary>The user and group of all processes. Servers refuse to run as root.</summary>
-    public const int User = 1000;
+    /// <summary>The user and group of all processes.</summary>
+    public const int User = ProgramUser.Id;
 
     /// <summary>The descriptors from this one to below <see cref="FirstDescriptor"/> are real files that are only read.</summary>
     public const int FirstRealDescriptor = 16;

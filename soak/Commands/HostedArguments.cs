@@ -101,6 +101,8 @@ internal sealed class HostedArguments(TextWriter notes)
         CustomParser = static result => Parsing.Date(result, "--start"),
     };
 
+    private readonly RegionArguments _region = new();
+
     private readonly Option<TimeSpan?> _duration =
         Parsing.DurationOption("--duration", "Virtual time after which a run that has not ended is a violation.");
 
@@ -108,7 +110,7 @@ internal sealed class HostedArguments(TextWriter notes)
     public IEnumerable<Option> SystemOptions =>
     [
         _machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _start, _duration, _history,
-        _strategy.Strategy, _strategy.Depth, _strategy.Delays,
+        _region.TimeZone, _region.Culture, _strategy.Strategy, _strategy.Depth, _strategy.Delays,
     ];
 
     public string[] MachinesOf(ParseResult parsed) => parsed.GetRequiredValue(_machines);
@@ -147,7 +149,7 @@ internal sealed class HostedArguments(TextWriter notes)
         files = files is [] && machines is [] && !parsed.GetValue(_shipped) ? ["."] : files;
         var plan = new HostedPlan
         {
-            Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
+            Calendar = _region.ApplyTo(RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)), parsed),
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks) || files.Length > 0,
             AllowedLeaks = parsed.GetRequiredValue(_allowedLeaks),

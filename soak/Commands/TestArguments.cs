@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
 
 namespace SimGraph.Soak.Commands;
 
@@ -61,12 +62,13 @@ internal sealed class TestArguments
     };
 
     private readonly Option<string?> _trace = TraceFile.CreateOption();
+    private readonly RegionArguments _region = new();
 
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
         Option[] all = [_filters, _compose, _faults, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
-        foreach (Option option in all)
+        foreach (Option option in all.Concat([_region.TimeZone, _region.Culture]))
         {
             command.Options.Add(option);
         }
@@ -79,6 +81,10 @@ internal sealed class TestArguments
             throw new UsageException($"unrecognized option '{option}' (see simgraph test --help)"),
         var paths => paths,
     };
+
+    /// <exception cref="UsageException">The time zone or the culture is invalid.</exception>
+    public RunCalendar RegionOf(ParseResult parsed) =>
+        TestSuites.BuiltSuites.Checked(() => _region.ApplyTo(new RunCalendar(), parsed), CancellationToken.None);
 
     public string[] ComposeOf(ParseResult parsed) => parsed.GetValue(_compose) ?? [];
 
@@ -95,7 +101,7 @@ internal sealed class TestArguments
         }
 
         Parsing.RequireWritable((_picture.Name, parsed.GetValue(_picture)), (_trace.Name, parsed.GetValue(_trace)));
-        Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace];
+        Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace, _region.TimeZone, _region.Culture];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {

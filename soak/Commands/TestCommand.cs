@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -43,7 +44,8 @@ internal static class TestCommand
         outputs.Options.ToList().ForEach(command.Add);
         command.SetAction(parsed =>
         {
-            BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, arguments.ComposeOf(parsed));
+            RunCalendar region = arguments.RegionOf(parsed);
+            BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, arguments.ComposeOf(parsed)).In(region);
             terminal.RequireHosting();
             if (arguments.ReplayOf(parsed) is { } replay)
             {

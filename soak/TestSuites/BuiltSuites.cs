@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
@@ -10,6 +11,8 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>The test assemblies of a command, built and ready to run.</summary>
 internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)> built, PrivateRuntime runtime, string[] compose)
 {
+    private RunCalendar _region = new();
+
     public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
 
     private IReadOnlyList<SkippedProject> Skipped { get; init; } = [];
@@ -43,15 +46,24 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
         }
     }
 
+    /// <summary>Sets the time zone and the culture that the user has chosen.</summary>
+    public BuiltSuites In(RunCalendar region)
+    {
+        _region = region;
+        return this;
+    }
+
     /// <summary>One instance for each assembly.</summary>
-    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime, compose) { Skipped = Skipped });
+    public IEnumerable<BuiltSuites> Split() =>
+        built.Select(suite => new BuiltSuites([suite], runtime, compose) { Skipped = Skipped }.In(_region));
 
     /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
     public string CommandOf(string assembly, TestRun run) =>
-        ReproduceCommand.ForTests(built.First(suite => suite.Assembly == assembly).Source, run, compose);
+        ReproduceCommand.ForTests(built.First(suite => suite.Assembly == assembly).Source, run, compose)
+        + string.Concat(_region.Options().Select(static option => $" {option}"));
 
     public TestAssembly Open(string path, CancellationToken cancellation) =>
-        Checked(() => new TestAssembly(path, runtime, cancellation, compose), cancellation);
+        Checked(() => new TestAssembly(path, runtime, cancellation, compose).In(_region), cancellation);
 
     /// <summary>
     /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has

@@ -5,6 +5,9 @@ internal static class BuiltPrograms
 {
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
+    /// <summary>The folder of <see cref="Hosted"/> as that program sees it.</summary>
+    public static string FolderInRun => $"/app/tests/Programs/HostedPrograms/bin/{Configuration}/net10.0";
+
     public static string Hosted { get; } = Of("tests/Programs/HostedPrograms", "SimGraph.HostedPrograms");
 
     public static string Sample(string name) => Of($"simulation/samples/{name}", name);

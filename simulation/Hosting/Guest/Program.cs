@@ -6,7 +6,6 @@ using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Running;
 using SimGraph.Hosting.Guest.Threads;
-using SimGraph.Hosting.Model.Channel;
 using SimGraph.Simulation.Kernel;
 
 // Ended programs leak native memory and pinned buffers, so a warm process is replaced once it reaches this size.
@@ -14,13 +13,10 @@ const long MemoryBytesMax = 1L << 30;
 
 CoreStateCalls.Install();
 var parent = new ParentChannel();
-var timeZone = new RunTimeZone();
 ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)
 {
     loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm, isOfTests: request.Plan.Test is not null);
-
-    timeZone.Apply(request.Plan.Variables);
 
     // For one run only: between warm runs, the kernel can move this process to a free processor.
     using var pin = new ProcessorPin();

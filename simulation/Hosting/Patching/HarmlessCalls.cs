@@ -17,9 +17,8 @@ internal static class HarmlessCalls
         "ConvertErrorPalToPlatform", "ConvertErrorPlatformToPal", "GetErrNo", "SetErrNo", "StrErrorR", "SNPrintF_1I", "SNPrintF_1S",
 
         // The environment and the system.
-        "GetDefaultSearchOrderPseudoHandle", "GetEGid", "GetEUid", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
-        "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetPwUidR",
-        "GetRLimit", "RealPath",
+        "GetDefaultSearchOrderPseudoHandle", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
+        "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetRLimit", "RealPath",
 
         // The runtime's own threads and messages.
         "GetCpuUtilization", "Log", "LogError", "LowLevelMonitor_Acquire", "LowLevelMonitor_Create", "LowLevelMonitor_Destroy",

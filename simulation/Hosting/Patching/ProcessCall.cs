@@ -48,6 +48,15 @@ internal enum ProcessCall
     /// <summary>Before a native library is loaded by its path, which the result replaces.</summary>
     LibraryPath,
 
+    /// <summary>Receives a path that the runtime's native code will read, and returns the real one.</summary>
+    RealPath,
+
+    /// <summary>Receives a path before the framework removes each ".." from it, and returns the path to use.</summary>
+    FullPath,
+
+    /// <summary>Receives the source path of a stack frame, and returns the one to show.</summary>
+    SourceFile,
+
     /// <summary>After an activity has ended: its source and the activity.</summary>
     StopActivity,
 

@@ -48,6 +48,9 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
         Filter(ProcessCall.ModulePath, Find("System.Reflection.RuntimeModule", "GetFullyQualifiedName", 0), 0);
         MapArgument(ProcessCall.LibraryPath, Find(Libraries, "Load", 1));
         MapArgument(ProcessCall.LibraryPath, Find(Libraries, "TryLoad", 2));
+        MapArgument(ProcessCall.RealPath, Find("System.Runtime.Loader.AssemblyDependencyResolver", ".ctor", 1));
+        MapArgument(ProcessCall.FullPath, Find("System.IO.Path", "GetFullPathInternal", 1));
+        Filter(ProcessCall.SourceFile, Find("System.Diagnostics.StackFrame", "GetFileName", 0));
         return _missing;
     }
 

@@ -70,11 +70,11 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         bool isOfEntry = shown is not null && _entry.TryAdd(shown);
         if (isHashed && isOfEntry)
         {
-            trace.EmitUnlisted(TraceKind.Output, machine, (long)StableHash.Of(stable));
+            trace.EmitUnlisted(TraceKind.Output, machine, (long)StableHash.Of(PrintedPaths.Omit(stable)));
         }
         else if (isHashed)
         {
-            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(stable), 0, shown);
+            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(PrintedPaths.Omit(stable)), 0, shown);
         }
         else if (shown is not null && !isOfEntry)
         {

@@ -11,13 +11,18 @@ internal sealed partial class FileOverlay
 
     private readonly Dictionary<DiskInode, AsyncLock> _appends = [];
 
-    /// <summary>Opens a place that is on the simulated disk or exists nowhere.</summary>
+    /// <summary>Opens a place that is on the simulated disk or exists nowhere, or a copy of a real file.</summary>
     /// <param name="place">The place.</param>
     /// <param name="flags">See <see cref="OpenFlags"/>.</param>
     /// <param name="mode">The permissions of a new file.</param>
     /// <param name="opened">Receives the file if the operation succeeds.</param>
     public FileOperation Open(string place, int flags, int mode, Action<HostedFile> opened)
     {
+        if (CopyUp(place, OpenFlags.FollowsLink(flags), discards: (flags & OpenFlags.Truncate) != 0) is var refusal and not 0)
+        {
+            return FileOperation.Ends(refusal);
+        }
+
         DiskNode? node = MachineFiles.Node(Machine, place);
         bool creates = (flags & OpenFlags.Create) != 0;
         int error = node is null && !creates ? ErrorNumber.NoSuchFile

@@ -23,31 +23,39 @@ internal sealed partial class FileOverlay
     public FileOperation CreateHardLink(string source, string target) =>
         !Exists(source) ? FileOperation.Ends(ErrorNumber.NoSuchFile)
         : Exists(target) ? FileOperation.Ends(ErrorNumber.FileExists)
+        : CopyUp(source) != 0 ? FileOperation.Ends(ErrorNumber.CrossDevice)
         : MachineFiles.IsFolder(Machine, source) ? FileOperation.Ends(ErrorNumber.NotPermitted)
         : MachineFiles.Find(Machine, source) is null || IsReadOnly(source) ? FileOperation.Ends(ErrorNumber.CrossDevice)
         : Create(target, FileChanges.None, image => image.Link(source, target));
 
-    public FileOperation Unlink(string place) =>
-        MachineFiles.IsFolder(Machine, place) ? FileOperation.Ends(ErrorNumber.IsDirectory)
-        : MachineFiles.Find(Machine, place) is null ? FileOperation.Ends(MissingError(place))
-        : Change(place, FileChanges.Deleted, image => image.Delete(place));
+    public FileOperation Unlink(string place)
+    {
+        int error = IsFolder(place) ? ErrorNumber.IsDirectory : PrepareRemoval(place);
+        return error != 0 ? FileOperation.Ends(error) : Change(place, FileChanges.Deleted, image => image.Delete(place));
+    }
 
-    public FileOperation RemoveFolder(string place) =>
-        MachineFiles.Find(Machine, place) is not null ? FileOperation.Ends(ErrorNumber.NotDirectory)
-        : Lower.Exists(place) ? FileOperation.Ends(ErrorNumber.ReadOnlyFileSystem)
-        : HasEntries(place) && !IsReadOnly(place) ? FileOperation.Ends(ErrorNumber.DirectoryNotEmpty)
-        : Change(place, FileChanges.Deleted | FileChanges.IsFolder, image => image.MoveDirectory(place, target: null));
+    public FileOperation RemoveFolder(string place)
+    {
+        if (Exists(place) && !IsFolder(place))
+        {
+            return FileOperation.Ends(ErrorNumber.NotDirectory);
+        }
+
+        int error = HasEntries(place) && !IsReadOnly(place) ? ErrorNumber.DirectoryNotEmpty : PrepareRemoval(place);
+        return error != 0 ? FileOperation.Ends(error)
+            : Change(place, FileChanges.Deleted | FileChanges.IsFolder, image => image.MoveDirectory(place, target: null));
+    }
 
     public FileOperation Rename(string source, string target)
     {
-        bool isFolder = MachineFiles.IsFolder(Machine, source) && !Lower.Exists(source);
-        int error = !isFolder && MachineFiles.Find(Machine, source) is null ? MissingError(source)
-            : !isFolder && (target.Length == 0 || MachineFiles.IsFolder(Machine, target)) ? ErrorNumber.IsDirectory
-            : isFolder && MachineFiles.Find(Machine, target) is not null ? ErrorNumber.NotDirectory
+        bool isFolder = IsFolder(source);
+        int error = !Exists(source) ? ErrorNumber.NoSuchFile
+            : Exists(target) && IsFolder(target) != isFolder ? (isFolder ? ErrorNumber.NotDirectory : ErrorNumber.IsDirectory)
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
-            : IsReadOnly(source) || IsReadOnly(target) || (isFolder && Lower.Exists(target)) ? ErrorNumber.ReadOnlyFileSystem
-            : source != target && HasEntries(target) ? ErrorNumber.DirectoryNotEmpty
-            : 0;
+            : IsReadOnly(source) || IsReadOnly(target) ? ErrorNumber.ReadOnlyFileSystem
+            : isFolder && source != target && HasEntries(target) ? ErrorNumber.DirectoryNotEmpty
+            : CopyUpTree(source);
+        error = error != 0 ? error : CopyUpTree(target, discards: true);
         return error != 0 || source == target ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
             await CopyUpParentAsync(target);
@@ -78,7 +86,9 @@ internal sealed partial class FileOverlay
         image.MoveDirectory(source, target);
     }
 
-    private bool HasEntries(string place) => Machine.Disk.Image.FindDirectory(place) is { Visible.Count: > 0 };
+    private int PrepareRemoval(string place) => Exists(place) ? CopyUpTree(place, discards: true) : ErrorNumber.NoSuchFile;
+
+    private bool HasEntries(string place) => Machine.Disk.Image.FindDirectory(place) is { Visible.Count: > 0 } || Lower.Names(place).Any();
 
     private DiskInode CreateEmpty(DiskImage image, string place, int mode)
     {

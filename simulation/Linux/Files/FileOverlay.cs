@@ -17,7 +17,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Reports a change of a place to the program's watchers, with the cookie that pairs the two halves of a rename.</summary>
     public Action<string, FileChanges, int>? Watcher { get; set; }
 
-    public LowerFiles Lower { get; set; } = new();
+    public LowerFiles Lower { get; set; } = new(program.Machine);
 
     /// <summary>Whether calls that need only the caches of Linux take no time, as long as no fault can strike them.</summary>
     public bool UsesCaches { get; set; }
@@ -46,9 +46,12 @@ internal sealed partial class FileOverlay(MachineProgram program)
 
     public bool Exists(string place) => MachineFiles.Exists(Machine, place) || Lower.Exists(place);
 
+    public bool IsFolder(string place) =>
+        MachineFiles.Node(Machine, place) is { } node ? node is DiskDirectory : RealStatusOf(place) is { Type: NodeStatus.Folder };
+
     public bool IsReadOnly(string place) => program.Shared.IsReadOnly(Machine, place);
 
-    /// <summary>The errno of a change to a place that is not on the simulated disk. Programs never modify real files.</summary>
+    /// <summary>The errno of a change to a place that is not on the simulated disk, and cannot be copied to it.</summary>
     public int MissingError(string place) => Lower.Exists(place) ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
 
     public DiskNode? NodeOf(HostedFile file) => file.Inode ?? MachineFiles.Node(Machine, file.Path);
@@ -77,6 +80,12 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Changes the mode or the times of a node, which is null if the place is not simulated. Returns an errno, or 0.</summary>
     public int ChangeAttributes(DiskNode? node, string place, Action<DiskNode> change)
     {
+        if (node is null && CopyUp(place, followsLink: true) is var error and not 0)
+        {
+            return error;
+        }
+
+        node ??= MachineFiles.Node(Machine, place);
         if (node is null || IsReadOnly(place))
         {
             return node is null ? MissingError(place) : ErrorNumber.ReadOnlyFileSystem;

@@ -28,22 +28,22 @@ internal static class MachineFiles
     /// <summary>Converts a name or path of the simulated disk back to the program's spelling.</summary>
     public static string Decode(string path) => path.Replace(Backslash, '\\');
 
-    /// <summary>Follows the simulated symbolic links in a path. Returns an errno, or 0 even if the result does not exist.</summary>
-    public static int Resolve(Machine machine, string path, bool followsLast, out string place) => Resolve(
-        machine, lower: null, path.Length == 0 ? path : Path.GetFullPath(path), followsLast, out place);
+    /// <summary>Whether a place is a folder's own, or below it.</summary>
+    public static bool IsWithin(string place, string folder) => folder.Length == 0
+        || (place.StartsWith(folder, StringComparison.Ordinal) && (place.Length == folder.Length || place[folder.Length] == '/'));
 
-    /// <summary>Resolves a full path as Linux does, and also follows the links of a lower layer.</summary>
-    public static int Resolve(Machine machine, LowerFiles? lower, string path, bool followsLast, out string place)
+    /// <summary>Resolves a full path as Linux does. Returns an errno, or 0 even if the result does not exist.</summary>
+    public static int Resolve(Machine machine, LowerFiles lower, string path, bool followsLast, out string place)
     {
         place = string.Empty;
         DiskDirectory? folder = machine.Disk.Image.FindDirectory(place);
         var names = new Stack<string>();
-        Push(path);
+        Push(names, path);
         for (int links = 0; names.TryPop(out string? name);)
         {
             if (name is "." or "..")
             {
-                place = name == "." ? place : DiskPath.DirectoryOf(place);
+                place = name == "." ? place : lower.Mounts.ParentOf(place);
                 folder = machine.Disk.Image.FindDirectory(place);
                 continue;
             }
@@ -54,9 +54,15 @@ internal static class MachineFiles
             }
 
             string next = DiskPath.Join(place, name);
+            if (lower.Mounts.Redirect(next) is { } mounted)
+            {
+                (place, folder) = (mounted, machine.Disk.Image.FindDirectory(mounted));
+                continue;
+            }
+
             bool needsFolder = names.Count > 0 || path.EndsWith('/');
             DiskNode? node = folder?.Visible.GetValueOrDefault(name);
-            if ((needsFolder || followsLast) && (node is null ? lower?.LinkAt(next) : node.LinkTarget) is { } target)
+            if ((needsFolder || followsLast) && (node is null ? lower.LinkAt(next) : node.LinkTarget) is { } target)
             {
                 if (++links > LinksMax)
                 {
@@ -65,11 +71,11 @@ internal static class MachineFiles
 
                 place = target.StartsWith('/') ? string.Empty : place;
                 folder = machine.Disk.Image.FindDirectory(place);
-                Push(target);
+                Push(names, target);
                 continue;
             }
 
-            int error = !needsFolder || node is DiskDirectory ? 0 : node is null ? lower?.CheckFolder(next) ?? 0 : ErrorNumber.NotDirectory;
+            int error = !needsFolder || node is DiskDirectory ? 0 : node is null ? lower.CheckFolder(next) : ErrorNumber.NotDirectory;
             if (error != 0 && (names.Count > 0 || error != ErrorNumber.NoSuchFile))
             {
                 return error;
@@ -79,13 +85,13 @@ internal static class MachineFiles
         }
 
         return path.Length == 0 ? ErrorNumber.NoSuchFile : 0;
+    }
 
-        void Push(string text)
+    private static void Push(Stack<string> names, string path)
+    {
+        foreach (string name in Enumerable.Reverse(Encode(path).Split('/', StringSplitOptions.RemoveEmptyEntries)))
         {
-            foreach (string part in Enumerable.Reverse(Encode(text).Split('/', StringSplitOptions.RemoveEmptyEntries)))
-            {
-                names.Push(part);
-            }
+            names.Push(name);
         }
     }
 

@@ -1,13 +1,12 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>Queries the real file system through the C library, which is safe on the thread of a hosted program too.</summary>
-internal static partial class RealFiles
+internal static unsafe partial class RealFiles
 {
-    public static bool Exists(string path) => Access(path, 0) == 0;
-
     public static bool IsReadable(string path) => Access(path, 4) == 0;
 
     /// <summary>Returns an invalid handle on failure. Unlike the framework, it takes no lock on the file.</summary>
@@ -17,8 +16,77 @@ internal static partial class RealFiles
     public static Status? StatusOf(string path, bool followsLink)
     {
         const int WorkingFolder = -100, NoFollow = 0x100, BasicFields = 0x7FF;
-        return Stat(WorkingFolder, path, followsLink ? 0 : NoFollow, BasicFields, out Status status) == 0 ? status : null;
+        Status status = default;
+        return Stat(WorkingFolder, path, followsLink ? 0 : NoFollow, BasicFields, &status) == 0 ? status : null;
     }
+
+    /// <summary>Returns null if the file cannot be read.</summary>
+    public static SparseBytes? Read(string path)
+    {
+        const int BlockBytes = 4 * SparseBytes.PageBytes;
+        int file = Open(path, OpenFlags.CloseOnExecute);
+        if (file < 0)
+        {
+            return null;
+        }
+
+        var content = new SparseBytes();
+        byte* block = stackalloc byte[BlockBytes];
+        nint count;
+        while ((count = Read(file, block, BlockBytes)) > 0)
+        {
+            content.Write(content.Length, new ReadOnlySpan<byte>(block, (int)count));
+        }
+
+        _ = Close(file);
+        return count == 0 ? content : null;
+    }
+
+    /// <summary>The target of a symbolic link; null for anything else.</summary>
+    public static string? LinkAt(string path)
+    {
+        const int PathBytesMax = 4096;
+        byte* target = stackalloc byte[PathBytesMax];
+        return ReadLink(path, target, PathBytesMax) is var count and >= 0 ? Marshal.PtrToStringUTF8((nint)target, (int)count) : null;
+    }
+
+    /// <summary>The names in a folder, in any order; none if it cannot be read.</summary>
+    public static List<string> Names(string path)
+    {
+        const int NameOffset = 19;
+        List<string> names = [];
+        nint folder = OpenFolder(path);
+        if (folder == 0)
+        {
+            return names;
+        }
+
+        for (nint entry; (entry = ReadFolder(folder)) != 0;)
+        {
+            names.Add(Marshal.PtrToStringUTF8(entry + NameOffset)!);
+        }
+
+        _ = CloseFolder(folder);
+        return names.FindAll(static name => name is not ("." or ".."));
+    }
+
+    [LibraryImport("libc", EntryPoint = "read")]
+    private static partial nint Read(int file, byte* buffer, nint count);
+
+    [LibraryImport("libc", EntryPoint = "close")]
+    private static partial int Close(int file);
+
+    [LibraryImport("libc", EntryPoint = "readlink", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial nint ReadLink(string path, byte* buffer, nint count);
+
+    [LibraryImport("libc", EntryPoint = "opendir", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial nint OpenFolder(string path);
+
+    [LibraryImport("libc", EntryPoint = "readdir")]
+    private static partial nint ReadFolder(nint folder);
+
+    [LibraryImport("libc", EntryPoint = "closedir")]
+    private static partial int CloseFolder(nint folder);
 
     [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Access(string path, int mode);
@@ -27,7 +95,7 @@ internal static partial class RealFiles
     private static partial int Open(string path, int flags);
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Stat(int folder, string path, int flags, int fields, out Status status);
+    private static partial int Stat(int folder, string path, int flags, int fields, Status* status);
 
     /// <summary>Parts of a <c>statx</c> structure.</summary>
     [StructLayout(LayoutKind.Explicit, Size = 256)]

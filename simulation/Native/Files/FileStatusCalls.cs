@@ -97,7 +97,7 @@ internal static class FileStatusCalls
             : Find(call, target, out NodeStatus status) is var error and not 0 ? error
             : (mode & Executes) != 0 && status.Type != NodeStatus.Folder && (status.Mode & Executable) == 0 ? ErrorNumber.AccessDenied
             : (mode & Writes) != 0 && (call.Program.Files.IsReadOnly(target.Place)
-                || (status.Type == NodeStatus.Regular && files.NodeOf(target) is null && !MemoryFiles.Covers(target.Place)))
+                || (status.Mode == (NodeStatus.Regular | SystemFiles.ReadOnly) && files.NodeOf(target) is null))
                 ? ErrorNumber.ReadOnlyFileSystem
             : 0);
     }

@@ -73,7 +73,7 @@ internal static class NameCalls
         if (error != 0 || memory.Named(source.Place) is not { } node)
         {
             return error != 0 ? FileOperation.Ends(error)
-                : MachineFiles.IsFolder(call.Program.Machine, source.Place) ? MoveFolder(call, source.Place, target.Place)
+                : files.IsFolder(source.Place) ? MoveFolder(call, source.Place, target.Place)
                 : files.Rename(source.Place, target.Place);
         }
 

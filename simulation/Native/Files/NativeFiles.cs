@@ -22,7 +22,7 @@ internal sealed class NativeFiles
     private NativeFiles(NativeProgram program)
     {
         _program = program;
-        Lower = new NativeLowerFiles(program, Memory);
+        Lower = new NativeLowerFiles(program, Memory) { Private = new("tmp", "var/tmp", ProgramUser.Home[1..]) };
         Views = new FileViews(program);
         Locks = new RecordLocks(program);
         (program.Files.Lower, program.Files.UsesCaches) = (Lower, true);
@@ -72,7 +72,7 @@ internal sealed class NativeFiles
         { } file => new Target(0, File: file),
         null when DescriptorCalls.IsReal((int)descriptor)
             && new FileInfo($"/proc/{call.Thread.Tracee.Id}/fd/{(int)descriptor}").LinkTarget is { } path =>
-            new Target(0, MachineFiles.PathOf(path)),
+            new Target(0, call.Program.Files.Lower.Mounts.PlaceOf(path)),
         null => new Target(ErrorNumber.BadDescriptor),
     };
 

@@ -23,7 +23,7 @@ internal static class OpenCalls
     {
         NativeFiles files = NativeFiles.Of(program);
         bool isSimulated = MachineFiles.Exists(program.Machine, place);
-        if (!isSimulated && files.Lower.Find(place) is { } lower)
+        if (!isSimulated && files.Lower.Find(place) is { } lower && !(lower.Real is not null && OpenFlags.Writes(flags)))
         {
             return OpenLower(program, place, lower, flags);
         }
@@ -102,13 +102,13 @@ internal static class OpenCalls
 
     private static (OpenFile? File, int Error) OpenLower(NativeProgram program, string place, LowerNode node, int flags)
     {
-        bool isReadOnly = node.Real is not null || node.Status.Mode == (NodeStatus.Regular | SystemFiles.ReadOnly);
+        bool isReadOnly = node.Status.Mode == (NodeStatus.Regular | SystemFiles.ReadOnly);
         int error = OpenFlags.CreatesNew(flags) ? ErrorNumber.FileExists
             : node.IsFolder ? (OpenFlags.Writes(flags) || (flags & OpenFlags.Create) != 0 ? ErrorNumber.IsDirectory : 0)
             : (flags & OpenFlags.Folder) != 0 ? ErrorNumber.NotDirectory
             : node.Open is null ? ErrorNumber.TooManyLinks
             : OpenFlags.Writes(flags) && isReadOnly ? ErrorNumber.ReadOnlyFileSystem
-            : node.Real is not null && !RealFiles.IsReadable(MachineFiles.Decode($"/{place}")) ? ErrorNumber.AccessDenied
+            : node.Real is not null && !RealFiles.IsReadable(program.Files.Lower.RealPathOf(place)!) ? ErrorNumber.AccessDenied
             : 0;
         if (error != 0)
         {

@@ -5,11 +5,11 @@ using SimGraph.Hosting.Linux.Files;
 namespace SimGraph.Hosting.Native.Files;
 
 /// <summary>A real file that the simulator reads for the program. It holds no real descriptor, so a crash leaves nothing to free.</summary>
-internal sealed class RealFile(string place, NodeStatus status) : PlainFile(place)
+internal sealed class RealFile(string place, string path, NodeStatus status) : PlainFile(place)
 {
     public override NodeStatus Status => status;
 
-    public string RealPath => MachineFiles.Decode($"/{Place}");
+    public string RealPath => path;
 
     public override int Read(long offset, Span<byte> buffer)
     {

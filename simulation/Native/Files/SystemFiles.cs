@@ -21,8 +21,7 @@ internal static class SystemFiles
 
     private static readonly string[] HiddenPrefixes = ["dev/", "proc/", "run/", "sys/", "var/run/", "var/lock/"];
 
-    private static readonly FrozenSet<string> Hidden = FrozenSet.Create(
-        "etc/localtime", "etc/timezone", "etc/gai.conf", "etc/host.conf", "etc/machine-id", "etc/ld.so.preload", "etc/shadow");
+    private static readonly FrozenSet<string> Hidden = FrozenSet.Create("etc/gai.conf", "etc/host.conf", "etc/ld.so.preload", "etc/shadow");
 
     private static readonly Dictionary<string, Func<NativeProcess, string>> Texts = new()
     {

@@ -26,7 +26,7 @@ internal static class ExecCalls
     public static string? Start(NativeThread thread, NativeCommand command)
     {
         SharedPages pages = thread.Process.Program.Tracer.Pages;
-        Files.NativeFiles.Of(thread.Process.Program).Lower.Temporary.Reveal(command);
+        Files.NativeFiles.Of(thread.Process.Program).Lower.Expose(command);
         try
         {
             long result = Load(thread, command.Program, Stage([command.Program, .. command.Arguments]), Stage(command.Variables));

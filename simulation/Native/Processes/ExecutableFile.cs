@@ -50,7 +50,8 @@ internal sealed record ExecutableFile(string Path, byte[] Head, SparseBytes? Sim
         const int ClosesOnExec = 0x80000;
         if (Simulated is null)
         {
-            return thread.Substitute("execve", thread.Stage(Path), arguments, variables);
+            string real = thread.Process.Program.Files.Lower.RealPathOf(MachineFiles.PathOf(Path))!;
+            return thread.Substitute("execve", thread.Stage(real), arguments, variables);
         }
 
         var copy = new SharedMemory();

@@ -78,7 +78,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     public void A_program_loads_its_own_packages()
     {
         string output = Run(Seed, $"m={Programs} package").Output;
-        Assert.EndsWith($"| {Path.GetDirectoryName(Programs)}{Environment.NewLine}", output, StringComparison.Ordinal);
+        Assert.EndsWith($"| {BuiltPrograms.FolderInRun}{Environment.NewLine}", output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -48,7 +48,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void Each_process_has_its_own_arguments_addresses_and_exit()
     {
-        string same = $"True {Path.GetDirectoryName(Programs)}/ lo=127.0.0.1";
+        string same = $"True {BuiltPrograms.FolderInRun}/ lo=127.0.0.1";
         Assert.Equal(
             [$"one 3 {same} eth0=10.0.0.1 no input", "one exits", $"other 5 {same} eth0=10.0.0.2 no input", "other exits"],
             Run(new HostedPlan { Machines = [$"a={Programs} describe one", $"b={Programs} describe other"] }, Profiles.Swarm));

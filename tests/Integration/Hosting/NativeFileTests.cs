@@ -27,14 +27,15 @@ public sealed class NativeFileTests(PatchingFixture fixture)
         string real = Path.Join(folder.Path, "real"), volume = Path.Join(folder.Path, "volume");
         HostedService service = Shell($"""
             cd {real}; ls -f | xargs; stat -c '%n %s %a %U %Y' a; ls -li . >/dev/null
-            echo changed 2>/dev/null >a || rm -f a 2>/dev/null || chmod 777 a 2>/dev/null || echo refused
+            echo changed >>a; chmod 700 b; mv b c; echo * $(cat a c); rm a; mv ../real ../moved; echo ../*/*
             cd /usr/share; ls | xargs; cat a; echo more >>a; cat a | xargs
             cd /tmp; test -e {Path.GetFileName(neighbor.Path)} || echo hidden
             printf '#!/bin/sh\necho script\n' >s; chmod +x s; ln s t; rm s; ./t
             """) with { Volumes = [new("/usr/share", volume)] };
 
         (RunResult first, List<string> lines) = Install("a", "b");
-        Assert.Equal([". .. a b", "a 5 644 postgres 946684800", "refused", "a b", "real", "real more", "hidden", "script"], lines);
+        Assert.Equal([". .. a b", "a 5 644 postgres 946684800", "a c real changed real", "../moved/c ../volume/a ../volume/b"], lines[..4]);
+        Assert.Equal(["a b", "real", "real more", "hidden", "script"], lines[4..]);
         Assert.Equal(["real\n", "real\n"], [File.ReadAllText(Path.Join(real, "a")), File.ReadAllText(Path.Join(volume, "a"))]);
         Assert.Equal(first.Hash, Install("b", "a").Result.Hash);
 

@@ -80,6 +80,6 @@ internal static class Isolation
         IEnumerable<string> files = ((string[])["appsettings.json", "wwwroot/index.html", "start.txt"])
             .Select(static path => File.Exists(path) ? File.ReadAllText(path) : "-");
         return $"{Environment.GetEnvironmentVariables()["GIVEN"]} {AppContext.GetData("Given")} {TimeZoneInfo.Local.Id} "
-            + $"{string.Join(' ', files)} {Path.GetFileName(Path.GetDirectoryName(typeof(Isolation).Assembly.Location))}";
+            + $"{string.Join(' ', files)} {Path.GetDirectoryName(typeof(Isolation).Assembly.Location)}";
     }
 }

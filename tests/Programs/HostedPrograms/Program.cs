@@ -37,6 +37,8 @@ return args[0] switch
     "write-through" => FileOperations.CountStarts(args[1]),
     "describe" => ProcessLife.Describe(args[1]),
     "unhandled-event" => Isolation.Throw(),
+    "surroundings" => Surroundings.Describe(args[1]),
+    "change-files" => Surroundings.ChangeFiles(),
     "isolation" => Isolation.Run(args[1]),
     "network" => ProcessLife.DescribeNetwork(),
     "end" => ProcessLife.End(args[1]),

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Files;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Disk;
 using SimGraph.Tests.Simulation;

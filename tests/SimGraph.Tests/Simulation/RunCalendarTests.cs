@@ -62,6 +62,21 @@ public sealed class RunCalendarTests : IDisposable
         Assert.Contains(drawn, static one => one.Boundary == DateBoundary.EndOfMonth);
     }
 
+    [Theory]
+    [InlineData(null, DateBoundary.SummerTimeEnds, "2026-10-25 01:00:00Z")]
+    [InlineData("America/New_York", DateBoundary.SummerTimeBegins, "2026-03-08 07:00:00Z")]
+    [InlineData("Asia/Tokyo", DateBoundary.EndOfMonth, "2026-01-31 15:00:00Z")]
+    [InlineData("UTC", DateBoundary.SummerTimeBegins, "2026-01-02 00:00:00Z")]
+    public void A_boundary_is_that_of_the_chosen_zone(string? zone, DateBoundary boundary, string expected) =>
+        Assert.Equal(expected, $"{new RunCalendar { Boundary = boundary }.In(zone, culture: null).Start():u}");
+
+    [Theory]
+    [InlineData("Europe/Atlantis", null)]
+    [InlineData("", null)]
+    [InlineData(null, "de_DE.UTF-8")]
+    public void An_unknown_zone_and_a_malformed_culture_are_refused(string? zone, string? culture) =>
+        Assert.Throws<FormatException>(() => new RunCalendar().In(zone, culture));
+
     private static RunCalendar[] Draw(RunCalendar calendar, string profile, CertificateValidity certificates) =>
     [
         .. Enumerable.Range(1, 200).Select(

@@ -2,6 +2,7 @@ using System.Globalization;
 using SimGraph.Hosting.Driver.Compose.Documents;
 using SimGraph.Hosting.Driver.Compose.Syntax;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Linearizability;
@@ -155,11 +156,26 @@ internal sealed class SystemReader
             .Where(static variable => variable.Text is not null)
             .ToDictionary(static variable => variable.Key, static variable => variable.Text!),
         Start = _settings["start"] is { } start ? StartOf(start) : null,
+        TimeZone = Checked("time-zone", static text => new RunCalendar().In(text, culture: null).TimeZone),
+        Culture = Checked("culture", static text => new RunCalendar().In(timeZone: null, text).Culture),
         FindsRaces = _settings["races"]?.AsBoolean() ?? false,
         IgnoredChecks = [.. _settings["ignore"]?.AsList().Select(static check => check.AsOneOf(HostedChecks.All)).Distinct() ?? []],
         AllowedLeaks = Texts("allow-leak"),
         AllowedCalls = Texts("allow"),
     };
+
+    private string? Checked(string key, Func<string?, string?> check)
+    {
+        string? text = _settings[key]?.AsText();
+        try
+        {
+            return check(text);
+        }
+        catch (FormatException invalid)
+        {
+            throw _settings[key]!.Error(invalid.Message);
+        }
+    }
 
     private TimeSpan? Time(string key) => _settings[key] is not { } node ? null
         : node.AsDuration() is { Ticks: > 0 } time ? time : throw node.Expected("longer than 0");

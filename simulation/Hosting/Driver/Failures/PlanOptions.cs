@@ -27,6 +27,8 @@ internal static class PlanOptions
             {
                 ChosenStart = plan.Calendar.ChosenStart == own.ChosenStart ? null : plan.Calendar.ChosenStart,
                 Duration = plan.Calendar.Duration == own.Duration ? null : plan.Calendar.Duration,
+                TimeZone = plan.Calendar.TimeZone == system.TimeZone ? null : plan.Calendar.TimeZone,
+                Culture = plan.Calendar.Culture == system.Culture ? null : plan.Calendar.Culture,
             },
             AllowedCalls = [.. plan.AllowedCalls.Except(system.AllowedCalls)],
             AllowedLeaks = [.. plan.AllowedLeaks.Except(system.AllowedLeaks)],

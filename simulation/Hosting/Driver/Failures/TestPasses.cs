@@ -14,7 +14,8 @@ internal sealed class TestPasses : IShrinkPasses
     private const ulong SeedsPerChoice = 6;
     private const ulong SeedsForSwitches = 24;
 
-    private static readonly TestChoice[] OfMachine = [TestChoice.Date, TestChoice.Memory, TestChoice.Pool, TestChoice.Timers];
+    private static readonly TestChoice[] OfMachine =
+        [TestChoice.TimeZone, TestChoice.Culture, TestChoice.Date, TestChoice.Memory, TestChoice.Pool, TestChoice.Timers];
 
     // A quiet run has to make these choices too, so it can fail because of them.
     private static readonly TestChoice[] Arbitrary = [TestChoice.Randomness, TestChoice.HashOrder, TestChoice.Order];
@@ -90,7 +91,8 @@ internal sealed class TestPasses : IShrinkPasses
         }
 
         // Other choices can move the points of the interruptions, so the failure may need them for that reason alone.
-        return Kept.Count > 0 ? needed.FindAll(static choice => choice is TestChoice.Date or TestChoice.Memory)
+        return Kept.Count > 0
+            ? needed.FindAll(static choice => choice is TestChoice.Date or TestChoice.Memory or TestChoice.TimeZone or TestChoice.Culture)
             : needed.Count > 0 || Smallest.Faults.Count > 0 || Failure.Verdict == TestVerdict.Leak ? needed
             : [.. Arbitrary.Where(CanAvoidFailure).Take(1)];
     }

@@ -90,7 +90,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
         info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
 
-        // Real configuration files cannot change in a run, and watching them would list every folder below the content root.
+        // Configuration files rarely change in a run, and watching them would list every folder below the content root.
         info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";
         foreach (string proxy in (string[])["http_proxy", "https_proxy", "all_proxy", "no_proxy"])
         {
@@ -98,8 +98,11 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             info.Environment.Remove(proxy.ToUpperInvariant());
         }
 
-        foreach (string[] variable in request.Plan.Variables.Where(static text => !RunTimeZone.IsSetBy(text))
-            .Select(static text => text.Split('=', 2)))
+        // Each hosted process has its own zone and culture. These are for the simulator and for native libraries.
+        (info.Environment["TZ"], info.Environment["LANG"]) = ("UTC", "C.UTF-8");
+        info.Environment.Remove("LC_ALL");
+        info.Environment.Remove("LC_MESSAGES");
+        foreach (string[] variable in request.Plan.Variables.Select(static text => text.Split('=', 2)))
         {
             info.Environment[variable[0]] = variable[1];
         }

@@ -137,8 +137,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         ServiceCalls? calls = null;
         var answers = new List<uint>();
         RunLauncher launcher = GetLauncher(request.Abort);
-        HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort)
-            with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
+        HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
         var wanted = new HostedRequest(request.Seed, built)
         {
             TestRunner = plan.Test is null ? null : TestRunner,

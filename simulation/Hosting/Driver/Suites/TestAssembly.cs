@@ -42,7 +42,15 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     public IPlannedScenario Scenario => _scenario;
 
-    public HostedPlan Plan { get; }
+    public HostedPlan Plan { get; private set; }
+
+    /// <summary>Gives all runs the time zone and the culture of these options, as far as they have them.</summary>
+    public TestAssembly In(RunCalendar options)
+    {
+        RunCalendar own = Plan.Calendar;
+        Plan = Plan with { Calendar = own.In(options.TimeZone ?? own.TimeZone, options.Culture ?? own.Culture) };
+        return this;
+    }
 
     public TestRunResult Run(TestRun run, CancellationToken cancellation) =>
         ResultOf(_scenario.Run(new ScenarioRequest { Seed = run.Seed, Abort = cancellation }, PlanOf(run)), cancellation);

@@ -27,8 +27,10 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
     /// <summary>Whether each open descriptor records the stack that opened it. This is slow.</summary>
     public bool KeepsOrigins { get; init; }
 
-    /// <summary>Null means the simulator's working folder.</summary>
-    public string? WorkingFolder { get; set; }
+    public string WorkingFolder { get; set; } = "/";
+
+    /// <summary>The real files that the process has open, by their real descriptors.</summary>
+    public Dictionary<nint, (string Place, RealFiles.Status Status)> Real { get; } = [];
 
     public EventPort Events { get; } = new();
 

@@ -14,6 +14,8 @@ internal static unsafe partial class LibcProcess
     [
         new("getpid", "", static (_, ref real) => ProcessHandlers.GetPid(ref real)),
         new("getppid", "", static (_, ref _) => 1),
+        new("getuid geteuid getgid getegid", "", static (_, ref _) => ProgramUser.Id),
+        new("getpwuid_r", "ipplp", FindUser),
         new("umask", "i", static (_, ref _) => 0x12),
         new("gettid pthread_self", "", static (_, ref _) => ThreadId()),
         new("syscall", "iLLLLL", CallByNumber),
@@ -41,6 +43,13 @@ internal static unsafe partial class LibcProcess
         new("mlock munlock mlockall munlockall posix_madvise setpriority setrlimit setrlimit64", "", static (_, ref _) => 0),
         new("sched_setaffinity pthread_setaffinity_np pthread_setname_np", "", static (_, ref _) => 0),
     ];
+
+    private static long FindUser(NativeArguments a, ref bool real)
+    {
+        int error = UserHandlers.GetPwUidR((uint)a[0], (UserHandlers.Account*)a[1], a.Bytes(2), a.Count(3), ref real);
+        *(long*)a[4] = error == 0 ? a[1] : 0;
+        return error;
+    }
 
     private static long ThreadId()
     {

@@ -156,7 +156,7 @@ internal static unsafe partial class NativeCalls
     }
 
     private static string? PathOfDescriptor(int descriptor) => Caller.Process!.Descriptors.File(descriptor) is { } file ? $"/{file.Path}"
-        : Caller.Unsimulated(() => new FileInfo($"/proc/self/fd/{descriptor}").LinkTarget);
+        : Caller.Process.Descriptors.Real.TryGetValue(descriptor, out var real) ? $"/{real.Place}" : null;
 
     private static long CallRealLibrary(NativeFunction function, NativeArguments a)
     {

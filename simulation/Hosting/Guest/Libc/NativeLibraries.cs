@@ -12,7 +12,7 @@ internal static class NativeLibraries
             + "strcasecmp strcat strchr strcmp strcpy strdup strlen strncasecmp strncmp strncpy strndup strnlen strrchr strstr wcslen "
             + "atoi atol strtod strtol strtoll strtoul strtoull tolower toupper snprintf abs labs llabs "
             + "htonl htons ntohl ntohs inet_ntop inet_pton __errno_location strerror strerror_r __xpg_strerror_r strsignal dlerror "
-            + "getuid geteuid getgid getegid getgroups getpwnam_r getpwuid_r getgrgid_r getgrnam_r getrlimit getrlimit64 getpriority "
+            + "getgroups getpwnam_r getgrgid_r getgrnam_r getrlimit getrlimit64 getpriority "
             + "getpagesize gnu_get_libc_version gnu_get_libc_release confstr").Split(' '),
         StringComparer.Ordinal);
 

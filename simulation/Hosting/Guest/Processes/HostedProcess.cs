@@ -53,11 +53,12 @@ internal sealed class HostedProcess : MachineProgram
         Processor = processor;
         Assemblies = assemblies;
         Statics = new ProcessStatics(command, assemblies);
-        Descriptors = new ProcessDescriptors(machine, output) { KeepsOrigins = checksLeaks, WorkingFolder = command.WorkingFolder };
+        string folder = ProgramEnvironment.WorkingFolderOf(command);
+        Descriptors = new ProcessDescriptors(machine, output) { KeepsOrigins = checksLeaks, WorkingFolder = folder };
         _checksLeaks = checksLeaks;
         PoolTask = Incarnation.CreateTask("pool", CancellationToken.None);
         Disk = new DiskCalls(this, threads);
-        Files.Lower = new ReplacedFiles(machine);
+        ProgramEnvironment.ExposeFiles(this, command);
         Core = new ProcessCore(machine);
         Mappings = new FileMappings(machine);
         Randomness = platform.Random.Get("hosted");

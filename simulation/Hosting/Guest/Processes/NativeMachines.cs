@@ -10,9 +10,6 @@ namespace SimGraph.Hosting.Guest.Processes;
 /// <summary>The native programs of one run.</summary>
 internal sealed class NativeMachines(HostedPlan plan)
 {
-    // As in a container, a program inherits nothing from the simulator's environment.
-    private static readonly string[] Defaults = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/", "TZ=UTC"];
-
     private readonly List<NativeProgram> _programs = [];
     private bool? _hasManagedPrograms;
 
@@ -26,10 +23,15 @@ internal sealed class NativeMachines(HostedPlan plan)
 
     public NativeProgram Add(Machine machine, IPlatform platform, SharedKernel kernel, HostedCommand command, IProgramOutput output)
     {
-        string[] all = [.. Defaults, $"HOSTNAME={machine.Name}", .. plan.Variables, .. command.Variables];
+        // As in a container, a program inherits nothing from the simulator's environment.
+        string[] all = [.. command.Defaults, .. command.Variables];
         string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
-        string folder = command.WorkingFolder ?? Environment.CurrentDirectory;
-        var native = new NativeCommand(command.Program, command.Arguments, environment, folder) { StopSignal = command.StopSignal };
+        string folder = ProgramEnvironment.WorkingFolderOf(command);
+        var native = new NativeCommand(command.Mounts.Show(command.Program), command.Arguments, environment, folder)
+        {
+            StopSignal = command.StopSignal,
+            Mounts = command.Mounts,
+        };
         _programs.RemoveAll(static program => !program.IsAlive);
         _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Read)
             .All(static other => ProgramKind.IsNative(other.Program));

@@ -3,6 +3,7 @@
 
 using System.Diagnostics;
 using System.Reflection;
+using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Rewriting;
@@ -88,8 +89,13 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         return Caller.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
     }
 
-    // The framework keeps its own native libraries, also in a self-contained program.
+    // The runtime would look for a full path among the real files. The patched TryLoad translates it.
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
+        unmanagedDllName.StartsWith('/') && NativeLibrary.TryLoad(unmanagedDllName, out nint library) ? library
+            : LoadLibrary(unmanagedDllName);
+
+    // The framework keeps its own native libraries, also in a self-contained program.
+    private nint LoadLibrary(string unmanagedDllName) =>
         unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal) ? 0 : Caller.Unsimulated(() =>
         {
             string? path = _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);

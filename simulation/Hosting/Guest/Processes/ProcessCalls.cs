@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.Loader;
@@ -38,20 +39,27 @@ internal static class ProcessCalls
             ProcessCall.Defined => Define(process, (AssemblyBuilder)first!),
             ProcessCall.Resolved => first ?? (ProcessAssemblies.Of((AssemblyLoadContext)second!) ?? process?.Assemblies)
                 ?.FallBack((AssemblyLoadContext)second!, (AssemblyName)third!),
-            ProcessCall.Location => ProcessAssemblies.Locate((Assembly)second!) ?? first,
-            ProcessCall.CodeBase => ProcessAssemblies.Locate((Assembly)second!) switch
+            ProcessCall.Location => Locate(process, (Assembly)second!) ?? first,
+            ProcessCall.CodeBase => Locate(process, (Assembly)second!) switch
             {
                 null => first,
                 "" => null,
                 var path => $"file://{path}",
             },
-            ProcessCall.ModulePath => ProcessAssemblies.Locate(((Module)second!).Assembly) switch
+            ProcessCall.ModulePath => Locate(process, ((Module)second!).Assembly) switch
             {
                 null => first,
                 "" => "<Unknown>",
                 var path => path,
             },
-            ProcessCall.LibraryPath => (first is string path ? process?.Assemblies.Sqlite.PathOfCopy(path) : null) ?? first,
+            ProcessCall.LibraryPath => (first is string path ? process?.Assemblies.Sqlite.PathOfCopy(RealPathOf(path)) : null)
+                ?? RealPathOf((string?)first),
+            ProcessCall.RealPath => RealPathOf((string?)first),
+            ProcessCall.FullPath => process is not null && first is string path && path.Contains("..", StringComparison.Ordinal)
+                ? process.Command.Mounts.Leave(Path.Combine(process.Descriptors.WorkingFolder, path)) ?? path : first,
+
+            // Services send and store stack traces, and each clone builds in another folder. Tests find their snapshots by these paths.
+            ProcessCall.SourceFile => process is { Tests: null } && first is string path ? path.Split('/', '\\')[^1] : first,
             ProcessCall.StopActivity => ProgramSpans.OnStop(process, second!),
             ProcessCall.SkipActivity => ProgramSpans.OnSkip(process, first!, (string?)second),
             _ => Unanswered,
@@ -60,6 +68,25 @@ internal static class ProcessCalls
 
     /// <summary>The entry point for the paths of system calls.</summary>
     public static nint MapPath(nint path) => Caller.Process?.Statics.Content?.Map(path) ?? path;
+
+    /// <summary>Translates a full path of the calling process for native code, which sees only real files.</summary>
+    [return: NotNullIfNotNull(nameof(path))]
+    public static string? RealPathOf(string? path) =>
+        path is ['/', ..] && Caller.Process is { } process ? process.Files.Lower.RealPathOf(PlaceOf(process, path)) ?? path : path;
+
+    private static string PlaceOf(HostedProcess process, string path)
+    {
+        path = Path.GetFullPath(path);
+        path = process.Statics.Content?.Map(path) ?? path;
+        return MachineFiles.Resolve(process.Machine, process.Files.Lower, path, followsLast: true, out string place) == 0
+            ? place : MachineFiles.PathOf(path);
+    }
+
+    private static string? Locate(HostedProcess? process, Assembly assembly)
+    {
+        string? path = ProcessAssemblies.Locate(assembly);
+        return process is null || path is null or "" || ProcessAssemblies.IsFramework(assembly) ? path : process.Command.Mounts.Show(path);
+    }
 
     private static object? SetVariable(HostedProcess process, string name, string? value)
     {
@@ -88,11 +115,14 @@ internal static class ProcessCalls
             return Unanswered;
         }
 
-        string file = process?.Statics.Content?.Map(path) ?? path;
-        return !File.Exists(file) ? Unanswered
-            : process is not null && MachineFiles.Find(process.Machine, MachineFiles.PathOf(file)) is not null
-                ? Show(process, owner.LoadPlugIn(context, File.ReadAllBytes(file), [], path))
-            : Show(process, owner.LoadPlugIn(context, file, path));
+        if (!File.Exists(path))
+        {
+            return Unanswered;
+        }
+
+        return process is not null && MachineFiles.Find(process.Machine, PlaceOf(process, path)) is not null
+            ? Show(process, owner.LoadPlugIn(context, File.ReadAllBytes(path), [], path))
+            : Show(process, owner.LoadPlugIn(context, RealPathOf(path), location: RealPathOf(path)));
     }
 
     // The runtime takes the load context from the assembly that asks. The core library, as in AppDomain.Load, has the simulator's, and

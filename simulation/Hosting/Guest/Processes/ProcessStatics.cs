@@ -25,20 +25,22 @@ internal sealed class ProcessStatics
     public ProcessStatics(HostedCommand command, ProcessAssemblies assemblies)
     {
         Loaded = new VisibleAssemblies(assemblies);
-        Content = command.ImageFolder is { } image ? new ProgramContent(command, Path.GetDirectoryName(command.Program)!, image)
-            : command.WorkingFolder is null ? new ProgramContent(command, Environment.CurrentDirectory) : null;
+        Content = command.WorkingFolder is null
+            ? new ProgramContent(command, Environment.CurrentDirectory, ProgramEnvironment.WorkingFolderOf(command)) : null;
         SetVariables(command);
         SetCulture(command);
         SetLoadContext(assemblies);
 
+        string real = $"{Path.GetDirectoryName(command.Program)}/", shown = $"{command.Mounts.Show(real).TrimEnd('/')}/";
         var data = new Dictionary<string, object?>((Dictionary<string, object?>)_fields["s_dataStore"]!);
         foreach ((string name, string value) in assemblies.Properties)
         {
-            data[name] = value;
+            // Some values are lists of paths.
+            data[name] = $":{value}".Replace($":{real}", $":{shown}", StringComparison.Ordinal)[1..];
         }
 
         _fields["s_dataStore"] = data;
-        _fields["s_commandLineArgs"] = command.Arguments.Prepend(command.Program).ToArray();
+        _fields["s_commandLineArgs"] = command.Arguments.Prepend(command.Mounts.Show(command.Program)).ToArray();
         _fields.Number("s_taskSchedulerIdCounter") = TaskScheduler.Default.Id;
         _fields["s_switches"] = _fields["s_domain"] = _fields["s_nativeDllResolveMap"] = null;
         foreach (string field in (string[])["s_cachedData", "s_loadfile", "s_loadFromAssemblyList"])
@@ -52,7 +54,7 @@ internal sealed class ProcessStatics
 
     public VisibleAssemblies Loaded { get; }
 
-    /// <summary>Null if the command names a working folder, and no image folder.</summary>
+    /// <summary>Null if the command names a working folder.</summary>
     public ProgramContent? Content { get; }
 
     /// <summary>Call when the process starts running, and again when it stops.</summary>
@@ -78,43 +80,40 @@ internal sealed class ProcessStatics
     {
         foreach (DictionaryEntry inherited in Environment.GetEnvironmentVariables())
         {
-            Variables[(string)inherited.Key] = (string)inherited.Value!;
+            if (!ProgramEnvironment.IsPersonal((string)inherited.Key))
+            {
+                Variables[(string)inherited.Key] = (string)inherited.Value!;
+            }
         }
 
         // The inherited value is the simulator's own, and reveals the number of machines.
         Variables.Remove(PoolSettings.ProcessorsVariable);
-        foreach (string[] variable in command.Variables.Select(static text => text.Split('=', 2)))
+        foreach (string[] variable in command.Defaults.Concat(command.Variables).Select(static text => text.Split('=', 2)))
         {
             Variables[variable[0]] = variable[1];
-        }
-
-        if (command.WorkingFolder is { } folder)
-        {
-            Variables["PWD"] = folder;
         }
     }
 
     // ICU reads the default locale from the variables of the operating system process.
     private void SetCulture(HostedCommand command)
     {
-        if (!command.Variables.Any(static variable => LocaleVariables.Contains(variable.Split('=')[0])))
-        {
-            return;
-        }
+        string? locale = LocaleVariables.Select(Variables.GetValueOrDefault).FirstOrDefault(static value => value is not null);
+        _fields["s_userDefaultCulture"] = CultureOf(locale ?? command.Culture);
+        _fields["s_userDefaultUICulture"] = CultureOf(locale);
+    }
 
-        string locale = LocaleVariables.Select(Variables.GetValueOrDefault).First(static value => value is not null)!.Split('.', '@')[0];
-        CultureInfo culture;
+    private static CultureInfo CultureOf(string? locale)
+    {
         try
         {
-            culture = CultureInfo.GetCultureInfo(locale is "C" or "POSIX" ? string.Empty : locale.Replace('_', '-'));
+            return locale?.Split('.', '@')[0] is { } name and not ("C" or "POSIX")
+                ? CultureInfo.GetCultureInfo(name.Replace('_', '-')) : CultureInfo.InvariantCulture;
         }
         catch (CultureNotFoundException)
         {
             // Globalization is invariant, or the locale is malformed.
-            culture = CultureInfo.InvariantCulture;
+            return CultureInfo.InvariantCulture;
         }
-
-        _fields["s_userDefaultCulture"] = _fields["s_userDefaultUICulture"] = culture;
     }
 
     // The assemblies of the process take the place of the default load context. An earlier process may have used them.

@@ -1,6 +1,5 @@
 // A program expects to start in its own folder, where its settings and static files are. But relative paths in its arguments refer to the
 // simulator's working folder. So it starts there, and the entries of its own folder appear in that folder as if they were symbolic links.
-// The program of a container starts in its own folder, and its entries also appear in the image's folder, such as /app.
 
 using System.Runtime.InteropServices;
 using System.Text;
@@ -13,7 +12,7 @@ namespace SimGraph.Hosting.Guest.Processes;
 /// <summary>Makes the files next to a program reachable from the folder in which it starts.</summary>
 internal sealed class ProgramContent(HostedCommand command, params string[] folders)
 {
-    private const string WebRoot = "wwwroot";
+    public const string WebRoot = "wwwroot";
 
     private readonly string[] _prefixes = [.. folders.Select(static folder => $"{folder.TrimEnd('/')}/")];
     private readonly Dictionary<string, string?> _targets = new(StringComparer.Ordinal);
@@ -73,26 +72,26 @@ internal sealed class ProgramContent(HostedCommand command, params string[] fold
         bool prefersOwn = name == WebRoot
             || (name.StartsWith("appsettings.", StringComparison.Ordinal) && name.EndsWith(".json", StringComparison.Ordinal));
         bool isNamed = command.Arguments.Concat(command.Variables).Any(word => word.Split('/', '=', ':', ',', ';').Contains(name));
-        if (command.ImageFolder is null && (isNamed || (!prefersOwn && Path.Exists(_prefixes[0] + name))))
+        if (isNamed || (!prefersOwn && Path.Exists(_prefixes[0] + name)))
         {
             return null;
         }
 
         string own = Path.Join(Path.GetDirectoryName(command.Program), name);
-        return name == WebRoot && FindProjectWebRoot() is { } project ? project : Path.Exists(own) ? own : null;
+        return name == WebRoot && FindProjectWebRoot(command.Program) is { } project ? project : Path.Exists(own) ? own : null;
     }
 
     // A build does not copy wwwroot, but writes a manifest that also lists the folders of referenced projects and packages.
-    private string? FindProjectWebRoot()
+    public static string? FindProjectWebRoot(string program)
     {
-        string manifest = Path.ChangeExtension(command.Program, ".staticwebassets.runtime.json");
+        string manifest = Path.ChangeExtension(program, ".staticwebassets.runtime.json");
         try
         {
             JsonArray roots = File.Exists(manifest) ? JsonNode.Parse(File.ReadAllText(manifest))?["ContentRoots"] as JsonArray ?? [] : [];
             string[] found = [.. roots.Select(static root => $"{root}".TrimEnd('/'))
                 .Where(static root => Path.GetFileName(root) == WebRoot && Directory.Exists(root))];
-            string project = $"{Path.GetFileNameWithoutExtension(command.Program)}.csproj";
-            return Array.Find(found, root => command.Program.StartsWith(root[..^WebRoot.Length], StringComparison.Ordinal))
+            string project = $"{Path.GetFileNameWithoutExtension(program)}.csproj";
+            return Array.Find(found, root => program.StartsWith(root[..^WebRoot.Length], StringComparison.Ordinal))
                 ?? Array.Find(found, root => File.Exists(root[..^WebRoot.Length] + project));
         }
         catch (JsonException)

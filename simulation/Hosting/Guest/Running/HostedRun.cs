@@ -121,9 +121,12 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
         await system.RunAsync();
     }
 
-    private Incarnation Boot(Machine machine, HostedCommand command) =>
-        machine.Boot((platform, stop) => ProgramKind.IsNative(command.Program) ? RunNativeAsync(machine, command, platform, stop)
+    private Incarnation Boot(Machine machine, HostedCommand command)
+    {
+        command = ProgramEnvironment.Complete(command, _system!.Machines.ServiceOf(machine), request.Plan);
+        return machine.Boot((platform, stop) => ProgramKind.IsNative(command.Program) ? RunNativeAsync(machine, command, platform, stop)
             : StartAsync(machine, command, platform, stop));
+    }
 
     private async Task RunNativeAsync(Machine machine, HostedCommand command, IPlatform platform, CancellationToken stop)
     {

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Guest.Files;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
@@ -24,9 +23,10 @@ internal static class DatabaseCopies
     /// Copies a real database with its log or journal, unless the machine has its own. That takes no time and suffers no faults, as if the
     /// files had always been on its disk. Returns false if a file is too large.
     /// </summary>
-    public static bool TryCopy(Machine machine, string path)
+    public static bool TryCopy(HostedProcess process, string path)
     {
-        if (MachineFiles.Resolve(machine, path, followsLast: true, out string database) != 0)
+        Machine machine = process.Machine;
+        if (MachineFiles.Resolve(machine, process.Files.Lower, Map(process, path), followsLast: true, out string database) != 0)
         {
             return true;
         }
@@ -34,14 +34,15 @@ internal static class DatabaseCopies
         bool isNew = !MachineFiles.Exists(machine, database);
         foreach (string suffix in Suffixes.Prepend(string.Empty))
         {
-            string place = database + suffix, real = MachineFiles.Decode($"/{place}");
-            if (RealFiles.StatusOf(real, followsLink: true) is not { Type: NodeStatus.Regular } status)
+            string place = database + suffix;
+            if (process.Files.Lower.RealPathOf(place) is not { } real
+                || RealFiles.StatusOf(real, followsLink: true) is not { Type: NodeStatus.Regular } status)
             {
                 continue;
             }
 
             // SQLite rebuilds the index of a log.
-            if (ReplacedFiles.Of(machine.Disk.Image).Add(place) && isNew && suffix != Index && !MachineFiles.Exists(machine, place))
+            if (LowerFiles.ReplacedOn(machine.Disk.Image).Add(place) && isNew && suffix != Index && !MachineFiles.Exists(machine, place))
             {
                 if (status.Length > VolumeContent.BytesMax)
                 {

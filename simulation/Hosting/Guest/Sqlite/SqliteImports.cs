@@ -107,7 +107,7 @@ internal static unsafe class SqliteImports
             return RandomDevice;
         }
 
-        if (!DatabaseCopies.TryCopy(Caller.Process!.Machine, DatabaseCopies.Map(Caller.Process, a.Text(0))))
+        if (!DatabaseCopies.TryCopy(Caller.Process!, a.Text(0)))
         {
             UnsupportedCalls.EndRun("open", $" for a real database of more than {VolumeContent.BytesMax >> 20} MiB, such as {a.Text(0)}");
         }

@@ -9,4 +9,4 @@ using SimGraph.Hosting.Patching;
     typeof(FileTransferHandlers), typeof(FolderHandlers), typeof(HostNameHandlers), typeof(InterfaceHandlers), typeof(MappingHandlers),
     typeof(ProcessHandlers), typeof(RandomHandlers), typeof(ReadinessHandlers), typeof(SocketHandlers), typeof(SocketOptionHandlers),
     typeof(SocketTransferHandlers), typeof(TemporaryFileHandlers), typeof(TlsHandlers), typeof(UnixSocketHandlers),
-    typeof(WatcherHandlers))]
+    typeof(UserHandlers), typeof(WatcherHandlers))]

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Guest.Files;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting.Guest.SystemCalls;
@@ -8,23 +8,30 @@ namespace SimGraph.Hosting.Guest.SystemCalls;
 /// <summary>Resolves the paths of the calling process, on its simulated disk or among the real files.</summary>
 internal static unsafe class CallerPaths
 {
-    public static bool IsDeletedCopy(string place) => ReplacedFiles.Hides(Caller.Process!.Machine, place) && !Exists(place);
-
     public static bool Exists(string place) => Caller.Process!.Files.Exists(place);
 
-    /// <summary>Returns the path on the simulated disk, or null if the real file system handles the call.</summary>
+    /// <summary>Returns the place of an existing path. Returns null after setting the errno, or if the real system can answer.</summary>
     public static string? Simulated(byte* path, ref bool real)
     {
-        if (Caller.Process is { } process
-            && MachineFiles.Resolve(process.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast: true, out string place) == 0
-            && MachineFiles.Exists(process.Machine, place))
+        if (!TryResolve(path, followsLast: true, ref real, out string place))
         {
-            return place;
+            return null;
         }
 
-        real = true;
-        return null;
+        if (!Exists(place))
+        {
+            Errno.Fail(ErrorNumber.NoSuchFile);
+            return null;
+        }
+
+        real = FindReal(place, followsLink: true)?.Path == Marshal.PtrToStringUTF8((nint)path);
+        return real ? null : place;
     }
+
+    /// <summary>Returns the real file that the process sees at a place; null if there is none, or the simulated disk has one.</summary>
+    public static (string Path, RealFiles.Status Status)? FindReal(string place, bool followsLink) =>
+        !MachineFiles.Exists(Caller.Process!.Machine, place) && Caller.Process.Files.Lower.RealPathOf(place) is { } path
+            && RealFiles.StatusOf(path, followsLink) is { } status ? (path, status) : null;
 
     /// <summary>
     /// Finds the place of a path on the simulated disk. Returns false for the simulator's own calls, or after setting the errno.
@@ -33,11 +40,13 @@ internal static unsafe class CallerPaths
     {
         place = string.Empty;
         real = Caller.Process is null;
-        int error = real ? 0 : MachineFiles.Resolve(Caller.Process!.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast, out place);
-        return !real && (error == 0 || Errno.Fail(error) == 0);
-    }
+        if (Caller.Process is not { } process)
+        {
+            return false;
+        }
 
-    /// <summary>Whether the real system would take the path to another place, because of a simulated link or working folder.</summary>
-    public static bool IsRedirected(byte* path, string place) =>
-        *path != '/' || MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!) != place;
+        string full = *path == 0 ? string.Empty : Path.GetFullPath(Marshal.PtrToStringUTF8((nint)path)!);
+        int error = MachineFiles.Resolve(process.Machine, process.Files.Lower, full, followsLast, out place);
+        return error == 0 || Errno.Fail(error) == 0;
+    }
 }

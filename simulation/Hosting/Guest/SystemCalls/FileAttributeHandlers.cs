@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
@@ -8,7 +7,7 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Hosting.Guest.SystemCalls;
 
 /// <summary>Modes, times and sizes.</summary>
-internal static unsafe partial class FileAttributeHandlers
+internal static unsafe class FileAttributeHandlers
 {
     /// <summary>A <c>timespec</c>.</summary>
     public struct TimeSpecification
@@ -31,11 +30,17 @@ internal static unsafe partial class FileAttributeHandlers
         if (Caller.Process?.Descriptors.Socket(descriptor) is { } socket)
         {
             int type = socket is UnixSocket { IsPipe: true } ? PipeType : SocketType;
-            *status = new FileStatus { Mode = type | FileModes.OwnerPermissions, Uid = UnixSocketHandlers.RealUser(), Ino = descriptor };
+            *status = new FileStatus { Mode = type | FileModes.OwnerPermissions, Uid = ProgramUser.Id, Ino = descriptor };
             return 0;
         }
 
-        return CallerFiles.Find(descriptor, ref real) is { } file ? FillStatus(Caller.Process!.Files.NodeOf(file), file.Path, status) : 0;
+        if (Caller.Process is { } process && process.Descriptors.Real.TryGetValue(descriptor, out var open))
+        {
+            return FillStatus(StatusOf(open.Status, open.Place), status);
+        }
+
+        return CallerFiles.Find(descriptor, ref real) is { } file
+            ? FillStatus(FileOverlay.StatusOf(Caller.Process!.Files.NodeOf(file), file.Path), status) : 0;
     }
 
     public static int Stat(byte* path, FileStatus* status, ref bool real) => StatPath(path, followsLast: true, status, ref real);
@@ -44,13 +49,18 @@ internal static unsafe partial class FileAttributeHandlers
 
     public static int Access(byte* path, int mode, ref bool real)
     {
-        if (CallerPaths.TryResolve(path, followsLast: true, ref real, out string place) && CallerPaths.IsDeletedCopy(place))
+        const int Executes = 1;
+        if (!CallerPaths.TryResolve(path, followsLast: true, ref real, out string place))
         {
-            return Errno.Fail(ErrorNumber.NoSuchFile);
+            return -1;
         }
 
-        _ = CallerPaths.Simulated(path, ref real);
-        return 0;
+        if (CallerPaths.FindReal(place, followsLink: true) is not { } file)
+        {
+            return MachineFiles.Exists(Caller.Process!.Machine, place) ? 0 : Errno.Fail(ErrorNumber.NoSuchFile);
+        }
+
+        return (mode & Executes) == 0 || (file.Status.Mode & FileModes.ExecutePermissions) != 0 ? 0 : Errno.Fail(ErrorNumber.AccessDenied);
     }
 
     public static int ChMod(byte* path, int mode, ref bool real) =>
@@ -85,20 +95,28 @@ internal static unsafe partial class FileAttributeHandlers
             return -1;
         }
 
-        if (MachineFiles.Node(Caller.Process!.Machine, place) is { } node)
+        HostedProcess process = Caller.Process!;
+        if (MachineFiles.Node(process.Machine, place) is { } node)
         {
-            return Caller.Process.Shared.Faults.FailsStat(Caller.Process.Machine, place) ? Errno.Fail(ErrorNumber.InputOutput)
-                : FillStatus(node, place, status);
+            // The program's own folder is as reliable as its real files.
+            bool isMounted = process.Command.Mounts.Find(place)?.Place == place;
+            return !isMounted && process.Shared.Faults.FailsStat(process.Machine, place) ? Errno.Fail(ErrorNumber.InputOutput)
+                : FillStatus(FileOverlay.StatusOf(node, place), status);
         }
 
-        if (CallerPaths.IsDeletedCopy(place))
-        {
-            return Errno.Fail(ErrorNumber.NoSuchFile);
-        }
-
-        real = !CallerPaths.IsRedirected(path, place);
-        return real || RealStat($"/{place}", status) == 0 ? 0 : Errno.Fail(Marshal.GetLastPInvokeError());
+        return CallerPaths.FindReal(place, followsLast) is { } file ? FillStatus(StatusOf(file.Status, place), status)
+            : Errno.Fail(ErrorNumber.NoSuchFile);
     }
+
+    // Times, owners and numbers differ in each clone, and a web server sends the times to its clients.
+    private static NodeStatus StatusOf(RealFiles.Status real, string place) => FileOverlay.StatusOf(node: null, place) with
+    {
+        Mode = real.Type | real.Permissions,
+        Length = real.Type == NodeStatus.Folder ? 0 : real.Length,
+        AccessedAt = LowerFiles.Installed,
+        WrittenAt = LowerFiles.Installed,
+        ChangedAt = LowerFiles.Installed,
+    };
 
     private static int ChangeAttributes(byte* path, bool followsLast, Action<DiskNode> change, ref bool real) =>
         !CallerPaths.TryResolve(path, followsLast, ref real, out string place) ? -1
@@ -107,6 +125,11 @@ internal static unsafe partial class FileAttributeHandlers
 
     private static int ChangeAttributes(nint descriptor, Action<DiskNode> change, ref bool real)
     {
+        if (Caller.Process is { } process && process.Descriptors.Real.TryGetValue(descriptor, out var open))
+        {
+            return CallerFiles.Run(FileOperation.Ends(process.Files.ChangeAttributes(node: null, open.Place, change)));
+        }
+
         real = Caller.Process is null;
         return real ? 0
             : Caller.Process!.Descriptors.File(descriptor) is { } file && Caller.Process.Files.NodeOf(file) is { } node
@@ -122,12 +145,11 @@ internal static unsafe partial class FileAttributeHandlers
             DateTimeOffset.FromUnixTimeSeconds(time.Seconds).AddTicks(time.Nanoseconds / TimeSpan.NanosecondsPerTick);
     }
 
-    private static int FillStatus(DiskNode? node, string place, FileStatus* status)
+    private static int FillStatus(NodeStatus known, FileStatus* status)
     {
-        NodeStatus known = FileOverlay.StatusOf(node, place);
         int device = Caller.Process!.Machine.Index;
-        uint user = UnixSocketHandlers.RealUser();
-        *status = new FileStatus { Mode = known.Mode, Uid = user, Size = known.Length, Dev = device, Ino = known.Number };
+        *status = new FileStatus { Mode = known.Mode, Size = known.Length, Dev = device, Ino = known.Number };
+        status->Uid = status->Gid = ProgramUser.Id;
         (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
         (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
         (status->CTime, status->CTimeNsec) = Split(known.ChangedAt);
@@ -139,7 +161,4 @@ internal static unsafe partial class FileAttributeHandlers
             return (time.ToUnixTimeSeconds(), time.UtcTicks % TimeSpan.TicksPerSecond * TimeSpan.NanosecondsPerTick);
         }
     }
-
-    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Stat", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
-    private static partial int RealStat(string path, FileStatus* status);
 }

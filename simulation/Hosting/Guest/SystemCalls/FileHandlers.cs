@@ -17,9 +17,9 @@ internal static unsafe partial class FileHandlers
             return -1;
         }
 
-        if (MachineFiles.Exists(Caller.Process!.Machine, place) || !Caller.Process.Files.Lower.Exists(place))
+        if (CallerPaths.FindReal(place, followsLink: true) is not { } file)
         {
-            return OpenSimulated(Caller.Process, place, flags, mode);
+            return OpenSimulated(Caller.Process!, place, flags, mode);
         }
 
         bool isDevice = place.StartsWith("dev/", StringComparison.Ordinal) && !place.StartsWith("dev/shm", StringComparison.Ordinal);
@@ -28,13 +28,24 @@ internal static unsafe partial class FileHandlers
             UnsupportedCalls.Refuse($"open:/{place}");
         }
 
-        if ((flags & PalOpen.CreatedNew) != 0 || ((flags & (PalOpen.AccessMode | PalOpen.Truncated)) != 0 && !isDevice))
+        if ((flags & PalOpen.CreatedNew) != 0)
         {
-            return Errno.Fail((flags & PalOpen.CreatedNew) != 0 ? ErrorNumber.FileExists : ErrorNumber.ReadOnlyFileSystem);
+            return Errno.Fail(ErrorNumber.FileExists);
         }
 
-        real = !CallerPaths.IsRedirected(path, place);
-        return real ? 0 : RealOpen($"/{place}", flags, mode) is var opened and >= 0 ? opened : Errno.Fail(Marshal.GetLastPInvokeError());
+        if ((flags & (PalOpen.AccessMode | PalOpen.Truncated)) != 0 && !isDevice)
+        {
+            return OpenSimulated(Caller.Process!, place, flags, mode);
+        }
+
+        nint descriptor = RealOpen(file.Path, flags & ~PalOpen.Created, mode);
+        if (descriptor < 0)
+        {
+            return Errno.Fail(Marshal.GetLastPInvokeError());
+        }
+
+        Caller.Process!.Descriptors.Real[descriptor] = (place, file.Status);
+        return descriptor;
     }
 
     private static nint OpenSimulated(HostedProcess process, string place, int flags, int mode)
@@ -53,6 +64,7 @@ internal static unsafe partial class FileHandlers
     {
         if (Caller.Process is not { } process || !process.Descriptors.Remove(descriptor, out object? closed))
         {
+            Caller.Process?.Descriptors.Real.Remove(descriptor);
             real = Caller.Process is null || descriptor != ProcessDescriptors.EventPortNumber;
             return 0;
         }

@@ -37,10 +37,11 @@ internal static unsafe class FileNameHandlers
             return -1;
         }
 
-        if (MachineFiles.Find(Caller.Process!.Machine, place)?.LinkTarget is not { } target)
+        string? target = CallerPaths.FindReal(place, followsLink: false) is { } file ? RealFiles.LinkAt(file.Path)
+            : MachineFiles.Find(Caller.Process!.Machine, place)?.LinkTarget;
+        if (target is null)
         {
-            real = !MachineFiles.Exists(Caller.Process.Machine, place) && !CallerPaths.IsRedirected(path, place);
-            return real ? 0 : Errno.Fail(CallerPaths.Exists(place) ? ErrorNumber.InvalidArgument : ErrorNumber.NoSuchFile);
+            return Errno.Fail(CallerPaths.Exists(place) ? ErrorNumber.InvalidArgument : ErrorNumber.NoSuchFile);
         }
 
         byte[] bytes = System.Text.Encoding.UTF8.GetBytes(target);
@@ -70,22 +71,14 @@ internal static unsafe class FileNameHandlers
         }
 
         HostedProcess process = Caller.Process!;
-        real = place.Length > 0 && !MachineFiles.Exists(process.Machine, place) && !CallerPaths.IsRedirected(path, place);
-        if (real)
-        {
-            return 0;
-        }
-
-        if (!CallerPaths.Exists(place) || MachineFiles.Find(process.Machine, place) is not null)
+        if (!process.Files.IsFolder(place) && CallerPaths.FindReal(place, followsLink: true)?.Status.Type != NodeStatus.Folder)
         {
             Errno.Fail(CallerPaths.Exists(place) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
             return 0;
         }
 
-        IEnumerable<string> lower =
-            RealNames($"/{place}").Where(name => !CallerPaths.IsDeletedCopy(MachineFiles.PathOf($"/{place}/{name}")));
-        return process.Descriptors.Add(
-            new FolderListing(MachineFiles.List(process.Machine, place, lower), (nint)NativeMemory.Alloc(LongestName)));
+        List<string> names = MachineFiles.List(process.Machine, place, process.Files.Lower.Names(place));
+        return process.Descriptors.Add(new FolderListing(names, (nint)NativeMemory.Alloc(LongestName)));
     }
 
     public static int ReadDir(nint listing, DirectoryEntry* entry, ref bool real)
@@ -126,10 +119,4 @@ internal static unsafe class FileNameHandlers
         NativeMemory.Free((void*)found.NameBuffer);
         return 0;
     }
-
-    private static string[] RealNames(string folder) => Caller.Unsimulated<string[]>(() =>
-    {
-        var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
-        return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
-    });
 }

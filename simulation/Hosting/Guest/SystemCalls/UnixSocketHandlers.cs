@@ -7,7 +7,7 @@ using SimGraph.Hosting.Linux.Sockets;
 namespace SimGraph.Hosting.Guest.SystemCalls;
 
 /// <summary>Unix domain sockets and pipes.</summary>
-internal static unsafe partial class UnixSocketHandlers
+internal static unsafe class UnixSocketHandlers
 {
     /// <summary>Both ends belong to one process, and so to one user.</summary>
     public static int GetPeerID(nint socket, uint* user, ref bool real)
@@ -17,7 +17,7 @@ internal static unsafe partial class UnixSocketHandlers
             return real ? 0 : Errno.Fail(ErrorNumber.BadDescriptor);
         }
 
-        *user = RealUser();
+        *user = ProgramUser.Id;
         return 0;
     }
 
@@ -80,7 +80,8 @@ internal static unsafe partial class UnixSocketHandlers
             Caller.Process!.Observer?.Outside.OnMissingSocket(name);
         }
 
-        return error == ErrorNumber.NoSuchFile && RealFiles.Exists(name) ? ErrorNumber.ConnectionRefused : error;
+        return error == ErrorNumber.NoSuchFile && name is [not '\0', ..] && CallerPaths.Exists(MachineFiles.PathOf(name))
+            ? ErrorNumber.ConnectionRefused : error;
     }
 
     internal static void RequireStream(HostedSocket socket)
@@ -90,7 +91,4 @@ internal static unsafe partial class UnixSocketHandlers
             UnsupportedCalls.EndRun("SystemNative_Socket for a Unix socket that is not a stream");
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "geteuid")]
-    internal static partial uint RealUser();
 }

@@ -1,11 +1,13 @@
 // The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
-using SimGraph.Hosting.Guest.Files;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
+using static SimGraph.Hosting.Linux.Files.MachineFiles;
 
 namespace SimGraph.Hosting.Guest.Systems;
 
@@ -15,7 +17,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     // Each volume comes after those that contain it.
     private readonly (string Place, ServiceVolume Volume)[] _volumes =
     [
-        .. service.Volumes.Select(static volume => (Place: MachineFiles.PathOf(volume.Target), volume))
+        .. service.Volumes.Select(static volume => (Place: PathOf(volume.Target), volume))
             .OrderBy(static mount => mount.Place.Length),
     ];
 
@@ -26,14 +28,9 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     /// <summary>Whether a path of the simulated disk is in a read-only volume.</summary>
     public bool IsReadOnly(string place) => _volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
 
-    /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of the next program.</summary>
-    public void Mount(HostedProgram program)
+    /// <summary>Fills the volumes if the disk is new or wiped, and creates the folders that the next program expects.</summary>
+    public void Mount(HostedProgram program, FolderMounts mounts)
     {
-        if (_volumes.Length == 0 && service.WorkingFolder is null)
-        {
-            return;
-        }
-
         bool isFull = Image.IsFull;
         Image.IsFull = false;
         if (_filled != Image)
@@ -42,27 +39,19 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
             Array.ForEach(_volumes, mount => Fill(mount.Place, mount.Volume.Source));
         }
 
-        if (service.WorkingFolder is not null)
+        string[] folders = service.WorkingFolder is null ? [] : [service.ImageFolder, service.WorkingFolder];
+        string[] temporary = service.WorkingFolder is null && !ProgramKind.IsNative(program.Path) ? [ProgramUser.TemporaryFolder] : [];
+        foreach (string folder in folders.Concat(temporary).Append(ProgramEnvironment.HomeOf(service)).Select(PathOf))
         {
-            string[] folders = [MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(service.WorkingFolder)];
-            foreach (string folder in folders.Where(folder => folder.Length > 0 && !IsInFile(folder)))
+            if (!IsInFile(folder))
             {
                 Image.CreateDirectory(folder);
             }
         }
 
-        // In a container, the program and its relative paths are in the image's folder. Here it runs where it was built.
-        string imageFolder = $"{MachineFiles.PathOf(service.ImageFolder)}/";
-        foreach (string folder in (string[])[Path.GetDirectoryName(program.Path)!, program.WorkingFolder ?? Environment.CurrentDirectory])
+        if (service.WorkingFolder is null)
         {
-            foreach ((string place, _) in _volumes.Where(mount => mount.Place.StartsWith(imageFolder, StringComparison.Ordinal)))
-            {
-                string link = DiskPath.Join(MachineFiles.PathOf(folder), place[imageFolder.Length..]);
-                if (!IsInFile(link) && Image.FindDirectory(link) is null && !IsWithin(MachineFiles.PathOf(program.Path), link))
-                {
-                    Image.Preload(link, []).LinkTarget = MachineFiles.Decode($"/{place}");
-                }
-            }
+            LinkVolumes(program, mounts);
         }
 
         Image.IsFull = isFull;
@@ -72,11 +61,24 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     public void DiscardOtherFiles()
     {
         Discard(string.Empty);
-        ReplacedFiles.Of(Image).RemoveWhere(place => !_volumes.Any(mount => IsWithin(place, mount.Place)));
+        LowerFiles.ReplacedOn(Image).RemoveWhere(place => !_volumes.Any(mount => IsWithin(place, mount.Place)));
     }
 
-    private static bool IsWithin(string path, string folder) =>
-        path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');
+    // Outside a container, a program does not run in the image's folder, where its volumes are.
+    private void LinkVolumes(HostedProgram program, FolderMounts mounts)
+    {
+        string image = $"{PathOf(service.ImageFolder)}/", own = mounts.PlaceOf(Path.GetFullPath(program.Path));
+        string[] folders = [DiskPath.DirectoryOf(own), mounts.PlaceOf(Path.GetFullPath(program.WorkingFolder ?? "."))];
+        foreach ((string place, _) in _volumes)
+        {
+            IEnumerable<string> links = place.StartsWith(image, StringComparison.Ordinal)
+                ? folders.Select(folder => DiskPath.Join(folder, place[image.Length..])) : [];
+            foreach (string link in links.Where(link => !IsInFile(link) && Image.FindDirectory(link) is null && !IsWithin(own, link)))
+            {
+                Image.Preload(link, []).LinkTarget = Decode($"/{place}");
+            }
+        }
+    }
 
     private bool IsInFile(string place) => place.Length > 0 && (Image.Find(place) is not null || IsInFile(DiskPath.DirectoryOf(place)));
 
@@ -95,7 +97,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
 
         foreach ((string path, string real, RealFiles.Status status) in source is null ? [] : VolumeContent.Of(source))
         {
-            string place = MachineFiles.PathOf($"/{target}{path}");
+            string place = PathOf($"/{target}{path}");
             if (status.Type == NodeStatus.Folder)
             {
                 Image.CreateDirectory(place);

@@ -2,6 +2,7 @@
 // starts again, and the healing does so at the latest. If the supervisor or a script stops it, it stays off.
 
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -263,20 +264,19 @@ internal sealed class SystemMachines
     private Incarnation Boot(Replica replica, HostedProgram program)
     {
         HostedService service = replica.Service;
-        string own = Path.GetDirectoryName(program.Path)!;
-        replica.Volumes.Mount(service.WorkingFolder is null ? program : program with { WorkingFolder = own });
+        var mounts = new FolderMounts(ProgramMounts.Of(service, Path.GetFullPath(program.Path)));
+        replica.Volumes.Mount(program, mounts);
 
         // A copy has the settings of its original.
         string name = All.First(machine => machine.Disk == replica.Machine.Disk).Name;
-        HostedCommand command = program.ToCommand(name) with { StopSignal = service.StopSignal };
+        HostedCommand command = program.ToCommand(name) with { StopSignal = service.StopSignal, Mounts = mounts };
         command = replica.Server?.WithRepair(command) ?? command;
         if (service.WorkingFolder is { } folder)
         {
-            command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder == service.ImageFolder ? own : folder };
+            command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder };
         }
 
-        string[] ofEngine = System.Rules.HasContainers ? [$"HOSTNAME={name}"] : [];
-        return _boot(replica.Machine, command with { Variables = [.. ofEngine, .. command.Variables] });
+        return _boot(replica.Machine, command);
     }
 
     private void Notify()

@@ -59,6 +59,12 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     /// <summary>The default of <see cref="HostedWorld.Duration"/>.</summary>
     public TimeSpan? Duration { get; init; }
 
+    /// <summary>The default of <see cref="HostedWorld.TimeZone"/>.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>The default of <see cref="HostedWorld.Culture"/>.</summary>
+    public string? Culture { get; init; }
+
     /// <summary>Sets <see cref="HostedWorld.FindsRaces"/>.</summary>
     public bool FindsRaces { get; init; }
 

@@ -1,6 +1,7 @@
 // The start never depends on the real date, so a seed gives the same run on any day.
 
 using System.Globalization;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -9,11 +10,14 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Plans;
 
-/// <summary>The date on which a run starts, and the virtual time that it may last.</summary>
-internal sealed record RunCalendar
+/// <summary>The date on which a run starts, the virtual time that it may last, and the time zone and culture of its programs.</summary>
+internal sealed partial record RunCalendar
 {
     /// <summary>Idle time costs nothing, so by default the number of steps limits a run.</summary>
     public static readonly TimeSpan DurationMax = TimeSpan.FromDays(3650);
+
+    /// <summary>The name of the invariant culture in options.</summary>
+    public const string Invariant = "invariant";
 
     private const int RunsPerBoundary = 4;
 
@@ -37,12 +41,43 @@ internal sealed record RunCalendar
     [KeptInShrinking]
     public TimeSpan UntilBoundary { get; init; }
 
+    /// <summary>The time zone that the user has chosen. The boundaries are those of this zone.</summary>
+    [KeptInShrinking]
+    public string? TimeZone { get; init; }
+
+    /// <summary>The culture that the user has chosen.</summary>
+    [KeptInShrinking]
+    public string? Culture { get; init; }
+
+    /// <summary>The time zone that the seed has chosen for the process of the tests. Their services keep that of a container.</summary>
+    public string? TimeZoneOfTests { get; init; }
+
+    /// <summary>The culture that the seed has chosen for the process of the tests.</summary>
+    public string? CultureOfTests { get; init; }
+
     /// <exception cref="FormatException">A value is out of its range.</exception>
     public static RunCalendar Of(DateTimeOffset? start, TimeSpan? duration) =>
         start?.UtcDateTime.Year is < 1971 or > 8999 ? throw new FormatException("the start must be in the years 1971 to 8999")
         : duration <= TimeSpan.Zero || duration > DurationMax
             ? throw new FormatException("the duration must be positive, and at most ten years")
         : new RunCalendar { ChosenStart = start?.ToUnixTimeSeconds(), Duration = duration };
+
+    /// <summary>Returns the calendar with the user's time zone and culture. Null leaves the choice to the seed.</summary>
+    /// <exception cref="FormatException">The zone is unknown, or the name of the culture is malformed.</exception>
+    public RunCalendar In(string? timeZone, string? culture)
+    {
+        if (timeZone is not null && !(TimeZoneInfo.TryFindSystemTimeZoneById(timeZone, out TimeZoneInfo? zone) && zone.HasIanaId))
+        {
+            throw new FormatException($"this machine has no time zone '{timeZone}'; use a name such as UTC or Europe/Berlin");
+        }
+
+        if (culture is not (null or Invariant) && !CultureName().IsMatch(culture))
+        {
+            throw new FormatException($"'{culture}' is not the name of a culture, such as de-DE or {Invariant}");
+        }
+
+        return this with { TimeZone = timeZone is null ? null : TimeZoneInfo.FindSystemTimeZoneById(timeZone).Id, Culture = culture };
+    }
 
     /// <summary>The options of <c>simgraph host</c> that make the user's choices again.</summary>
     public IEnumerable<string> Options()
@@ -56,10 +91,21 @@ internal sealed record RunCalendar
         {
             yield return string.Create(CultureInfo.InvariantCulture, $"--duration {duration.TotalSeconds:0.###}s");
         }
+
+        if (TimeZone is not null)
+        {
+            yield return $"--time-zone {TimeZone}";
+        }
+
+        if (Culture is not null)
+        {
+            yield return $"--culture {Culture}";
+        }
     }
 
-    /// <summary>The variable that gives all machines a time zone with the boundary, if it needs one.</summary>
-    public string[] Variables() => Boundary is DateBoundary.SummerTimeBegins or DateBoundary.SummerTimeEnds ? ["TZ=Europe/Berlin"] : [];
+    /// <summary>The user's time zone, or else one that has the boundary; null for UTC.</summary>
+    public string? TimeZoneOfMachines() =>
+        TimeZone ?? (Boundary is DateBoundary.SummerTimeBegins or DateBoundary.SummerTimeEnds ? "Europe/Berlin" : null);
 
     public DateTimeOffset Start()
     {
@@ -72,10 +118,10 @@ internal sealed record RunCalendar
         return Boundary switch
         {
             DateBoundary.None => first,
-            DateBoundary.Midnight => first.AddDays(1) - UntilBoundary,
-            DateBoundary.EndOfMonth => first.AddDays(1 - first.Day).AddMonths(1) - UntilBoundary,
-            DateBoundary.EndOfYear => first.AddDays(1 - first.DayOfYear).AddYears(1) - UntilBoundary,
-            _ => NextClockChange(first, Boundary == DateBoundary.SummerTimeBegins ? 3 : 10) - UntilBoundary,
+            DateBoundary.Midnight => LocalMidnight(first.AddDays(1)) - UntilBoundary,
+            DateBoundary.EndOfMonth => LocalMidnight(first.AddDays(1 - first.Day).AddMonths(1)) - UntilBoundary,
+            DateBoundary.EndOfYear => LocalMidnight(first.AddDays(1 - first.DayOfYear).AddYears(1)) - UntilBoundary,
+            _ => NextClockChange(first) - UntilBoundary,
         };
     }
 
@@ -107,17 +153,34 @@ internal sealed record RunCalendar
         return moved.Start().AddDays(1) < certificates.Until ? moved : usual;
     }
 
-    // The European Union changes its clocks on the last Sunday of March and of October, at 01:00 UTC.
-    private static DateTimeOffset NextClockChange(DateTimeOffset after, int month)
+    [GeneratedRegex(@"\A[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}\z")]
+    private static partial Regex CultureName();
+
+    // A program also falls back on UTC if the machine lacks its zone.
+    private TimeZoneInfo Zone() =>
+        TimeZoneOfMachines() is { } name && TimeZoneInfo.TryFindSystemTimeZoneById(name, out TimeZoneInfo? zone) ? zone : TimeZoneInfo.Utc;
+
+    private DateTimeOffset LocalMidnight(DateTimeOffset day) => day - Zone().GetUtcOffset(day.DateTime);
+
+    // Returns the next midnight if the zone has no such change within a year.
+    private DateTimeOffset NextClockChange(DateTimeOffset after)
     {
-        for (int year = after.Year; ; year++)
+        TimeZoneInfo zone = Zone();
+        int direction = Boundary == DateBoundary.SummerTimeBegins ? 1 : -1;
+        for (DateTimeOffset time = after; time < after.AddMonths(13); time = time.AddDays(1))
         {
-            var last = new DateTimeOffset(year, month, 31, 1, 0, 0, TimeSpan.Zero);
-            DateTimeOffset sunday = last.AddDays(-(int)last.DayOfWeek);
-            if (sunday > after)
+            TimeSpan before = zone.GetUtcOffset(time);
+            if (zone.GetUtcOffset(time.AddDays(1)).CompareTo(before) == direction)
             {
-                return sunday;
+                while (zone.GetUtcOffset(time) == before)
+                {
+                    time = time.AddMinutes(15);
+                }
+
+                return time;
             }
         }
+
+        return LocalMidnight(after.AddDays(1));
     }
 }

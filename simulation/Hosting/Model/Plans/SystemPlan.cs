@@ -69,7 +69,8 @@ internal static class SystemPlan
         SystemValidation.Check(system);
         FaultValidation.Check(system);
         HostedService[] services = [.. InMachineOrder(system)];
-        RunCalendar calendar = RunCalendar.Of(system.Start, system.Duration);
+        RunCalendar calendar = RunCalendar.Of(system.Start, system.Duration)
+            .In(options.Calendar.TimeZone ?? system.TimeZone, options.Calendar.Culture ?? system.Culture);
         HostedPlan plan = options with
         {
             System = system,

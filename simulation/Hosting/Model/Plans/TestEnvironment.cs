@@ -26,12 +26,19 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
     /// <summary>The wall time from the start of the run to the beginning of the first test; null if any time will do.</summary>
     public TimeSpan? UntilBeginning => Calendar.UntilBoundary - Lead;
 
+    /// <summary>Whether the seed has chosen a time zone or a culture, which a team's own machines may never have.</summary>
+    public bool IsAbroad => (Calendar.TimeZoneOfTests ?? Calendar.CultureOfTests) is not null;
+
     public static TestEnvironment Of(TestRun run)
     {
         var choices = new PlanChoices(new SeededChoices(run.Seed));
         bool isBounded = Has(TestChoice.Pool, odds: 3);
         bool hasTicks = Has(TestChoice.Timers, odds: 3);
-        bool isAtBoundary = Has(TestChoice.Date, odds: 4);
+        bool hasBoundary = Draws(TestChoice.Date, odds: 4);
+        bool isAtBoundary = hasBoundary && !run.IsQuiet(TestChoice.Date);
+
+        // Another zone would miss the boundary, and a failure among several tests is blamed on the others.
+        bool mayBeAbroad = !hasBoundary && run.Tests.Count == 1;
         var scheduling = new Scheduling
         {
             Processors = isBounded ? Pick("processors", 1, 2, 2, 4) : QuietProcessors,
@@ -47,20 +54,32 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
             FirstDay = QuietDay,
             Boundary = DateBoundary.Midnight + (isAtBoundary ? Pick("boundary", 0, 1, 2) : 0),
             UntilBoundary = isAtBoundary ? TimeForSetup : UntilMidnight,
+            TimeZoneOfTests = mayBeAbroad && Has(TestChoice.TimeZone, odds: 8)
+                ? Pick("zone", "Pacific/Auckland", "America/Los_Angeles", "Asia/Kolkata") : null,
+            CultureOfTests = mayBeAbroad && Has(TestChoice.Culture, odds: 8) ? Pick("culture", "de-DE", "tr-TR", "en-US") : null,
         };
         int lead = 1 + choices.Draw("test.lead", 1 << (LeadBitsMin + choices.Draw("test.lead-scale", LeadScales)));
         return new TestEnvironment(scheduling, calendar, isAtBoundary ? TimeSpan.FromMicroseconds(lead) : null);
 
-        bool Has(TestChoice choice, int odds) => !run.IsQuiet(choice) && choices.Draw($"test.has-{choice}", odds) == 0;
+        bool Has(TestChoice choice, int odds) => !run.IsQuiet(choice) && Draws(choice, odds);
 
-        int Pick(string option, params int[] values) => values[choices.Draw($"test.{option}", values.Length)];
+        bool Draws(TestChoice choice, int odds) => choices.Draw($"test.has-{choice}", odds) == 0;
+
+        T Pick<T>(string option, params T[] values) => values[choices.Draw($"test.{option}", values.Length)];
     }
 
     /// <summary>Returns the plan of a run on this machine, and not before the plan's first day.</summary>
     public HostedPlan ApplyTo(HostedPlan plan) => plan with
     {
         Scheduling = Scheduling,
-        Calendar = Calendar with { FirstDay = Math.Max(QuietDay, plan.Calendar.FirstDay) },
+        Calendar = Calendar with
+        {
+            FirstDay = Math.Max(QuietDay, plan.Calendar.FirstDay),
+            TimeZone = plan.Calendar.TimeZone,
+            Culture = plan.Calendar.Culture,
+            TimeZoneOfTests = plan.Calendar.TimeZone is null ? Calendar.TimeZoneOfTests : null,
+            CultureOfTests = plan.Calendar.Culture is null ? Calendar.CultureOfTests : null,
+        },
     };
 
     /// <summary>Says how one choice differs from that of a quiet run.</summary>
@@ -80,6 +99,8 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
             $"timers fired slightly early or late, as with a kernel that ticks every {Scheduling.Tick.TotalMilliseconds} ms"),
         TestChoice.Order => "the failure depends on the order in which ready work runs, or on the thread that runs it",
         TestChoice.Memory => "the pool replaced blocked threads only twice per second, as it does when memory is short",
+        TestChoice.TimeZone => $"the time zone was {Calendar.TimeZoneOfTests}; --time-zone sets one for all runs",
+        TestChoice.Culture => $"the culture was {Calendar.CultureOfTests}; --culture sets one for all runs",
         TestChoice.Randomness => "the failure depends on random numbers or GUIDs",
         _ => "the failure depends on hash codes, which differ between processes",
     };

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Linux.Files;
+
 namespace SimGraph.Hosting.Model.Programs;
 
 /// <summary>A program and its arguments, for one machine.</summary>
@@ -14,6 +16,15 @@ internal sealed record HostedCommand(string Machine, string Program, IReadOnlyLi
 
     /// <summary>The folder that has the program's files in its container; null outside a container. The text form lacks it.</summary>
     public string? ImageFolder { get; init; }
+
+    /// <summary>Where the program sees its real folders. The text form lacks it.</summary>
+    public FolderMounts Mounts { get; init; } = FolderMounts.None;
+
+    /// <summary>The variables of the machine and the system, which <see cref="Variables"/> override. The text form lacks them.</summary>
+    public IReadOnlyList<string> Defaults { get; init; } = [];
+
+    /// <summary>The culture for formats and comparisons, unless a variable names one. The text form lacks it.</summary>
+    public string? Culture { get; init; }
 
     /// <summary>The signal that asks a native program to stop. The text form lacks it.</summary>
     public int StopSignal { get; init; } = 15;

@@ -24,5 +24,11 @@ internal enum TestChoice
     /// <summary>Whether a bounded pool is slow to replace blocked threads, as it is when memory is short.</summary>
     Memory = 64,
 
-    All = Date | Pool | Timers | Order | Randomness | HashOrder | Memory,
+    /// <summary>Whether the process of the tests has another time zone than UTC.</summary>
+    TimeZone = 128,
+
+    /// <summary>Whether it formats, parses and compares with another culture than the invariant one.</summary>
+    Culture = 256,
+
+    All = Date | Pool | Timers | Order | Randomness | HashOrder | Memory | TimeZone | Culture,
 }

@@ -21,7 +21,8 @@ internal static partial class LoadingCases
                 + $"{Path.GetFileName(assembly.Location)} {assembly.ManifestModule.Name}");
         }
 
-        Console.WriteLine($"{Self.Location} {Self.ManifestModule.FullyQualifiedName} {AppContext.BaseDirectory}");
+        Console.WriteLine(Path.GetRelativePath(AppContext.BaseDirectory, Self.Location));
+        Console.WriteLine(Self.ManifestModule.FullyQualifiedName == Self.Location);
         Console.WriteLine(Path.GetDirectoryName(typeof(Console).Assembly.Location) == Path.GetDirectoryName(typeof(int).Assembly.Location));
     }
 
@@ -95,7 +96,8 @@ internal static partial class LoadingCases
             MethodInfo describe = copy.GetType(typeof(LoadingCases).FullName!)!
                 .GetMethod(nameof(DescribePlugIn), BindingFlags.Static | BindingFlags.NonPublic)!;
             Console.WriteLine(
-                $"{copy == Self} '{copy.Location}' {AppDomain.CurrentDomain.GetAssemblies().Contains(copy)} "
+                $"{copy == Self} {copy.Location == Self.Location} {copy.Location is []} "
+                + $"{AppDomain.CurrentDomain.GetAssemblies().Contains(copy)} "
                 + describe.Invoke(null, [typeof(Console)]));
         }
 

@@ -68,6 +68,19 @@ public sealed class TestPassesTests
     }
 
     [Fact]
+    public void A_culture_of_the_seed_is_named_and_makes_a_warning_only_if_the_failure_needs_it()
+    {
+        ulong seed = (ulong)Enumerable.Range(1, 500).First(static one => IsGerman(new TestRun([new("Cart", "Adds")], (ulong)one)));
+
+        TestFinding needed = Shrink(Failing(IsGerman), seed), race = Shrink(Failing(static run => Has(run, 3)), seed);
+
+        Assert.StartsWith("the culture was de-DE", Assert.Single(needed.Result.Explanation.Skip(1)), StringComparison.Ordinal);
+        Assert.Equal((FindingRank.Warning, FindingRank.Error, false), (needed.Rank, race.Rank, IsGerman(race.Smallest!)));
+
+        static bool IsGerman(TestRun run) => TestEnvironment.Of(run).Calendar.CultureOfTests == "de-DE";
+    }
+
+    [Fact]
     public void A_failure_of_the_quiet_run_names_the_choice_that_avoids_it()
     {
         TestFinding finding = Shrink(Failing(static run => run.IsQuiet(TestChoice.HashOrder)), TestRun.QuietSeed);

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Driver.Suites.Trials;
@@ -46,7 +47,10 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
 
         // Every seed has the faults of a script, so a failure under them is a finding even if no seed passes.
         AlwaysFails &= !result.HasFaults;
-        AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated);
+
+        // A test that passes only in a certain zone or culture is not flaky.
+        AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated)
+            || TestEnvironment.Of(run).IsAbroad;
         bool isNew = _behaviors.Count < BehaviorsMax ? _behaviors.Add(result.Behavior) : !_behaviors.Contains(result.Behavior);
         _novelty += ((isNew ? 1 : 0) - _novelty) / Math.Min(Runs, 16);
     }

@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Guest.Files;
+namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>Places files on a simulated disk as if they had been there before the run.</summary>
 internal static class DiskPreloading
@@ -17,13 +17,28 @@ internal static class DiskPreloading
     /// <summary>Creates such a file with pages that it shares, copy-on-write.</summary>
     public static DiskInode Preload(this DiskImage image, string place, SparseBytes content)
     {
-        bool isFull = image.IsFull;
-        image.IsFull = false;
-        string folder = DiskPath.DirectoryOf(place);
-        image.CreateDirectory(folder);
-        DiskInode file = image.AddFile(place, content);
-        image.FindDirectory(folder)!.Flush(image.NamesMark);
-        image.IsFull = isFull;
+        DiskDirectory folder = image.PreloadFolder(DiskPath.DirectoryOf(place));
+        DiskInode file = IgnoringFull(image, () => image.AddFile(place, content));
+        folder.Flush(image.NamesMark);
         return file;
+    }
+
+    public static DiskDirectory PreloadFolder(this DiskImage image, string place) => IgnoringFull(image, () =>
+    {
+        image.CreateDirectory(place);
+        return image.FindDirectory(place)!;
+    });
+
+    private static T IgnoringFull<T>(DiskImage image, Func<T> create)
+    {
+        (bool isFull, image.IsFull) = (image.IsFull, false);
+        try
+        {
+            return create();
+        }
+        finally
+        {
+            image.IsFull = isFull;
+        }
     }
 }

@@ -1,0 +1,87 @@
+// A container has the program's own folder at /app. Other programs and tests find files relative to their folder, such as ../../../data or
+// the solution, so their whole source tree appears there.
+
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Systems;
+
+/// <summary>Chooses the real folders that a program sees at fixed places.</summary>
+internal static class ProgramMounts
+{
+    private const string ProgramPlace = "app", WorkingPlace = "workdir";
+
+    /// <param name="service">Outside a container, its own program decides, so that all programs of a machine see the same files.</param>
+    /// <param name="program">The full path of the program that starts.</param>
+    public static FolderMount[] Of(HostedService service, string program)
+    {
+        // A volume at a real path must stay reachable by that path.
+        bool HasVolume(FolderMount mount) =>
+            service.Volumes.Any(volume => MachineFiles.IsWithin(MachineFiles.PathOf(volume.Target), mount.Source));
+        return service.WorkingFolder is null ? Array.FindAll(OfTrees(service.Program), mount => !HasVolume(mount))
+            : [.. OfContainer(service, program).Select(mount => HasVolume(mount) ? mount with { RedirectsSource = false } : mount)];
+    }
+
+    private static FolderMount[] OfContainer(HostedService service, string program)
+    {
+        string own = Path.GetDirectoryName(program)!;
+        var mount = new FolderMount(MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(own));
+        bool isSeparate = mount.Place.Length == 0 || !MachineFiles.IsWithin(mount.Source, mount.Place);
+        mount = mount with { RedirectsSource = isSeparate && !IsShared(own) && !MachineFiles.IsWithin(mount.Place, mount.Source) };
+        if (ProgramKind.IsNative(program))
+        {
+            // An installed server finds its files relative to its real path.
+            return service.WorkingFolder == service.ImageFolder && !IsInstalled(own) ? [mount] : [];
+        }
+
+        mount = mount with { KeepsParent = false };
+        string webPlace = MachineFiles.PathOf($"{service.ImageFolder}/{ProgramContent.WebRoot}");
+        return ProgramContent.FindProjectWebRoot(program) is { } web
+            ? [mount with { Place = webPlace, Source = MachineFiles.PathOf(web) }, mount] : [mount];
+    }
+
+    private static FolderMount[] OfTrees(HostedProgram program)
+    {
+        string path = Path.GetFullPath(program.Path);
+        string? working = TreeOf(Path.GetFullPath(program.WorkingFolder ?? "."));
+        string? own = ProgramKind.IsNative(path) ? null : TreeOf(Path.GetDirectoryName(path)!);
+        if (own is null || (working is not null && MachineFiles.IsWithin(own, working)))
+        {
+            (own, working) = (working, null);
+        }
+
+        // A tree that really is in /app stays there.
+        if (own is null || MachineFiles.IsWithin(own, ProgramPlace) || MachineFiles.IsWithin(working ?? own, ProgramPlace))
+        {
+            return [];
+        }
+
+        return working is null || MachineFiles.IsWithin(working, own) || MachineFiles.IsWithin(working, WorkingPlace)
+            ? [new(ProgramPlace, own)] : [new(ProgramPlace, own), new(WorkingPlace, working)];
+    }
+
+    /// <summary>The place of the repository around a folder, or else of the outermost project, solution or current folder.</summary>
+    private static string? TreeOf(string folder)
+    {
+        List<string> around = [];
+        for (string above = Path.TrimEndingDirectorySeparator(folder); !IsShared(above); above = Path.GetDirectoryName(above)!)
+        {
+            around.Add(above);
+        }
+
+        string? root = around.Find(static one => Path.Exists(Path.Join(one, ".git")))
+            ?? around.FindLast(one => one == around[0] || one == Environment.CurrentDirectory || RealFiles.Names(one).Exists(IsBuildFile));
+        return root is null ? null : MachineFiles.PathOf(root);
+    }
+
+    private static bool IsBuildFile(string name) => name is "global.json" or "Directory.Build.props"
+        || Path.GetExtension(name) is ".sln" or ".slnx" or ".csproj" or ".fsproj" or ".vbproj";
+
+    private static bool IsInstalled(string folder) =>
+        folder.Split('/') is [_, "bin" or "sbin" or "lib" or "etc", ..] or [_, "usr"] or [_, "usr", not "src", ..];
+
+    // These folders have the files of many programs.
+    private static bool IsShared(string folder) => folder is "/" or "/home" or "/tmp" or "/var" or "/var/tmp" || IsInstalled(folder)
+        || folder.Split('/') is [_, "dev" or "proc" or "sys"] or [_, "dev", "shm"] or [_, "home", _] or [_, "root"];
+}

@@ -1,0 +1,98 @@
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+
+namespace SimGraph.Hosting.Linux.Files;
+
+/// <content>
+/// Copies a real file to the simulated disk before a program changes it. That takes no time and suffers no faults, as if the file had
+/// always been there, so a power loss can bring back its content. Each method returns an errno, or 0 also if there is nothing to copy.
+/// </content>
+internal sealed partial class FileOverlay
+{
+    private const long CopiedBytesMax = 256 << 20;
+    private const int CopiedEntriesMax = 10_000;
+
+    /// <summary>Copies a file, or a folder without its entries.</summary>
+    /// <param name="place">The place.</param>
+    /// <param name="followsLink">Whether a real link is replaced by a copy of its target.</param>
+    /// <param name="discards">Whether the content is about to be discarded, so that a file may have any length.</param>
+    private int CopyUp(string place, bool followsLink = false, bool discards = false)
+    {
+        if (MachineFiles.Exists(Machine, place) || Lower.RealPathOf(place) is not { } path
+            || RealFiles.StatusOf(path, followsLink) is not { } status)
+        {
+            return 0;
+        }
+
+        bool isTooLong = status.Length > CopiedBytesMax;
+        if (!MayCopy(place) || (isTooLong && !discards) || status.Type is not (NodeStatus.Regular or NodeStatus.Folder or NodeStatus.Link))
+        {
+            return ErrorNumber.ReadOnlyFileSystem;
+        }
+
+        SparseBytes? content = status.Type == NodeStatus.Regular && !isTooLong ? RealFiles.Read(path) : new SparseBytes();
+        if (content is null)
+        {
+            return ErrorNumber.AccessDenied;
+        }
+
+        try
+        {
+            DiskImage image = Machine.Disk.Image;
+            DiskNode copy = status.Type == NodeStatus.Folder ? image.PreloadFolder(place) : image.Preload(place, content);
+            (copy.Mode, copy.LinkTarget) = (status.Permissions, status.Type == NodeStatus.Link ? RealFiles.LinkAt(path) : null);
+            copy.AccessedAt = copy.WrittenAt = copy.ChangedAt = LowerFiles.Installed;
+            if (copy is DiskInode)
+            {
+                LowerFiles.ReplacedOn(image).Add(place);
+            }
+
+            return 0;
+        }
+        catch (DiskException failure)
+        {
+            return Report(failure);
+        }
+    }
+
+    /// <summary>Copies a file, or a folder with everything in it, so that its name can be moved or removed.</summary>
+    private int CopyUpTree(string root, bool discards = false)
+    {
+        if (!Lower.Exists(root))
+        {
+            return 0;
+        }
+
+        List<string> places = [root];
+        long bytes = 0;
+        for (int i = 0; i < places.Count; i++)
+        {
+            string place = places[i];
+            RealFiles.Status? status = RealStatusOf(place);
+            bytes += status is { Type: NodeStatus.Regular } file && !discards ? file.Length : 0;
+            if (!MayCopy(place) || bytes > CopiedBytesMax || places.Count > CopiedEntriesMax)
+            {
+                return ErrorNumber.ReadOnlyFileSystem;
+            }
+
+            if (status is { Type: NodeStatus.Folder })
+            {
+                places.AddRange(Lower.Names(place).Select(name => DiskPath.Join(place, MachineFiles.Encode(name))));
+            }
+        }
+
+        int error = places.Select(place => CopyUp(place, discards: discards)).FirstOrDefault(static error => error != 0);
+        if (error == 0)
+        {
+            LowerFiles.ReplacedOn(Machine.Disk.Image).Add(root);
+        }
+
+        return error;
+    }
+
+    private bool MayCopy(string place) => place.Split('/') is not (["" or "proc" or "sys", ..] or ["dev"] or ["dev", not "shm", ..])
+        && !IsReadOnly(place) && Lower.RealPathOf(place) is not null;
+
+    private RealFiles.Status? RealStatusOf(string place) =>
+        Lower.RealPathOf(place) is { } path ? RealFiles.StatusOf(path, followsLink: false) : null;
+}
