@@ -15,7 +15,7 @@ internal static class DefaultLocale
 
     public static LowerNode Link()
     {
-        string target = RealFiles.Exists($"/{Folder}/C.utf8") ? "C.utf8" : "C.UTF-8";
+        string target = RealFiles.IsReadable($"/{Folder}/C.utf8") ? "C.utf8" : "C.UTF-8";
         return new LowerNode(new NodeStatus(NodeStatus.Link | NodeStatus.AllPermissions, Number, target.Length), target, null);
     }
 }
