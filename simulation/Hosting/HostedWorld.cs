@@ -48,7 +48,7 @@ public sealed class HostedWorld
 
     /// <summary>
     /// Whether all programs are signaled to stop at the end of a run, and must not leak any thread, timer, socket, file or sleeping task
-    /// when they return from <c>Main</c>.
+    /// when they return from <c>Main</c>. Without it, a system is checked only for the user's own work that still runs.
     /// </summary>
     public bool ChecksLeaks { get; init; }
 

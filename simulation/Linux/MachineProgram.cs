@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Runtime;
@@ -12,11 +13,6 @@ namespace SimGraph.Hosting.Linux;
 /// <param name="shared">The state of the run.</param>
 internal abstract class MachineProgram(Machine machine, IPlatform platform, SharedKernel shared)
 {
-    // The default time that a generic host may take to shut down.
-    private static readonly TimeSpan RecentTime = TimeSpan.FromSeconds(30);
-
-    private TimeSpan? _lastError;
-
     public Machine Machine => machine;
 
     public IPlatform Platform => platform;
@@ -39,15 +35,12 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
 
     public TlsRecords Tls { get; } = new(machine);
 
-    public bool HasListened { get; private set; }
+    public bool HasListened => Causes.HasListened;
 
     /// <summary>Whether the program is expected to run until it is told to stop.</summary>
     public virtual bool IsServer => HasListened;
 
-    /// <summary>Whether the program has lately seen an error or a timeout that a fault can cause.</summary>
-    public bool HasRecentError => machine.World.Now - _lastError <= RecentTime;
-
-    public void OnError() => _lastError = machine.World.Now;
+    public ProgramCauses Causes { get; } = shared.Causes.Of(machine);
 
     /// <summary>Explains in the trace why a call for the network fails.</summary>
     public void Explain(string reason)
@@ -59,7 +52,7 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     }
 
     /// <summary>Called on the thread that listens.</summary>
-    public virtual void OnListen() => HasListened = true;
+    public virtual void OnListen() => Causes.HasListened = true;
 
     /// <summary>Wakes the threads whose wait conditions now hold.</summary>
     public abstract void CheckWaits();

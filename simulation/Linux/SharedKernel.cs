@@ -21,7 +21,12 @@ internal sealed class SharedKernel(World world, Action healed)
 
     public LoopbackRefusals Refusals { get; } = new();
 
-    public SystemCallFaults Faults { get; } = new(healed);
+    public RunCauses Causes { get; } = new(world);
+
+    public SystemCallFaults Faults => field ??= new(healed, Causes);
+
+    /// <summary>Returns the machines that have a name, including those that are off.</summary>
+    public Func<string, IEnumerable<Machine>> MachinesNamed { get; set; } = static _ => [];
 
     /// <summary>Resolves a name for a machine. Null if the only names are those of the machines.</summary>
     public Func<Machine, string, uint[]>? Names { get; set; }

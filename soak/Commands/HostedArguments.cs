@@ -47,7 +47,8 @@ internal sealed class HostedArguments(TextWriter notes)
     private readonly Option<bool> _leaks = new("--leaks")
     {
         Description = "At the end, tell all programs to stop. It is a violation if one takes more than 30 s, or returns from Main and "
-            + "leaves a thread, timer, socket or file, or a task that waits for time. Always on for a Compose file.",
+            + "leaves a thread, timer, socket or file, or a task that waits for time. Without it, a Compose file is checked only "
+            + "for your own work that still runs.",
     };
 
     private readonly Option<string[]> _allowedLeaks = new("--allow-leak")
@@ -151,7 +152,7 @@ internal sealed class HostedArguments(TextWriter notes)
         {
             Calendar = _region.ApplyTo(RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)), parsed),
             Unreliable = parsed.GetRequiredValue(_unreliable),
-            ChecksLeaks = parsed.GetValue(_leaks) || files.Length > 0,
+            ChecksLeaks = parsed.GetValue(_leaks),
             AllowedLeaks = parsed.GetRequiredValue(_allowedLeaks),
             ChecksServices = true,
             IgnoredChecks = parsed.GetRequiredValue(_ignored),
@@ -161,7 +162,7 @@ internal sealed class HostedArguments(TextWriter notes)
             HistoryModel = parsed.GetValue(_history),
             RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
         };
-        CheckExemptions(plan, parsed.GetValue(_shipped));
+        CheckExemptions(plan, parsed.GetValue(_shipped), hasFiles: files.Length > 0);
         if (files.Length > 0)
         {
             return machines.Length > 0 || parsed.GetValue(_shipped)
@@ -188,12 +189,12 @@ internal sealed class HostedArguments(TextWriter notes)
         return chosen is { Strategy: null, Bounds: not null } ? throw new UsageException("--depth and --delays need --strategy") : chosen;
     }
 
-    private static void CheckExemptions(HostedPlan plan, bool isShipped)
+    private static void CheckExemptions(HostedPlan plan, bool isShipped, bool hasFiles)
     {
         string? error = plan switch
         {
             not { IgnoredChecks: [], AllowedLeaks: [] } when isShipped => "--shipped cannot be combined with --ignore or --allow-leak",
-            { AllowedLeaks: not [], ChecksLeaks: false } => "--allow-leak needs --leaks",
+            { AllowedLeaks: not [], ChecksLeaks: false } when !hasFiles => "--allow-leak needs --leaks",
             _ when plan.AllowedLeaks.Any(string.IsNullOrWhiteSpace) => "--allow-leak: the name is empty",
             _ => HostedChecks.FindUnknown(plan.IgnoredChecks) is { } unknown ? $"--ignore: {unknown}" : null,
         };

@@ -24,7 +24,7 @@ internal static class ShippedScenario
             ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
 
         // Each seed picks one of many systems, so a short campaign cannot reach every step of their scripts.
-        var options = new HostedPlan { RunTimeout = runTimeout, IgnoredChecks = [HostedChecks.Inconclusive] };
+        var options = new HostedPlan { ChecksLeaks = true, RunTimeout = runTimeout, IgnoredChecks = [HostedChecks.Inconclusive] };
         try
         {
             var cluster = new ShippedCluster(checkout.Root, "Release");

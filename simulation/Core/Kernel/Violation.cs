@@ -47,6 +47,9 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     /// <summary>The conflicting operations of a history that is not linearizable, if the run had a trace listener.</summary>
     internal HistoryConflict? Conflict { get; init; }
 
+    /// <summary>The events of the faults that have lately made calls of the failing hosted program fail. It is not recorded.</summary>
+    internal IReadOnlyList<long> FaultEvents { get; init; } = [];
+
     /// <summary>Compares the class, name, message, step and time.</summary>
     public bool Equals(Violation? other) =>
         other is not null && (Class, Name, Message, Step, At) == (other.Class, other.Name, other.Message, other.Step, other.At);

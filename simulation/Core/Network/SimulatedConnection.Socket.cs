@@ -10,6 +10,9 @@ internal sealed partial class SimulatedConnection
     /// <summary>See <see cref="IKernelPort"/>. Set on the accepting end.</summary>
     public object? Route { get; init; }
 
+    /// <summary>What the kernel of a hosted program knows about the fault that has broken the connection.</summary>
+    public object? BrokenBy { get; set; }
+
     public int Readable => Incoming.Readable;
 
     public bool HasEnded => Incoming.HasEnded;

@@ -7,5 +7,5 @@ internal interface ITraceObserver
 {
     void OnFault(string kind);
 
-    void OnEvent(TraceKind kind, Machine? machine);
+    void OnEvent(TraceKind kind, Machine? machine, long first, long second);
 }

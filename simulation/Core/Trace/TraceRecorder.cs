@@ -108,7 +108,7 @@ public sealed class TraceRecorder
             Publish(kind, machine, first, second, text, payload, isFromServer, stack);
         }
 
-        Observer?.OnEvent(kind, machine);
+        Observer?.OnEvent(kind, machine, first, second);
         if (Triggers.IsArmed && machine is not null)
         {
             Triggers.Observe(machine, kind);

@@ -132,6 +132,12 @@ internal enum ThreadCall
     /// <summary>An await is about to throw the exception of its task: the exception.</summary>
     Rethrow = 91,
 
+    /// <summary>The constructor of <see cref="Exception"/>: the exception.</summary>
+    CreateException = 92,
+
+    /// <summary><c>TimerQueueTimer.Fire</c>: the timer.</summary>
+    FireTimer = 93,
+
     /// <summary>Before a program reads a clock, or uses a timer or a timeout. This call and all later ones only observe.</summary>
     UseClock = 120,
 

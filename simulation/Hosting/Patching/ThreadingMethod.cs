@@ -12,6 +12,7 @@ namespace SimGraph.Hosting.Patching;
 /// <param name="Parameters">The parameter type names, if needed to select an overload.</param>
 internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name, int? Argument, params string[] Parameters)
 {
+    private const string NoParameters = "";
     private const string AsyncBox = "System.Runtime.CompilerServices.AsyncTaskMethodBuilder`1/AsyncStateMachineBox`1";
 
     public static readonly ThreadingMethod[] All =
@@ -51,6 +52,8 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Resume, AsyncBox, ".ctor", 0),
         new(ThreadCall.Resume, AsyncBox, "MoveNext", 0, "Thread"),
         new(ThreadCall.Rethrow, "System.Exception", "RestoreDispatchState", 0),
+        new(ThreadCall.CreateException, "System.Exception", ".ctor", 0, NoParameters),
+        new(ThreadCall.FireTimer, "System.Threading.TimerQueueTimer", "Fire", 0),
         new(ThreadCall.FailTask, "System.Threading.Tasks.Task", "AddException", 0, "Object", "Boolean"),
         new(ThreadCall.ChangeTimer, "System.Threading.TimerQueueTimer", "Change", 0, "UInt32", "UInt32"),
         new(ThreadCall.SetTimer, "System.Threading.TimerQueue", "SetTimer", 0),
@@ -68,6 +71,6 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
 
     public override string ToString() => $"{Type}.{Name}({string.Join(", ", Parameters)})";
 
-    private bool Fits(MethodDefinition method)
-        => Parameters.Length == 0 || method.Parameters.Select(parameter => parameter.ParameterType.Name).SequenceEqual(Parameters);
+    private bool Fits(MethodDefinition method) => Parameters.Length == 0
+        || method.Parameters.Select(parameter => parameter.ParameterType.Name).DefaultIfEmpty(NoParameters).SequenceEqual(Parameters);
 }

@@ -9,6 +9,9 @@ namespace SimGraph.Hosting.Patching;
 /// </summary>
 internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
 {
+    /// <summary>The field that each timer gains, in which the simulator notes how it was set.</summary>
+    public const string TimerStartField = "_simulatorStart";
+
     private static readonly ThreadingMethod ProcessorNumber = new(default, "System.Threading.Thread", "GetCurrentProcessorId", null);
     private static readonly ThreadingMethod Finalizers = new(default, "System.GC", "RunFinalizers", null);
     private static readonly ThreadingMethod WaitOne = new(default, "System.Threading.WaitHandle", "WaitOne", null, "Int32");
@@ -59,6 +62,8 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         // Garbage collections happen at unpredictable times, so the runtime runs no finalizers.
         InsertFirst(Finalizers.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
 
+        core.GetType("System.Threading.TimerQueueTimer").Fields
+            .Add(new FieldDefinition(TimerStartField, FieldAttributes.Private, core.TypeSystem.Object));
         SplitSignalAndWait(SignalAndWait.Find(core)!);
         return [];
     }

@@ -5,7 +5,8 @@ namespace SimGraph.Hosting.Linux.Faults;
 
 /// <summary>The active <see cref="SystemCallFault"/>s of a run. They outlast restarts.</summary>
 /// <param name="healed">Wakes blocked calls.</param>
-internal sealed class SystemCallFaults(Action healed)
+/// <param name="causes">Receives the calls that a fault strikes.</param>
+internal sealed class SystemCallFaults(Action healed, RunCauses causes)
 {
     private readonly List<(Machine Machine, SystemCallFault Fault)> _active = [];
     private readonly Dictionary<Machine, IReadOnlyList<string>> _damagedFiles = [];
@@ -33,14 +34,14 @@ internal sealed class SystemCallFaults(Action healed)
     public void Heal(Machine machine)
     {
         _active.RemoveAll(active => active.Machine == machine);
-        healed();
+        EndDelays(machine);
     }
 
     /// <summary>Ends one injection. The fault remains active if it was injected more often.</summary>
     public void End(Machine machine, SystemCallFault fault)
     {
         _active.Remove((machine, fault));
-        healed();
+        EndDelays(machine);
     }
 
     public bool IsActive(Machine machine, SystemCallFault fault) => _active.Count > 0 && _active.Contains((machine, fault));
@@ -55,8 +56,45 @@ internal sealed class SystemCallFaults(Action healed)
         if (strikes)
         {
             machine.World.CountFault($"system-call.{fault}");
+            Mark(causes.Of(machine), fault);
         }
 
         return strikes;
+    }
+
+    private static string NameOf(SystemCallFault fault) => fault switch
+    {
+        SystemCallFault.DnsFailure => "dns-failure",
+        SystemCallFault.DnsStall => "dns-stall",
+        SystemCallFault.DeadAddress => "dead-address",
+        SystemCallFault.StatError => "stat-error",
+        _ => "output-stall",
+    };
+
+    private void Mark(ProgramCauses program, SystemCallFault fault)
+    {
+        FaultMark mark = causes.FindLast(program.Machine, NameOf(fault)) ?? causes.Add(NameOf(fault), program.Machine);
+        if (fault is SystemCallFault.DnsStall or SystemCallFault.OutputStall)
+        {
+            program.Delays.Begin(mark, program.Now);
+        }
+        else if (fault != SystemCallFault.DeadAddress)
+        {
+            program.OnLocalError(mark);
+            program.Results?.OnFailure(program.LocalError);
+        }
+    }
+
+    private void EndDelays(Machine machine)
+    {
+        foreach (SystemCallFault stall in (SystemCallFault[])[SystemCallFault.DnsStall, SystemCallFault.OutputStall])
+        {
+            if (!IsActive(machine, stall))
+            {
+                causes.Of(machine).Delays.End(NameOf(stall), machine.World.Now);
+            }
+        }
+
+        healed();
     }
 }

@@ -186,7 +186,7 @@ internal sealed partial class FileOverlay
 
         int NoSpace()
         {
-            program.OnError();
+            program.Causes.OnDiskError(isFull: true);
             return ErrorNumber.NoSpace;
         }
     }

@@ -29,6 +29,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Completes an operation. Returns 0, a count, or a negated errno.</summary>
     public async ValueTask<long> RunAsync(FileOperation operation)
     {
+        program.Causes.CountDiskCalls(1);
         try
         {
             return operation.Work is null ? operation.Result : await operation.Work();
@@ -41,6 +42,10 @@ internal sealed partial class FileOverlay(MachineProgram program)
         {
             // Another thread has closed the file between two steps of the call.
             return -ErrorNumber.BadDescriptor;
+        }
+        finally
+        {
+            program.Causes.CountDiskCalls(-1);
         }
     }
 
@@ -109,7 +114,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
         };
         if (error is ErrorNumber.NoSpace or ErrorNumber.InputOutput)
         {
-            program.OnError();
+            program.Causes.OnDiskError(isFull: error == ErrorNumber.NoSpace);
         }
 
         return error;

@@ -108,6 +108,11 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     {
         int error = Error;
         Error = 0;
+        if (error != 0)
+        {
+            OnFailedCall();
+        }
+
         return error;
     }
 
@@ -160,6 +165,11 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     {
         Close();
         return default;
+    }
+
+    /// <summary>Called when a call returns the error of the socket.</summary>
+    protected virtual void OnFailedCall()
+    {
     }
 
     protected virtual void OnOptionChanged()

@@ -36,9 +36,13 @@ internal static class NameServer
                 : addresses;
         }
 
+        if (addresses is [])
+        {
+            program.Causes.OnUnknownName(program.Shared.MachinesNamed(name));
+        }
+
         if (addresses is null or [])
         {
-            program.OnError();
             program.Explain($"the host name {name} {(addresses is null ? "is not resolved, because of an injected fault" : "is unknown")}");
         }
 
@@ -61,7 +65,7 @@ internal static class NameServer
                 ?.Select(static address => BitConverter.GetBytes(BinaryPrimitives.ReverseEndianness(address))).ToArray();
         if (isStalled)
         {
-            program.OnError();
+            program.Causes.OnLocalError(program.Shared.Causes.FindLast(program.Machine, "dns-stall"));
             return;
         }
 

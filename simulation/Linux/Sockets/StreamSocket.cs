@@ -57,6 +57,11 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
             }
         }
 
+        if (sent == 0 && Error == 0)
+        {
+            OnFailedCall();
+        }
+
         return sent > 0 ? 0 : Error != 0 ? TakeError() : ErrorNumber.BrokenPipe;
     }
 

@@ -81,6 +81,8 @@ internal sealed partial class TcpSocket
         Autobind();
         (LocalAddress, RemoteAddress, RemotePort) = (SourceFor(host), host, port);
         (IsConnecting, _isReset, _owesConnectResult) = (true, false, true);
+        Causes = new ConnectionCauses(Process.Causes, Process.Machine.World.Machines.First(one => one.Name == target.Host), isClient: true);
+        Causes.OnConnect(Opener);
         Process.Kernel.Run("connect", token => ConnectAsync(target, token));
         return ErrorNumber.InProgress;
     }
@@ -117,6 +119,7 @@ internal sealed partial class TcpSocket
             SendTimeout = SendTimeout,
             _isInBacklog = true,
             _turns = route.Turns,
+            Causes = new ConnectionCauses(Process.Causes, connection.Outgoing.Receiver.Host.Machine, isClient: false),
         };
         foreach ((SocketOption option, int value) in Options)
         {
@@ -138,6 +141,7 @@ internal sealed partial class TcpSocket
     private int Refuse(int error, string reason)
     {
         Process.Explain(reason);
+        Process.Causes.Results?.OnFailure(cause: null);
         return error;
     }
 
@@ -183,8 +187,10 @@ internal sealed partial class TcpSocket
     {
         using var spared = new SparedFaults(this);
         Machine machine = Process.Machine;
+        FaultMark? earlier = Process.Shared.Causes.Latest;
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
-        Machine server = machine.World.Machines.First(one => one.Name == target.Host);
+        Causes!.OnStruck(Process.Shared.Causes.Latest == earlier ? null : Process.Shared.Causes.Latest);
+        Machine server = Causes.Peer.Machine;
         _turns = new ConnectionTurns(Process.Shared.Traffic.Between(machine, server));
 
         // The server of a published port sees a client on another machine.
@@ -198,6 +204,7 @@ internal sealed partial class TcpSocket
     {
         (IsConnecting, IsConnected, _isBlocked) = (false, true, true);
         _connection = connection;
+        Causes!.OnEstablished(connection);
         _keepAlive = new KeepAlive(this, connection);
         connection.Socket = this;
         _keepAlive.OnTraffic();

@@ -33,6 +33,12 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     public bool IsConnecting { get; private set; }
 
+    /// <summary>Null until the socket connects or is accepted.</summary>
+    public ConnectionCauses? Causes { get; private set; }
+
+    /// <summary>The type that has created the socket, unless it belongs to .NET itself.</summary>
+    public Type? Opener { get; init; }
+
     public long BytesReceived { get; private set; }
 
     public bool IsBacklogFull => _backlog.Count > _backlogLimit;
@@ -66,6 +72,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
     public override void CompleteWrites()
     {
         _writesCompleted = true;
+        Causes?.OnShutdown();
         _connection?.CompleteWrites();
         RaiseEvents(_isBlocked ? SocketEvents.Write : SocketEvents.None);
     }
@@ -79,6 +86,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
     /// <summary>Resets the connection, or stops listening or connecting.</summary>
     public override void Disconnect()
     {
+        Causes?.OnClosing();
         StopOpening();
         _connection?.Abort();
         _keepAlive?.Update();
@@ -87,6 +95,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     public override void Close()
     {
+        Causes?.OnClosing();
         IsClosed = true;
         Watch = null;
         StopOpening();
@@ -139,6 +148,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     void IKernelSocket.OnDelivered()
     {
+        Causes!.OnDelivered();
         if (IsClosed && Linger > 0)
         {
             Process.CheckWaits();
@@ -149,9 +159,20 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     protected override void OnOptionChanged() => _keepAlive?.Update();
 
+    protected override void OnFailedCall() => Causes?.OnFailedCall();
+
     protected override int Take(Span<byte> target, bool peeks)
     {
         int count = _received.Take(target, peeks);
+        if (count > 0)
+        {
+            Causes!.OnReceived(target[..count]);
+        }
+        else if (Available == 0 && (_hasEnded || _isReset))
+        {
+            OnFailedCall();
+        }
+
         if (_connection?.Readable > 0 && _rest is not { IsScheduled: true })
         {
             OnChanged();
@@ -177,6 +198,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
         _sentTail = Process.Tls.IsEmpty ? [] : TlsRecords.TailOf(_sentTail, bytes[..sent]);
         if (sent > 0)
         {
+            Causes!.OnSent();
             _keepAlive!.OnTraffic();
             _turns?.OnSent(_connection, bytes[..sent], Process.Shared.Faults);
         }
@@ -197,6 +219,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
             int count = connection.Read(bytes);
             _received.Add(bytes.AsSpan(0, count));
             BytesReceived += count;
+            Causes!.OnArrived();
             if (count < bytes.Length && !connection.IsReset)
             {
                 Scheduler scheduler = Process.Machine.World.Scheduler;
@@ -211,7 +234,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     private void Break(int error)
     {
-        Process.OnError();
+        Causes?.OnBroken(error);
         Error = error;
         _isReset = true;
         RaiseEvents(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);

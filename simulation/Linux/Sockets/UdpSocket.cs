@@ -1,3 +1,6 @@
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Simulation.Kernel;
+
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>A UDP socket. Sending never blocks; datagrams that do not fit into the receive buffer are dropped.</summary>
@@ -75,6 +78,11 @@ internal sealed class UdpSocket : HostedSocket
             : TakeError();
         if (error == 0)
         {
+            if (MachineAt(host) is { } target)
+            {
+                Process.Causes.OnDatagram(target);
+            }
+
             Process.Shared.Datagrams.Send(this, new Datagram(SourceFor(host), LocalPort, host, port, bytes));
         }
 
@@ -131,6 +139,15 @@ internal sealed class UdpSocket : HostedSocket
         Watch = null;
         Process.Shared.Datagrams.Release(this);
     }
+
+    protected override void OnFailedCall()
+    {
+        FaultMark? cause = MachineAt(RemoteAddress) is { } peer
+            ? Process.Causes.OnError(FaultSearch.OfRefusal(Process.Causes, peer)?.Relay(), peer) : null;
+        Process.Causes.Results?.OnFailure(cause);
+    }
+
+    private Machine? MachineAt(uint address) => Process.Machine.World.Machines.FirstOrDefault(one => MachineAddresses.Of(one) == address);
 
     private bool TryAutobind() => LocalPort != 0 || Process.Shared.Datagrams.TryBind(this, 0, 0);
 }

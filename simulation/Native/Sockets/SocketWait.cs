@@ -20,7 +20,6 @@ internal readonly struct SocketWait(SystemCall call, HostedSocket socket, int ti
         WaitResult result = await call.Thread.WaitAsync(condition, what, _deadline);
         if (result == WaitResult.TimedOut)
         {
-            call.Program.OnError();
             return -ErrorNumber.TryAgain;
         }
 

@@ -76,8 +76,8 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
         Assert.Collection(
             tolerated,
             static exit => Assert.Equal("exit of declared with code 7, as declared", exit.Key),
-            static exit => Assert.Equal("exit of quitter with code 7, after a fault", exit.Key),
-            static exit => Assert.Matches("^exit of thrower by .*SocketException in .*, after a fault$", exit.Key));
+            static exit => Assert.Equal("exit of quitter with code 7, caused by crash of db", exit.Key),
+            static exit => Assert.Matches("^exit of thrower by .*SocketException in .*, caused by crash of db$", exit.Key));
 
         // The delays double from 0.1 s, so six starts fit into the outage.
         Assert.All(tolerated, static exit => Assert.Equal(6, exit.Value));

@@ -91,7 +91,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         RunResult result = Run(plan with { Network = refusing });
         AssertViolation(result, HostedChecks.HandlerException, "GET /null-inside");
         Assert.Matches(
-            @"^InvalidOperationException in .*WebServer.ForwardAsync \(WebServer.cs:[0-9]+\) on me, after a fault$",
+            @"^InvalidOperationException in .*WebServer.ForwardAsync \(WebServer.cs:[0-9]+\) on me, caused by connect-refused of me$",
             Assert.Single(HostedChecks.ToleratedIn(result.Counters)).Key);
     }
 
@@ -108,6 +108,10 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     [Fact]
     public void A_job_may_end_but_a_program_that_has_listened_may_not() =>
         AssertViolation(Run(Plan("job=sleep 0", "server=listen", "me=sleep 5")), HostedChecks.ServerExit, "the server on server ended");
+
+    [Fact]
+    public void A_program_whose_host_fails_to_start_is_no_completed_job() => AssertViolation(
+        Run(Plan("server=failed-start", "me=sleep 5")), HostedChecks.ServerExit, "the start of its host threw", "a wrong setting");
 
     [Fact]
     public void Ignored_exits_are_not_violations()

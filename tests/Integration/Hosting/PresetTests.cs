@@ -166,9 +166,9 @@ public sealed class PresetTests : IDisposable
         Assert.Equal(
             [
                 "exit of cache with code 1, repaired with `echo y | redis-check-aof --fix '/data/appendonlydir/appendonly.aof.manifest'`",
-                "exit of db with code 1, after a fault",
+                "exit of db with code 1, caused by disk full of db",
                 "exit of db with code 1, repaired with `rm -f \"$PGDATA/postmaster.pid\"`",
-                "exit of db with code 134, after a fault",
+                "exit of db with code 134, caused by disk read-error of db",
             ],
             world.ToleratedExceptions.Select(static one => one.Key).Order(StringComparer.Ordinal));
     }

@@ -34,7 +34,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         ];
         HostedPlan plan = SystemPlan.Of(
             system with { Scripts = [wrongStarts, .. system.Scripts, .. faults] },
-            new HostedPlan { RunTimeout = RealTime.NoTimeout, Network = NetworkFaultOptions.Lite });
+            new HostedPlan { RunTimeout = RealTime.NoTimeout, Network = NetworkFaultOptions.Lite, ChecksLeaks = true });
         var history = new List<string>();
         var request = new ScenarioRequest { Seed = Seed, HistoryListener = history.Add, Abort = TestContext.Current.CancellationToken };
         RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(request, plan).Result;

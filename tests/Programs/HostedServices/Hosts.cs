@@ -33,6 +33,13 @@ internal static class Hosts
         }
     }
 
+    public static async Task HideFailedStartAsync()
+    {
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Services.AddHostedService<Worker>(static _ => throw new FormatException("a wrong setting"));
+        await builder.Build().RunAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
     public static async Task ListenBrieflyAsync()
     {
         using var listener = new TcpListener(IPAddress.Any, 80);

@@ -31,6 +31,7 @@ internal static class PlanOptions
                 Culture = plan.Calendar.Culture == system.Culture ? null : plan.Calendar.Culture,
             },
             AllowedCalls = [.. plan.AllowedCalls.Except(system.AllowedCalls)],
+            ChecksLeaks = plan is { ChecksLeaks: true, NotesIdleLeaks: false },
             AllowedLeaks = [.. plan.AllowedLeaks.Except(system.AllowedLeaks)],
             IgnoredChecks = [.. plan.IgnoredChecks.Except(system.IgnoredChecks)],
             FindsRaces = plan.FindsRaces && !system.FindsRaces,

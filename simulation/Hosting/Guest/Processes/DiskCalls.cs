@@ -1,6 +1,7 @@
 // Blocking disk calls of hosted programs. The machine's kernel executes each call as a separate task while the program's thread waits.
 
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting.Guest.Processes;
@@ -10,6 +11,18 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
 {
     /// <summary>Blocks until the operation has ended. Returns 0, a count, or a negated errno.</summary>
     public long Run(FileOperation operation)
+    {
+        long result = Complete(operation);
+        bool hasFailed = -result is ErrorNumber.InputOutput or ErrorNumber.NoSpace;
+        if (hasFailed || operation.Work is not null)
+        {
+            process.Trails.OnDiskResult(hasFailed);
+        }
+
+        return result;
+    }
+
+    private long Complete(FileOperation operation)
     {
         if (operation.Work is null)
         {

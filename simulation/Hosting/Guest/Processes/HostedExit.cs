@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Violations;
 
 namespace SimGraph.Hosting.Guest.Processes;
@@ -11,6 +12,9 @@ internal sealed record HostedExit(int Code, Exception? Failure)
     public const int AbortCode = 134;
 
     public bool IsAbort => Code == AbortCode;
+
+    /// <summary>The fault that has made the last operation of the exiting thread fail or time out.</summary>
+    public FaultMark? Fault { get; init; }
 
     /// <summary>The resources that the program leaked. Empty unless leak checks are enabled.</summary>
     public IReadOnlyList<Leftover> Leftovers { get; init; } = [];

@@ -1,12 +1,14 @@
 // A hosted process owns its threads, work items, timers and open descriptors. To the simulator it is an ordinary machine program written
 // against IPlatform. However it ends, none of its code runs again: its threads stay parked and their continuations are never scheduled.
 
+using System.Diagnostics;
 using SimGraph.Hosting.Guest.Files;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Suites;
 using SimGraph.Hosting.Guest.Suites.Observations;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Linux.Sockets;
@@ -65,6 +67,11 @@ internal sealed class HostedProcess : MachineProgram
         Pool = new WorkerPool(this, threads, threads.Scheduling);
         Timing = new ProcessTiming(machine, threads.Scheduling);
         Races = new RaceFinder(this, threads);
+        Trails = new WorkTrails(this);
+        Causes.Results = Trails;
+        OwnCode = new OwnCode(command.Program);
+        Exceptions = new ExceptionCauses(Trails.Origins, OwnCode.Contains);
+        TimerStacks = checksLeaks ? new TimerStacks() : null;
     }
 
     public int Processor { get; }
@@ -113,10 +120,20 @@ internal sealed class HostedProcess : MachineProgram
 
     public ProcessActivity Activity { get; } = new();
 
+    public WorkTrails Trails { get; }
+
+    public ExceptionCauses Exceptions { get; }
+
+    /// <summary>For use between steps only.</summary>
+    public OwnCode OwnCode { get; }
+
+    /// <summary>Null unless leak checks are enabled.</summary>
+    public TimerStacks? TimerStacks { get; }
+
     /// <summary>The blocked threads.</summary>
     public IReadOnlyList<HostedThread> Waiting => _waiting;
 
-    public override bool IsServer => HasListened || Activity.HasRunHost();
+    public override bool IsServer => HasListened || Activity.HostFailure is not null || Activity.HasRunHost();
 
     /// <summary>Runs the program. The task never completes: the exit is reported to the machine directly.</summary>
     public async Task RunAsync(CancellationToken stopRequested)
@@ -140,7 +157,7 @@ internal sealed class HostedProcess : MachineProgram
             Process = this,
             Task = Incarnation.CreateTask($"thread {name}", CancellationToken.None),
             Strand = Races.Schedule?.Fork(),
-            Origin = _checksLeaks ? StackText.OfCaller() : null,
+            Origin = _checksLeaks ? new StackTrace(fNeedFileInfo: true) : null,
         };
         _started.Add(started);
         Observer?.OnCreated(started);
@@ -212,6 +229,7 @@ internal sealed class HostedProcess : MachineProgram
             if (_waiting[i].Until is { } until && until())
             {
                 _waiting[i].EndWait();
+                _waiting[i].WokenBy ??= _threads.Latest?.Process == this ? _threads.Latest.Trail : null;
                 Wake(_waiting[i--]);
             }
         }
@@ -251,7 +269,7 @@ internal sealed class HostedProcess : MachineProgram
     {
         if (_exit is null)
         {
-            _exit = new HostedExit(code, failure);
+            _exit = new HostedExit(code, failure) { Fault = Trails.Current.Fault?.Since(Causes.Now - FaultMark.Lifetime) };
             PoolTask.Post(static state => ((HostedProcess)state!).End(), this);
         }
     }

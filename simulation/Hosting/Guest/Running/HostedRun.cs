@@ -62,7 +62,7 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
         _kernel = new SharedKernel(world, CheckWaits);
         _threads = SimulatorHook.Install(world);
         _threads.Scheduling = request.Plan.Scheduling;
-        _verdicts = new RunVerdicts(world, request, _processes, _natives, _threads, parent);
+        _verdicts = new RunVerdicts(world, request, _processes, _natives, _threads, parent, _kernel.Causes);
         RunResult result = world.Run(SuperviseAsync) with { SwitchPlaces = [.. _threads.SwitchedPlaces] };
         _processes.ForEach(static process => process.Descriptors.FlushConsole());
         if (result.Stopped)
@@ -116,6 +116,7 @@ internal sealed class HostedRun(HostedRequest request, ProgramLoader loader, Par
         await using var system = new SystemSupervisor(request.Plan, world, harness, _verdicts!, _kernel!.Faults, parent, Boot);
         _system = system;
         _kernel.Names = system.Names.Resolve;
+        _kernel.MachinesNamed = system.Names.MachinesNamed;
         _kernel.PublishedPorts = system.Names.FindPublished;
         _kernel.IsReadOnly = (machine, place) => system.Machines.ReplicaOf(machine).Volumes.IsReadOnly(place);
         await system.RunAsync();

@@ -4,7 +4,6 @@
 using System.Globalization;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Suites.Observations;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Model.Programs;

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
@@ -19,7 +20,7 @@ internal static unsafe class SocketHandlers
         HostedSocket? created = (addressFamily, socketType, protocolType) switch
         {
             (PalSocket.InterNetwork or PalSocket.InterNetworkV6, PalSocket.Stream, _) =>
-                new TcpSocket(process, addressFamily == PalSocket.InterNetworkV6),
+                new TcpSocket(process, addressFamily == PalSocket.InterNetworkV6) { Opener = Caller.Unsimulated(FindOpener) },
             (PalSocket.InterNetwork or PalSocket.InterNetworkV6, PalSocket.Dgram, 0 or PalSocket.Udp) =>
                 new UdpSocket(process, addressFamily == PalSocket.InterNetworkV6),
             (PalSocket.Unix, _, _) => new UnixSocket(process) { Type = socketType },
@@ -88,6 +89,9 @@ internal static unsafe class SocketHandlers
         *sent = 0;
         return Connect(socket, address, length, ref real);
     }
+
+    private static Type? FindOpener() => OwnCode.CallerIn(new StackTrace())?.DeclaringType is { } type
+        && type.Namespace?.StartsWith("System.", StringComparison.Ordinal) != true ? type : null;
 
     private static int BindTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {

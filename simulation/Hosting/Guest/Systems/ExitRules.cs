@@ -1,7 +1,9 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
@@ -14,6 +16,9 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     // A service may still meet the effects of a fault after the healing, such as a dead connection.
     private const int ExitsAfterHealingMax = 3;
 
+    // The default time that a generic host may take to shut down.
+    private static readonly TimeSpan ShutdownTime = TimeSpan.FromSeconds(30);
+
     /// <summary>Whether the exit is tolerated. It is then listed in the counters of the run.</summary>
     public bool Tolerates(Replica replica, MachineProgram process, HostedExit exit)
     {
@@ -24,6 +29,9 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
             return false;
         }
 
+        // The errors that its clients now meet have the same cause.
+        ProgramCauses causes = process.Causes;
+        causes.EndedBy ??= CauseOf(replica, process, exit) ?? causes.RestartedBy ?? causes.Run.Add("exit", process.Machine);
         string cause = exit.Failure is { } failure ? $" by {Describe(failure).Summarize()}"
             : string.Create(CultureInfo.InvariantCulture, $" with code {exit.Code}");
         verdicts.Tolerate($"exit of {replica.Service.Name}{cause}, {reason}");
@@ -42,7 +50,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         if (!replica.Machine.Process!.StopRequest.IsCancellationRequested)
         {
             string context = !verdicts.HasFaults ? ", although there has been no fault"
-                : replica.Service.Restart == RestartPolicy.Never && FitsFault(replica, process, exit)
+                : replica.Service.Restart == RestartPolicy.Never && CauseOf(replica, process, exit) is not null
                     ? " after a fault, and has no restart policy" : " after a fault";
             string problem = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}");
             server.Fail(ViolationClass.Safety, problem, exit.Code);
@@ -53,11 +61,29 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
 
     private static EscapedException Describe(Exception failure) => new(HostedChecks.Unhandled, "the program", failure);
 
-    // An exit code does not say why the program has ended, so the program must have seen an error shortly before.
     // An abort is a failed assertion, except in the server of a preset: that is how PostgreSQL gives up after some I/O errors.
-    private static bool FitsFault(Replica replica, MachineProgram process, HostedExit exit) =>
-        exit.Failure is { } failure ? Describe(failure).FitsFault
-        : (exit.Code != 0 || process.IsServer) && (!exit.IsAbort || replica.Server is not null) && process.HasRecentError;
+    private static bool GivesUp(Replica replica, MachineProgram process, HostedExit exit) =>
+        exit.Failure is { } failure ? !ProgrammingErrors.AreIn(failure)
+        : (exit.Code != 0 || process.IsServer) && (!exit.IsAbort || replica.Server is not null);
+
+    private FaultMark? CauseOf(Replica replica, MachineProgram process, HostedExit exit)
+    {
+        if (!GivesUp(replica, process, exit))
+        {
+            return null;
+        }
+
+        // An exit code does not say why the program has ended, so the program must have met the fault shortly before.
+        ProgramCauses causes = process.Causes;
+        FaultMark? error = causes.ErrorWithin(ShutdownTime);
+        return process switch
+        {
+            HostedProcess hosted when (exit.Failure ?? hosted.Activity.HostFailure?.Exception) is { } failure =>
+                verdicts.CauseOf(hosted, failure),
+            HostedProcess hosted => hosted.Exceptions.OfLatest(causes.Now - ShutdownTime, exit.Fault ?? error),
+            _ => error ?? FaultSearch.OfWait(causes, causes.Now - FaultMark.ReactionTime),
+        };
+    }
 
     private string? ReasonFor(Replica replica, MachineProgram process, HostedExit exit)
     {
@@ -76,18 +102,18 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
 
         if (replica.IsCopy)
         {
-            return exit.Failure is null || Describe(exit.Failure).FitsFault ? "as a second process" : null;
+            return exit.Failure is null || !ProgrammingErrors.AreIn(exit.Failure) ? "as a second process" : null;
         }
 
         bool isStopping = replica.Machine.Process!.StopRequest.IsCancellationRequested;
         bool hasStoppedCleanly = isStopping && exit is { Failure: null, Code: 0 or TerminationSignal.ExitCode };
         if (hasStoppedCleanly || (isStopping && machines.Phase == RunPhase.Stop)
-            || !SystemPlan.Restarts(system, service, exit.Code) || !FitsFault(replica, process, exit))
+            || !SystemPlan.Restarts(system, service, exit.Code) || !GivesUp(replica, process, exit))
         {
             return null;
         }
 
-        return verdicts.HasFaults ? "after a fault"
+        return CauseOf(replica, process, exit) is { } cause ? $"caused by {cause}"
             : machines.Phase == RunPhase.Start && service.DependsOn.Any(IsStarting) ? "while a dependency starts" : null;
     }
 

@@ -23,19 +23,13 @@ internal sealed class ServiceNames(SystemMachines machines)
     /// <summary>Returns no address if the name is unknown, or none of its machines is running.</summary>
     public uint[] Resolve(Machine client, string name)
     {
-        name = name.EndsWith('.') ? name[..^1] : name;
-        if (IsName("localhost"))
+        if (IsSame("localhost", name))
         {
             return [MachineAddresses.Loopback];
         }
 
         uint[] addresses =
-        [
-            .. machines.Replicas
-                .Where(replica => (replica.Machine.IsOn || !machines.System.Rules.HasContainers) && (IsName(replica.Machine.Name)
-                    || (!replica.IsCopy && (IsName(replica.Service.Name) || replica.Service.Aliases.Any(IsName)))))
-                .Select(static replica => MachineAddresses.Of(replica.Machine)),
-        ];
+            [.. MachinesNamed(name).Where(machine => machine.IsOn || !machines.System.Rules.HasContainers).Select(MachineAddresses.Of)];
         for (int last = addresses.Length - 1; last > 0; last--)
         {
             uint other = client.World.Choose(client.World.Site("hosted.dns.order"), client, (uint)last + 1);
@@ -43,7 +37,14 @@ internal sealed class ServiceNames(SystemMachines machines)
         }
 
         return addresses;
-
-        bool IsName(string known) => string.Equals(known, name, StringComparison.OrdinalIgnoreCase);
     }
+
+    public IEnumerable<Machine> MachinesNamed(string name) =>
+        from replica in machines.Replicas
+        where IsSame(replica.Machine.Name, name)
+            || (!replica.IsCopy && replica.Service.Aliases.Append(replica.Service.Name).Any(known => IsSame(known, name)))
+        select replica.Machine;
+
+    private static bool IsSame(string known, string name) =>
+        string.Equals(known, name.EndsWith('.') ? name[..^1] : name, StringComparison.OrdinalIgnoreCase);
 }

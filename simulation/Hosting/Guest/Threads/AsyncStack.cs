@@ -38,10 +38,15 @@ internal static class AsyncStack
         }
     }
 
+    public static bool IsInWhenAny(Task task) =>
+        Continuation.GetValue(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
+
     /// <summary>Returns the name of the async method that a state machine implements.</summary>
     /// <remarks>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</remarks>
     public static string NameOf(Type stateMachine) =>
         stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method).Replace('-', '.') : stateMachine.Name;
+
+    private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
 
     private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
 

@@ -3,7 +3,8 @@
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Threads;
 
@@ -33,6 +34,8 @@ internal static class CoreLibrary
     private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)!;
 
     private static readonly FieldInfo TimerState = TypeOf("System.Threading.TimerQueueTimer").GetField("_state", Any)!;
+
+    private static readonly FieldInfo TimerStart = TimerState.DeclaringType!.GetField(ThreadingStubs.TimerStartField, Any)!;
 
     /// <summary>Limits the number of concurrent processes: each needs its own processor for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
@@ -92,7 +95,7 @@ internal static class CoreLibrary
         TimerQueues.SetValue(queue, processor);
     }
 
-    public static IEnumerable<(Delegate Callback, object? State)> TimersOf(int processor)
+    public static IEnumerable<(Delegate Callback, object? State, TimerStart? Start)> TimersOf(int processor)
     {
         foreach (string list in (string[])["_shortTimers", "_longTimers"])
         {
@@ -100,14 +103,17 @@ internal static class CoreLibrary
             while (timer is not null)
             {
                 Type type = timer.GetType();
-                yield return (
-                    (Delegate)type.GetField("_timerCallback", Any)!.GetValue(timer)!, type.GetField("_state", Any)!.GetValue(timer));
+                yield return ((Delegate)type.GetField("_timerCallback", Any)!.GetValue(timer)!, StateOfTimer(timer), StartOf(timer));
                 timer = type.GetField("_next", Any)!.GetValue(timer);
             }
         }
     }
 
-    public static object? StateOfTimer(object timer) => Caller.Unsimulated(() => TimerState.GetValue(timer));
+    public static object? StateOfTimer(object timer) => TimerState.GetValue(timer);
+
+    public static TimerStart? StartOf(object timer) => (TimerStart?)TimerStart.GetValue(timer);
+
+    public static void SetStart(object timer, TimerStart start) => TimerStart.SetValue(timer, start);
 
     public static IEnumerable<Action<PosixSignalContext>> HandlersOf(PosixSignal signal)
     {

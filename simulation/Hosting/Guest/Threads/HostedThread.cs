@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Threads;
@@ -25,6 +27,11 @@ internal sealed class HostedThread(string name)
     /// <summary>What the thread is running; null unless the process runs tests.</summary>
     public Strand? Strand { get; set; }
 
+    public Trail Trail { get; set; } = Trail.Empty;
+
+    /// <summary>The trail of the thread whose step has ended the last wait.</summary>
+    public Trail? WokenBy { get; set; }
+
     public bool HasEnded { get; set; }
 
     /// <summary>Whether the current or next interruptible wait throws.</summary>
@@ -34,7 +41,7 @@ internal sealed class HostedThread(string name)
     public int Initializers { get; set; }
 
     /// <summary>The stack that started the thread; null unless leak checks are enabled.</summary>
-    public string? Origin { get; init; }
+    public StackTrace? Origin { get; init; }
 
     /// <summary>The wait condition; null while the thread is not waiting.</summary>
     public Func<bool>? Until { get; private set; }

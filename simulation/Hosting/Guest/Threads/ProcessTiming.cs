@@ -2,6 +2,7 @@
 // normally waits for its full time, and then for the tick. But if the timer thread wakes for another reason, it fires every timer whose
 // tick has come, which is early by a Stopwatch. Sleeps and timeouts of the kernel are never early.
 
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -69,6 +70,8 @@ internal sealed class ProcessTiming(Machine machine, Scheduling options)
             world.Trace.Note(machine, "stall", $"{thread.Name} gets no processor for {milliseconds} ms");
         }
 
+        ProgramCauses causes = thread.Process!.Causes;
+        causes.Delays.Add(causes.Run.Add("thread.stall", machine), world.Now, world.Now + TimeSpan.FromMilliseconds(milliseconds));
         return milliseconds;
     }
 

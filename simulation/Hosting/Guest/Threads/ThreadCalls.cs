@@ -3,6 +3,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Threads;
@@ -49,6 +50,16 @@ internal static class ThreadCalls
 
         switch ((ThreadCall)call)
         {
+            case ThreadCall.ChangeTimer when Caller.Process is not null:
+                process.Trails.OnTimerSet(subject!, milliseconds);
+                return Unanswered;
+            case ThreadCall.FireTimer when Caller.Process is not null:
+                process.Trails.OnTimerFired(subject!);
+                return Unanswered;
+            case ThreadCall.CreateException when Caller.Process is not null:
+                process.Trails.OnCreated((Exception)subject!);
+                return Unanswered;
+            case ThreadCall.FireTimer or ThreadCall.CreateException:
             case >= ThreadCall.UseClock and <= ThreadCall.ChangeTimer:
                 return Unanswered;
             case ThreadCall.Start when subject is Thread thread && thread.ThreadState.HasFlag(ThreadState.Unstarted):
@@ -80,9 +91,11 @@ internal static class ThreadCalls
         {
             case ThreadCall.Resume:
                 process.Activity.OnResume((Task)subject!, process.Machine.World.Now);
+                process.Trails.OnResume((Task)subject!);
                 return Unanswered;
             case ThreadCall.Rethrow:
                 process.Activity.OnRethrow((Exception)subject!);
+                process.Trails.OnRethrow((Exception)subject!);
                 return Unanswered;
             case ThreadCall.End:
                 control.End(self);
@@ -115,8 +128,26 @@ internal static class ThreadCalls
                 return WaitForEnd();
             default:
                 // The original method rejects an invalid timeout.
-                return milliseconds < Timeout.Infinite ? Unanswered : Wait(control, call, subject, milliseconds);
+                return milliseconds < Timeout.Infinite ? Unanswered : WaitWithTrail(control, self, call, subject, milliseconds);
         }
+    }
+
+    private static int WaitWithTrail(ThreadControl control, HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        Trail before = self.Trail;
+        self.WokenBy = null;
+        int result = Wait(control, call, subject, milliseconds);
+        if (call == ThreadCall.Sleep && milliseconds > 1)
+        {
+            self.Trail = before with { HasSlept = true };
+        }
+        else if (call is not (ThreadCall.Sleep or ThreadCall.EnterLock) && ReferenceEquals(self.Trail, before)
+            && self.WokenBy is { HasFailed: true } or { Answer: not null })
+        {
+            self.Trail = self.WokenBy;
+        }
+
+        return result;
     }
 
     private static int Wait(ThreadControl control, ThreadCall call, object? subject, int milliseconds) => call switch

@@ -46,6 +46,9 @@ internal sealed class ThreadControl(World world, int[] processor)
     /// <summary>The real thread that runs the code of <see cref="Current"/>.</summary>
     public Thread? RunningThread => Current is null ? null : _all.Find(known => known.Hosted == _running).Thread;
 
+    /// <summary>The thread of the current or latest step.</summary>
+    public HostedThread? Latest => _running;
+
     /// <summary>The calling hosted thread; null on threads of the runtime and of the simulator.</summary>
     public static HostedThread? Self => t_self;
 
@@ -114,6 +117,12 @@ internal sealed class ThreadControl(World world, int[] processor)
         if (!holds)
         {
             tests?.Note(t_self, "has waited for the whole timeout");
+        }
+
+        // The shortest waits only let other threads run.
+        if (!holds && milliseconds > 1)
+        {
+            t_self.Process.Trails.OnWaitExpired(t_self.WaitingSince);
         }
 
         MayStall(t_self!);

@@ -2,6 +2,7 @@
 // the real pool: timers and the items that workers queued locally come first, and the others follow in the order of their arrival.
 
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -42,6 +43,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
     public int Completed { get; private set; }
 
     private World World => process.Machine.World;
+
+    private Trail Trail => process.Trails.Current;
 
     private TestSchedule? Schedule => process.Races.Schedule;
 
@@ -190,6 +193,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         HostedThread worker = options.WorkerChangePercent > 0 ? ChooseWorker() : threads.AnyWorker();
         ThreadCount = Math.Max(ThreadCount, Busy + _idle.Count);
         worker.Strand = item.Strand;
+        worker.Trail = item.Trail;
         threads.RunWork(process, worker, item.Work);
     }
 
@@ -238,6 +242,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         public long Rank => rank;
 
         public Strand? Strand { get; } = pool.Schedule?.Fork();
+
+        public Trail Trail { get; } = pool.Trail;
 
         public LinkedListNode<WorkItem>? Inlinable { get; set; }
 

@@ -24,11 +24,13 @@ internal sealed record AwaitedOperation(string Text, Machine? Peer = null)
         return request is null ? operation : operation with { Text = $"{operation.Text} ({url})" };
     }
 
+    /// <summary>Returns null unless the awaited object is an operation of a socket.</summary>
+    public static nint? DescriptorOf(object? awaited) => Members.Is(awaited, "System.Net.Sockets.SocketAsyncEventArgs")
+        ? (Members.Read(awaited, "_currentSocket", "_handle") as SafeHandle)?.DangerousGetHandle() : null;
+
     private static AwaitedOperation? OfSocket(object? awaited, HostedProcess process)
     {
-        if (!Members.Is(awaited, "System.Net.Sockets.SocketAsyncEventArgs")
-            || Members.Read(awaited, "_currentSocket", "_handle") is not SafeHandle handle
-            || process.Descriptors.Socket(handle.DangerousGetHandle()) is not { } socket)
+        if (DescriptorOf(awaited) is not { } descriptor || process.Descriptors.Socket(descriptor) is not { } socket)
         {
             return null;
         }

@@ -13,17 +13,8 @@ namespace SimGraph.Hosting.Guest.Verdicts;
 /// <param name="Exception">The exception.</param>
 internal sealed record EscapedException(string Check, string Source, Exception Exception)
 {
-    private static readonly string[] FaultTypes =
-    [
-        "System.IO.IOException", "System.Net.Sockets.SocketException", "System.Net.Http.HttpRequestException", "System.Net.WebException",
-        "System.Net.WebSockets.WebSocketException", "System.TimeoutException", "System.OperationCanceledException",
-    ];
-
     /// <summary>Whether the client has sent a bad request, or has left.</summary>
     public bool IsCausedByClient { get; init; }
-
-    /// <summary>Whether a fault of the network, a disk or a machine can cause an exception of this kind.</summary>
-    public bool FitsFault => Fits(Exception) && !HasNullReference(Exception);
 
     /// <summary>
     /// Returns null unless a framework has caught the exception where it awaits the program. The stack trace of an exception ends at the
@@ -44,6 +35,10 @@ internal sealed record EscapedException(string Check, string Source, Exception E
                 && !Members.Is(exception, "Grpc.Core.RpcException") => OfCall("a gRPC method", exception),
             "Microsoft.AspNetCore.SignalR.Internal" when (IsIn("ExecuteInvocation") || IsIn("<StreamAsync>"))
                 && !Members.Is(exception, "Microsoft.AspNetCore.SignalR.HubException") => OfCall("a hub method", exception),
+
+            // A Main that logs every exception then ends with exit code 0, like a job that has completed.
+            _ when exception is not OperationCanceledException && Array.Exists(trace.GetFrames(), IsStartOfHost) =>
+                new(HostedChecks.ServerExit, "the start of its host", exception),
             _ => null,
         };
     }
@@ -61,6 +56,9 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         return $"{Exception.GetType().Name} in {place}";
     }
 
+    private static bool IsStartOfHost(StackFrame frame) => frame.GetMethod()?.DeclaringType is
+        { Namespace: "Microsoft.Extensions.Hosting.Internal" } type && type.Name.StartsWith("<StartAsync>", StringComparison.Ordinal);
+
     // These frameworks do not reveal whether the client has cancelled the call, so the exceptions that a cancellation causes are tolerated.
     private static EscapedException OfCall(string source, Exception exception) => new(HostedChecks.HandlerException, source, exception)
     {
@@ -68,14 +66,4 @@ internal sealed record EscapedException(string Check, string Source, Exception E
             || (exception is IOException or InvalidOperationException
                 && exception.Source is "Grpc.AspNetCore.Server" or "Microsoft.AspNetCore.Server.Kestrel.Core" or "System.IO.Pipelines"),
     };
-
-    public static bool Fits(Exception? exception) => exception is AggregateException several
-        ? several.InnerExceptions.Count > 0 && several.InnerExceptions.All(Fits)
-        : exception is not null
-            && (FaultTypes.Any(type => Members.Is(exception, type)) || DatabaseErrors.FitsFault(exception)
-                || Fits(exception.InnerException));
-
-    private static bool HasNullReference(Exception? exception) => exception is AggregateException several
-        ? several.InnerExceptions.Any(HasNullReference)
-        : exception is NullReferenceException || (exception is not null && HasNullReference(exception.InnerException));
 }

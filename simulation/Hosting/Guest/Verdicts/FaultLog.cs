@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -6,8 +7,9 @@ namespace SimGraph.Hosting.Guest.Verdicts;
 
 /// <summary>Remembers the faults of a run that can make an operation fail or time out.</summary>
 /// <param name="world">The world of the run.</param>
+/// <param name="causes">Receives the events of machines.</param>
 /// <param name="injected">Called for each fault.</param>
-internal sealed class FaultLog(World world, Action injected) : ITraceObserver
+internal sealed class FaultLog(World world, RunCauses causes, Action injected) : ITraceObserver
 {
     private const int EntriesMax = 1 << 14;
     private const int ListedMax = 3;
@@ -45,20 +47,26 @@ internal sealed class FaultLog(World world, Action injected) : ITraceObserver
         injected();
     }
 
-    public void OnEvent(TraceKind kind, Machine? machine)
+    public void OnEvent(TraceKind kind, Machine? machine, long first, long second)
     {
         string? name = kind switch
         {
             TraceKind.Crash => "crash",
             TraceKind.PowerLoss => "power loss",
             TraceKind.StopRequested => "stop",
-            TraceKind.Pause => "pause",
+            TraceKind.Pause => RunCauses.Pause,
 
             // A fault is counted, by name, just before its event.
             TraceKind.Fault => _counted,
             _ => null,
         };
-        if (name is not null && machine is not null)
+        if (machine is null)
+        {
+            return;
+        }
+
+        causes.OnEvent(kind, machine, first, second, name);
+        if (name is not null)
         {
             HasFaults = true;
             _entries.Enqueue((machine, name, world.Now));

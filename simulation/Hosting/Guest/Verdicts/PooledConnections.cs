@@ -1,7 +1,6 @@
 using System.Collections;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Programs;
 
@@ -19,7 +18,7 @@ internal sealed class PooledConnections
     /// <summary>Whether a timer only maintains connection pools, or the handlers of <c>IHttpClientFactory</c>.</summary>
     public static bool IsMaintenance(Delegate callback) => callback.Method.DeclaringType is { FullName: { } name } type
         && (name.StartsWith(PoolManager, StringComparison.Ordinal) || type.Namespace == "Microsoft.Extensions.Http"
-            || name == SqliteClient.ConnectionPool);
+            || name == "Microsoft.Data.Sqlite.SqliteConnectionFactory");
 
     /// <summary>Called between steps. A pool starts its timer before it opens its first socket.</summary>
     public void Track(HostedProcess process)

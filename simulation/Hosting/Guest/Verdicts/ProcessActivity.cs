@@ -28,8 +28,8 @@ internal sealed class ProcessActivity
     /// <summary>The exceptions that have left the program's code in this step.</summary>
     public List<EscapedException> Escaped { get; } = [];
 
-    /// <summary>The exception with which a background service has ended, if that was not a violation.</summary>
-    public EscapedException? BackgroundFailure { get; set; }
+    /// <summary>The exception that has ended a background service or the start of a host, if that was not a violation.</summary>
+    public EscapedException? HostFailure { get; set; }
 
     public PooledConnections Pools { get; } = new();
 

@@ -2,7 +2,9 @@ using System.Globalization;
 using SimGraph.Hosting.Guest.Channel;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
@@ -26,6 +28,7 @@ internal sealed class RunVerdicts
     // The machines whose programs are expected to end: the workload and the check.
     private readonly string[] _workload;
     private readonly FaultLog _faults;
+    private readonly RunCauses _causes;
     private readonly HangWatch _hangs;
     private readonly RunWatchdog.Run _limits;
     private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
@@ -36,13 +39,14 @@ internal sealed class RunVerdicts
     /// <param name="natives">The native programs of the run.</param>
     /// <param name="threads">Notifies this object of each step.</param>
     /// <param name="parent">Receives the report of a step that does not end.</param>
+    /// <param name="causes">What the faults have touched.</param>
     public RunVerdicts(
         World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, NativeMachines natives, ThreadControl threads,
-        ParentChannel parent)
+        ParentChannel parent, RunCauses causes)
     {
         (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
         _workload = [.. _plan.System.Services.Where(service => SystemPlan.IsTest(_plan.System, service)).SelectMany(SystemPlan.MachinesOf)];
-        world.Trace.Observer = _faults = new FaultLog(world, CheckProgress);
+        world.Trace.Observer = _faults = new FaultLog(world, _causes = causes, CheckProgress);
         _hangs = new HangWatch(world, processes, natives, _workload);
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
@@ -94,7 +98,14 @@ internal sealed class RunVerdicts
     public void CheckLeaks(HostedProcess process, HostedExit exit)
     {
         string name = process.Machine.Name;
-        if (IsOn(HostedChecks.Leak) && exit.Leftovers.Where(leak => !_plan.AllowedLeaks.Any(leak.Matches)).ToList() is [_, ..] leaks)
+        ILookup<bool, Leftover> byError = exit.Leftovers.Where(leak => IsOn(HostedChecks.Leak) && !_plan.AllowedLeaks.Any(leak.Matches))
+            .ToLookup(leak => leak.IsOwnWork || !_plan.NotesIdleLeaks);
+        foreach (Leftover idle in byError[false])
+        {
+            Count(HostedChecks.LeftoverPrefix, $"{idle.Type}{(idle.Place is { } place ? $" of {place}" : null)} on {name}");
+        }
+
+        if (byError[true].ToList() is [_, ..] leaks)
         {
             string list = string.Join('\n', leaks.Select(static leak => leak.Text));
             Violation violation = Violation.OfProgram(ViolationClass.Leak, HostedChecks.Leak, name, "has returned, and leaves");
@@ -103,15 +114,28 @@ internal sealed class RunVerdicts
     }
 
     /// <summary>Counts an exception or an exit that is not a violation.</summary>
-    public void Tolerate(string kind)
+    public void Tolerate(string kind) => Count(HostedChecks.ToleratedPrefix, kind);
+
+    /// <summary>Returns the fault that explains an exception of a process, or null.</summary>
+    public FaultMark? CauseOf(HostedProcess process, Exception exception)
     {
-        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
-        _world.Count(HostedChecks.ToleratedPrefix + (isListed ? kind : "others"));
+        // A second process on the same disk takes locks and changes files, although no call fails because of a fault.
+        bool isDiskShared = _world.Machines.Any(other => other != process.Machine && other.IsOn && other.Disk == process.Machine.Disk);
+        return process.Exceptions.Of(exception) ?? (isDiskShared && !ProgrammingErrors.AreIn(exception)
+            && exception.GetBaseException() is IOException
+            ? _causes.FindLast(fault => fault.Kind == "start-twice" && fault.Machine.Disk == process.Machine.Disk) : null);
     }
 
-    /// <summary>Adds what the programs wait for to a violation that says that they did not end.</summary>
+    /// <summary>Adds the faults that have reached the failing program, and what the programs wait for if they did not end.</summary>
     public RunResult Explain(RunResult result)
     {
+        if (_world.Machines.FirstOrDefault(machine => machine.Name == result.Violation?.Machine) is { } failed)
+        {
+            long[] events = [.. _causes.Of(failed).Errors.Where(error => _world.Now - error.At <= FaultMark.Lifetime)
+                .Select(static error => error.Event).Order()];
+            result = result with { Violation = result.Violation! with { FaultEvents = events } };
+        }
+
         if (result.Violation is not ({ Class: ViolationClass.Liveness } or { Name: "leak.stop-too-slow" }))
         {
             return result;
@@ -143,7 +167,7 @@ internal sealed class RunVerdicts
             CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {code} without being told to stop");
         Violation violation = new Violation(ViolationClass.Safety, HostedChecks.ServerExit, statement) { Machine = name, ExitCode = code }
             .With(SectionKind.Hint, HowToIgnore(HostedChecks.ServerExit));
-        if (server is not HostedProcess { Activity.BackgroundFailure: { } escaped })
+        if (server is not HostedProcess { Activity.HostFailure: { } escaped })
         {
             return violation;
         }
@@ -155,6 +179,12 @@ internal sealed class RunVerdicts
 
     private IEnumerable<string> WaitsOf(MachineProgram program) => program is HostedProcess process
         ? new WaitReport(process, _threads, _faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
+
+    private void Count(string prefix, string kind)
+    {
+        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
+        _world.Count(prefix + (isListed ? kind : "others"));
+    }
 
     private bool IsOn(string check) => !_plan.IgnoredChecks.Contains(check);
 
@@ -201,12 +231,9 @@ internal sealed class RunVerdicts
     private void JudgeExceptions(HostedProcess process)
     {
         ProcessActivity activity = process.Activity;
-        if (activity.Rethrown.Exists(EscapedException.Fits))
-        {
-            process.OnError();
-        }
 
-        if (_plan.ChecksServices)
+        // Tests provoke such exceptions on purpose in the servers that they host themselves.
+        if (_plan.ChecksServices && process.Tests is null)
         {
             activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
             activity.Escaped.ForEach(escaped => Judge(process, escaped));
@@ -218,8 +245,14 @@ internal sealed class RunVerdicts
 
     private void Judge(HostedProcess process, EscapedException escaped)
     {
+        if (escaped.Check == HostedChecks.ServerExit)
+        {
+            process.Activity.HostFailure = escaped;
+            return;
+        }
+
         string? reason = escaped.IsCausedByClient ? "caused by the client"
-            : escaped.FitsFault && _faults.HasFaults ? "after a fault"
+            : CauseOf(process, escaped.Exception) is { } cause ? $"caused by {cause}"
             : IsOn(escaped.Check) ? null : "ignored";
         if (reason is null)
         {
@@ -233,7 +266,7 @@ internal sealed class RunVerdicts
 
         if (escaped.Check == HostedChecks.BackgroundException)
         {
-            process.Activity.BackgroundFailure = escaped;
+            process.Activity.HostFailure = escaped;
         }
 
         Tolerate($"{escaped.Summarize()} on {process.Machine.Name}, {reason}");

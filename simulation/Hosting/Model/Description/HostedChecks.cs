@@ -20,6 +20,9 @@ internal static class HostedChecks
     /// <summary>Starts the names of the counters of exceptions that were not violations. The rest describes the exception.</summary>
     public const string ToleratedPrefix = "tolerated ";
 
+    /// <summary>Starts the names of the counters of leftovers that were not violations.</summary>
+    public const string LeftoverPrefix = "left open: ";
+
     public static IReadOnlyList<string> All { get; } =
         [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe, Inconclusive];
 

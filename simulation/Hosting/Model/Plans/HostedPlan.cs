@@ -46,6 +46,10 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [KeptInShrinking]
     public bool ChecksLeaks { get; init; }
 
+    /// <summary>Whether only the user's own running work is a leak, and other leftovers are counted. Listings omit it.</summary>
+    [JsonInclude]
+    internal bool NotesIdleLeaks { get; init; }
+
     /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Violations.Leftover.Matches"/>.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> AllowedLeaks { get; init; } = [];

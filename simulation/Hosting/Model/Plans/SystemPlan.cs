@@ -83,6 +83,7 @@ internal static class SystemPlan
             },
             Variables = [.. system.Environment.Select(static variable => $"{variable.Key}={variable.Value}").Order(StringComparer.Ordinal)],
             ChecksLeaks = true,
+            NotesIdleLeaks = !options.ChecksLeaks,
             ChecksServices = true,
             FindsRaces = options.FindsRaces || system.FindsRaces,
             IgnoredChecks = [.. options.IgnoredChecks.Union(system.IgnoredChecks)],

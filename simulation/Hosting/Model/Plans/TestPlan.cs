@@ -25,9 +25,6 @@ internal static class TestPlan
             RunTimeout = RunTimeout,
             FindsRaces = true,
             Test = new TestRun([], TestRun.QuietSeed),
-
-            // Tests provoke these on purpose.
-            IgnoredChecks = [HostedChecks.ServerExit, HostedChecks.HandlerException, HostedChecks.BackgroundException],
         };
         var rules = new SystemRules { HasContainers = false, EndsWithWorkload = true };
         return SystemPlan.Of(system with { Rules = rules }, options) with { ChecksLeaks = false };

@@ -91,9 +91,6 @@ internal abstract partial class Preset
     public abstract Task<string?> ProbeAsync(
         IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken);
 
-    /// <summary>Whether an exception comes from a .NET client of this server, and a fault can cause it.</summary>
-    public virtual bool FitsFault(Exception exception) => false;
-
     /// <summary>Returns the shell command that the server's manual prescribes after a refusal to start; null if there is none.</summary>
     /// <param name="log">The last lines that the server has printed.</param>
     /// <param name="files">The full paths of the files on its disk.</param>

@@ -9,6 +9,12 @@ internal sealed record Leftover(string Type, string Text)
 {
     public static IReadOnlyList<string> Types { get; } = ["thread", "timer", "delay", "socket", "file", "view", "watcher"];
 
+    /// <summary>Whether the user's own code still runs or waits on it. The exit of a process releases anything else without harm.</summary>
+    public bool IsOwnWork { get; init; }
+
+    /// <summary>The method that has created it, if that is known.</summary>
+    public string? Place { get; init; }
+
     /// <summary>Whether an exemption names the type of the leak, or occurs in its text as whole words.</summary>
     public bool Matches(string exemption) => Types.Contains(exemption, StringComparer.OrdinalIgnoreCase)
         ? string.Equals(exemption, Type, StringComparison.OrdinalIgnoreCase)

@@ -10,12 +10,20 @@ internal static class TestFailureText
     private const int FramesMax = 12;
     private const int MessageLengthMax = 4000;
 
+    private static readonly string[] TestLibraries =
+    [
+        "Xunit.", "NUnit.Framework.", "Microsoft.VisualStudio.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
+        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+    ];
+
     private static readonly string[] Libraries =
     [
         "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
-        "SimGraph.TestRunner.", "Xunit.", "NUnit.Framework.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
-        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+        "SimGraph.TestRunner.", .. TestLibraries,
     ];
+
+    public static bool IsAssertion(Exception exception) =>
+        Array.Exists(TestLibraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
 
     /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
     public static (string Signature, string Message) Of(Exception exception)

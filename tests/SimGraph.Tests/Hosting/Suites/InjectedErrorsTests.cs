@@ -1,24 +1,45 @@
 using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
 using Xunit;
+using Xunit.Sdk;
 
 namespace SimGraph.Tests.Hosting.Suites;
 
 public sealed class InjectedErrorsTests
 {
     [Theory]
-    [InlineData("Shop.SaveException: Not saved\n ---> System.IO.IOException: The line is dead", true)]
-    [InlineData("Xunit.Sdk.EqualException: Expected: OK\nActual: InternalServerError", true)]
-    [InlineData("Xunit.Sdk.EqualException: Expected: 30\nActual: 60\n   at Shop.Tests.Retries_after_ServiceUnavailable()", false)]
-    [InlineData("System.InvalidOperationException: The transaction has completed", false)]
-    [InlineData("System.AggregateException: (The line is dead)\n ---> System.NullReferenceException: No object", false)]
-    public void Only_a_failure_that_quotes_the_error_of_a_fault_is_excused(string message, bool isExcused)
+    [InlineData("wrapped", false, true)]
+    [InlineData("quoted", false, true)]
+    [InlineData("status", true, true)]
+    [InlineData("status", false, false)]
+    [InlineData("value", true, false)]
+    [InlineData("same text", false, false)]
+    [InlineData("mistake", true, false)]
+    public void Only_a_failure_by_the_error_of_a_fault_is_excused(string kind, bool followsFault, bool isExcused)
     {
-        var errors = new InjectedErrors();
-        errors.OnRethrow(new IOException("The line is dead"));
-        errors.OnRethrow(new InvalidOperationException("The transaction has completed"));
+        var touched = new Trail { HasFailed = true, Fault = new FaultMark("crash", new World(new() { Seed = 1 }).Harness, 1, default) };
+        var injected = new IOException("The line is dead");
+        Exception failure = kind switch
+        {
+            "wrapped" => new InvalidOperationException("Not saved", injected),
+            "quoted" => new XunitException($"Expected: null\nActual: {injected.Message}"),
+            "status" => new XunitException("Expected: OK\nActual: InternalServerError"),
+            "value" => new XunitException("Expected: 30\nActual: 60"),
+            "same text" => new IOException(injected.Message),
+            _ => new AggregateException(injected, new InvalidCastException()),
+        };
+        var causes = new ExceptionCauses(
+            [new(injected, default, touched), new(failure, default, followsFault ? touched : Trail.Empty)], static _ => false);
+        var result = new TestRunResult
+        {
+            ExceptionType = failure.GetType().FullName,
+            Message = $"{failure.Message}\n   at Shop.Tests.Retries_after_ServiceUnavailable()",
+        };
 
-        Assert.Equal(!isExcused, errors.Judge(new TestRunResult { Verdict = TestVerdict.Failed, Message = message }).IsFailure);
-        Assert.True(errors.Judge(new TestRunResult { Verdict = TestVerdict.Hung, Message = message }).IsFailure);
+        Assert.Equal(!isExcused, InjectedErrors.Judge(result with { Verdict = TestVerdict.Failed }, causes).IsFailure);
+        Assert.True(InjectedErrors.Judge(result with { Verdict = TestVerdict.Hung }, causes).IsFailure);
     }
 }

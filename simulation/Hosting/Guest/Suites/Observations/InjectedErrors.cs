@@ -1,48 +1,38 @@
-// Frameworks report a failure as text, but only the exception itself shows whether a fault can have caused it.
+// Frameworks report a failure as text, so the exception itself is found by its type and message.
 
-using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
 
 namespace SimGraph.Hosting.Guest.Suites.Observations;
 
 /// <summary>Recognizes a test that fails only because the error of an injected fault has reached it.</summary>
-internal sealed class InjectedErrors
+internal static class InjectedErrors
 {
-    private const int ExceptionsMax = 1000;
+    private static readonly string[] ServerErrors = ["InternalServerError", "BadGateway", "ServiceUnavailable", "GatewayTimeout"];
 
-    // Synchronous calls throw without an await, and a web server passes its error on as a status.
-    private static readonly string[] Symptoms =
-    [
-        "System.Net.Sockets.SocketException", "System.IO.EndOfStreamException", "System.Net.Http.HttpRequestException",
-        "System.TimeoutException", "RedisConnectionException", "RedisTimeoutException",
-        "InternalServerError", "BadGateway", "ServiceUnavailable", "GatewayTimeout",
-    ];
+    public static TestRunResult Judge(TestRunResult result, ExceptionCauses causes) =>
+        result.Verdict is TestVerdict.Failed or TestVerdict.UnobservedException && CauseOf(result, causes) is { } cause
+            ? result with { Verdict = TestVerdict.Excused, Message = $"{result.Message}\nCaused by {cause}." } : result;
 
-    private readonly Queue<Exception> _latest = [];
-
-    /// <summary>Receives an exception that an await throws after a fault.</summary>
-    public void OnRethrow(Exception exception)
+    private static FaultMark? CauseOf(TestRunResult result, ExceptionCauses causes)
     {
-        _latest.Enqueue(exception);
-        if (_latest.Count > ExceptionsMax)
-        {
-            _latest.Dequeue();
-        }
-    }
-
-    /// <summary>Judges a run that had a fault. An assertion that quotes the error is excused too.</summary>
-    public TestRunResult Judge(TestRunResult result)
-    {
-        if (result.Verdict is not (TestVerdict.Failed or TestVerdict.UnobservedException))
-        {
-            return result;
-        }
-
         // The frames contain the name of the test, which may be that of a status.
         string message = result.Message.Split("\n   at ")[0];
-        bool quotesError = _latest.Where(EscapedException.Fits).Select(static error => error.Message.Split('\n')[0].Trim()).Concat(Symptoms)
-            .Any(text => text.Length > 0 && message.Contains(text, StringComparison.Ordinal));
-        return quotesError && !message.Contains(nameof(NullReferenceException), StringComparison.Ordinal)
-            ? result with { Verdict = TestVerdict.Excused } : result;
+        Exception[] quoted = [.. causes.Origins.Select(static origin => origin.Exception).Where(error => Quotes(error.Message))];
+        Exception[] errors = Array.FindAll(quoted, static error => !TestFailureText.IsAssertion(error));
+        if ((Array.FindLast(errors, error => error.GetType().FullName == result.ExceptionType) ?? errors.LastOrDefault()) is { } failure)
+        {
+            return causes.Of(failure);
+        }
+
+        // Any other assertion is about the state that the program has reached, which is what the faults are meant to test.
+        return quoted is [.., var assertion] && Array.Exists(ServerErrors, Quotes)
+            ? causes.Of(assertion) ?? causes.Origins.Where(origin => origin.Exception == assertion)
+                .Select(static origin => origin.Answer ?? origin.Error ?? origin.Delay).Last()
+            : null;
+
+        bool Quotes(string text) => text.Trim().Split('\n')[0].Trim() is [_, ..] line && message.Contains(line, StringComparison.Ordinal);
     }
 }

@@ -1,5 +1,6 @@
 // The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
 
+using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
@@ -16,7 +17,6 @@ internal sealed class TestObserver
     private readonly StaticFields _fields = new();
     private readonly FailedTasks _failures;
     private readonly TestLeaks _leaks;
-    private readonly InjectedErrors _errors = new();
     private readonly Func<bool> _hasFaults;
 
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
@@ -90,9 +90,6 @@ internal sealed class TestObserver
             case ThreadCall.EndInitializer when self.Initializers == 1 && _singleton.Value == self:
                 _singleton.Value = null;
                 break;
-            case ThreadCall.Rethrow when _hasFaults():
-                _errors.OnRethrow((Exception)subject!);
-                break;
             case ThreadCall.InspectTask when subject is Task { IsFaulted: true } inspected:
                 _failures.OnInspected(inspected);
                 break;
@@ -146,6 +143,11 @@ internal sealed class TestObserver
         }
     }
 
+    // A violation has been judged already, and may quote an error of another service.
+    private TestRunResult ExcuseInjectedError(TestRunResult result) =>
+        result.Signature == _session.Process.Machine.World.Violation?.Name ? result
+        : InjectedErrors.Judge(result, _session.Process.Exceptions);
+
     private TestRunResult Complete(TestRunResult result)
     {
         if (result.Verdict == TestVerdict.Passed && _hasBegun)
@@ -153,7 +155,7 @@ internal sealed class TestObserver
             result = _failures.Judge(result) ?? _leaks.Judge(result) ?? result;
         }
 
-        return (_hasFaults() ? _errors.Judge(result) : Outside.Judge(result)) with
+        return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with
         {
             HasFaults = _hasFaults(),
             Usage = result.Usage | _usage,

@@ -83,9 +83,6 @@ internal sealed class PostgreSqlPreset : Preset
         return answer is ['R' or 'E', ..] ? null : WrongAnswer;
     }
 
-    // The errors that the server itself reports have a derived type, and are judged by their SQLSTATE.
-    public override bool FitsFault(Exception exception) => exception.GetType().FullName == "Npgsql.NpgsqlException";
-
     private static PostgreSqlData DataOf(ServerSetup setup) => new(setup.System, setup.ServerOf, setup.Folders);
 
     private static ProbeRequest StartupOf(IReadOnlyDictionary<string, string> variables)

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -8,9 +7,6 @@ namespace SimGraph.Hosting.Model.Servers.Redis;
 internal sealed class RedisPreset : Preset
 {
     private const string ProtectedMode = "protected-mode";
-
-    // The server is restarting, cannot write to its disk, or is not a reachable primary.
-    private static readonly string[] FaultReplies = ["LOADING", "MISCONF", "READONLY", "MASTERDOWN", "CLUSTERDOWN", "NOREPLICAS"];
 
     public override string Repository => "redis";
 
@@ -53,8 +49,4 @@ internal sealed class RedisPreset : Preset
             _ => WrongAnswer,
         };
     }
-
-    public override bool FitsFault(Exception exception) => Members.Is(exception, "StackExchange.Redis.RedisConnectionException")
-        || (Members.Is(exception, "StackExchange.Redis.RedisServerException")
-            && Array.Exists(FaultReplies, reply => exception.Message.StartsWith(reply, StringComparison.Ordinal)));
 }

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Rewriting;
 
-namespace SimGraph.Hosting.Guest.Suites.Observations;
+namespace SimGraph.Hosting.Guest.Processes;
 
-/// <summary>Recognizes the user's own code: the test assembly, and the assemblies beside it that have a symbol file.</summary>
-/// <param name="program">The path of the test assembly.</param>
+/// <summary>Recognizes the user's own code: the program, and the assemblies beside it that have a symbol file.</summary>
+/// <param name="program">The path of the program or the test assembly.</param>
 internal sealed class OwnCode(string program)
 {
     // The assemblies that create threads, timers and descriptors on behalf of their callers.
@@ -16,6 +16,10 @@ internal sealed class OwnCode(string program)
     ];
 
     private readonly Dictionary<string, bool> _modules = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the method that has asked for a thread, a timer or a descriptor.</summary>
+    public static MethodBase? CallerIn(StackTrace stack) => stack.GetFrames().Select(static frame => frame.GetMethod())
+        .FirstOrDefault(static method => method is not null && !Primitives.Contains(method.Module.ScopeName));
 
     public bool Contains(MemberInfo? member)
     {
@@ -37,7 +41,7 @@ internal sealed class OwnCode(string program)
     public MethodBase? CreatorIn(StackTrace stack)
     {
         MethodBase[] methods = [.. stack.GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>()];
-        MethodBase? creator = Array.Find(methods, static method => !Primitives.Contains(method.Module.ScopeName));
+        MethodBase? creator = CallerIn(stack);
         return Contains(creator) && !Array.Exists(methods, static method => method.DeclaringType?.Name == typeof(Lazy<>).Name)
             ? creator : null;
     }
