@@ -71,6 +71,8 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         };
         try
         {
+            // The cores have their own network, whose losses the world does not see.
+            world.CountFault("consensus.unreliable-network");
             cluster.RunWithFaults(plan.Steps);
             world.Trace.Emit(TraceKind.Phase, machine: null, (long)cluster.Checker.CommittedIndex, cluster.Checker.ReadsConfirmed, "heal");
             cluster.RunUntilHealed(HealingRoundsMax);

@@ -89,7 +89,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
         worlds.Count("storage.recoveries");
         return worlds.Run(
             WorldSetting.Recovery(workload, point, survivor, faultsBefore),
-            () => $"after {(survivor.LosesPower ? "power loss" : "a crash")} {where}; survivor: {survivor.Pattern}\n{workload.Describe()}");
+            () => new($"after {(survivor.LosesPower ? "power loss" : "a crash")} {where}", workload, survivor));
     }
 
     // The power fails as soon as the second process's expectation differs from the one it adopted.

@@ -134,7 +134,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                     moments.Add(worlds.Capture(operations, machine, workload.Expectation));
                 },
             },
-            () => $"with {kind} injected at eligible operation {nth}\n{workload.Describe()}");
+            () => new($"with {kind} injected at eligible operation {nth}", workload));
         strikes = struck;
         if (!continues || !struck)
         {
@@ -193,8 +193,9 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
         worlds.Count("storage.recoveries");
         return worlds.Run(
             WorldSetting.Recovery(workload, moment, survivor, faultsBefore),
-            () => $"{kind} was injected at eligible operation {nth}, and {moment.Number} operations later "
-                + $"{(survivor.LosesPower ? "power loss" : "a crash")} followed; "
-                + $"survivor: {survivor.Pattern}\n{workload.Describe()}");
+            () => new(
+                $"{kind} was injected at eligible operation {nth}, and {moment.Number} operations later "
+                    + $"{(survivor.LosesPower ? "power loss" : "a crash")} followed",
+                workload, survivor));
     }
 }

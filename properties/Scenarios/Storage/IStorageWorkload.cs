@@ -15,6 +15,9 @@ internal interface IStorageWorkload
     /// </summary>
     object Expectation { get; }
 
+    /// <summary>The plan's operations in one line.</summary>
+    string Operations { get; }
+
     /// <summary>Describes the plan's options and operations for a violation report.</summary>
     string Describe();
 

@@ -73,7 +73,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
                 Faults = plan.Faults,
                 Script = async (_, machine, _) => end = await LiveAsync(plan, workload, machine),
             },
-            () => Describe(plan, life, "while it ran"));
+            () => Describe(plan, workload, life, "while it ran"));
         _faults += worlds.LastFaults + (plan.End == LifeEnd.Stop ? 0 : 1);
         return continues ? end : null;
     }
@@ -95,13 +95,15 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
         worlds.Count("storage.recoveries");
         return worlds.Run(
             WorldSetting.Recovery(workload, end, survivor, _faults),
-            () => Describe(plan, life, $"after its end at operation {end.Number} by {plan.End}; survivor: {survivor.Pattern}"));
+            () => Describe(plan, workload, life, $"after its end at operation {end.Number} by {plan.End}") with { Survivor = survivor });
     }
 
-    private string Describe(LifePlan plan, int life, string when)
+    private StorageMessage Describe(LifePlan plan, IStorageWorkload workload, int life, string when)
     {
         const int PastMax = 5;
-        string past = string.Concat(_past.Take(life).TakeLast(PastMax).Select(static line => $"\nearlier, {line}"));
-        return string.Create(CultureInfo.InvariantCulture, $"in life {life}, {when}\n{plan}{past}");
+        return new(string.Create(CultureInfo.InvariantCulture, $"in life {life}, {when}"), workload)
+        {
+            Plans = [$"{plan}", .. _past.Take(life).TakeLast(PastMax).Select(static line => $"earlier, {line}")],
+        };
     }
 }

@@ -32,7 +32,7 @@ internal sealed class Recording(IStorageWorkload workload)
                 Take(worlds, machine);
             },
         },
-        () => $"while the workload was recorded ({what})\n{workload.Describe()}");
+        () => new($"while the workload was recorded ({what})", workload));
 
     /// <summary>
     /// Runs a workload, interrupts it at a random moment, and returns the surviving disk with its expectation. Returns null when the series

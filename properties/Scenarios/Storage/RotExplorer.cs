@@ -55,7 +55,7 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         worlds.Count("storage.deleted-files");
         return worlds.Run(
             new WorldSetting(disk, (platform, stop) => loss.CheckWithoutAsync(platform, expectation, path, stop)) { FaultsBefore = 2 },
-            () => $"without {path}\n{workload.Describe()}");
+            () => new($"without {path}", workload));
     }
 
     private bool Flip(IStorageWorkload workload, object expectation, DiskSnapshot disk, string path, long offset, int bit)
@@ -72,7 +72,7 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
             new WorldSetting(
                 rotten, async (platform, stop) =>
                     noticed = await ((IRotCheck)workload).CheckRottenAsync(platform, expectation, path, stop)) { FaultsBefore = 2 },
-            () => $"with bit {bit} of byte {offset} of {path} flipped\n{workload.Describe()}");
+            () => new($"with bit {bit} of byte {offset} of {path} flipped", workload));
         if (noticed)
         {
             worlds.Count("storage.flipped-bits-noticed");

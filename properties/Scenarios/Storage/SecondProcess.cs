@@ -41,7 +41,7 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
                     }
                 },
             },
-            () => $"while another process continued after {where}; survivor: {killed.Survivor.Pattern}\n{workload.Describe()}")
+            () => new($"while another process continued after {where}", workload, killed.Survivor))
             ? moment : null;
     }
 

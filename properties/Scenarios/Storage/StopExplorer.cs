@@ -104,7 +104,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     end = worlds.Capture(operations, machine, workload.Expectation);
                 },
             },
-            () => $"stop requested {How(hangs)}, at operation {nth}\n{workload.Describe()}");
+            () => new($"stop requested {How(hangs)}, at operation {nth}", workload));
         isReached = reached;
         if (!continues || !reached)
         {
@@ -118,7 +118,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
             worlds.Count("storage.recoveries");
             if (!worlds.Run(
                 WorldSetting.Recovery(workload, end, survivor, _faultsBefore + 2),
-                () => $"stopped {How(hangs)}, at operation {nth}; survivor: {survivor.Pattern}\n{workload.Describe()}"))
+                () => new($"stopped {How(hangs)}, at operation {nth}", workload, survivor)))
             {
                 return false;
             }

@@ -1,22 +1,23 @@
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Storage;
 
 /// <summary>Completes the message of a violation with the broken rule and the circumstances. The plan goes into the details.</summary>
-internal static class StorageMessage
+/// <param name="When">The circumstances of the world, in one line.</param>
+/// <param name="Workload">Its workload.</param>
+/// <param name="Survivor">What a crash has left of the disk, if the world recovers from one.</param>
+internal sealed record StorageMessage(string When, IStorageWorkload Workload, Survivor? Survivor = null)
 {
     private const int OperationsLengthMax = 240;
 
-    /// <param name="violation">The violation of one world.</param>
-    /// <param name="context">The circumstances in one line, and then plans, each as <c>options: operations</c>.</param>
-    public static Violation Of(Violation violation, string context)
-    {
-        string[] lines = context.Split('\n');
-        string operations = lines is [_, var plan, ..] && plan.Split(": ", 2) is [_, { Length: > 0 and <= OperationsLengthMax } listed]
-            ? $"The workload: {listed}" : string.Empty;
-        return violation.With(SectionKind.Note, lines[0].Split("; survivor")[0]).With(SectionKind.Note, operations)
-            .WithRule(RuleOf(violation.Name)).With(SectionKind.Details, lines);
-    }
+    /// <summary>The lines of the details that describe the plan.</summary>
+    public IReadOnlyList<string> Plans { get; init; } = [Workload.Describe()];
+
+    public Violation Complete(Violation violation) => violation.With(SectionKind.Note, When)
+        .With(SectionKind.Note, Workload.Operations is { Length: > 0 and <= OperationsLengthMax } few ? [$"The workload: {few}"] : [])
+        .WithRule(RuleOf(violation.Name))
+        .With(SectionKind.Details, Plans.Prepend(Survivor is null ? When : $"{When}; survivor: {Survivor.Pattern}"));
 
     private static string? RuleOf(string name) => name.Split('.')[^1] switch
     {

@@ -79,7 +79,7 @@ internal sealed class WorldSeries(
     /// <param name="setting">The disk, faults, program and script.</param>
     /// <param name="context">Describes this world and its plan for a violation report.</param>
     /// <returns>False when the series has ended.</returns>
-    public bool Run(WorldSetting setting, Func<string> context)
+    public bool Run(WorldSetting setting, Func<StorageMessage> context)
     {
         if (HasEnded || request.Abort.IsCancellationRequested || _steps >= request.StopAtStep)
         {
@@ -166,12 +166,12 @@ internal sealed class WorldSeries(
         };
     }
 
-    private void Add(RunResult result, WorldSetting setting, Func<string> context)
+    private void Add(RunResult result, WorldSetting setting, Func<StorageMessage> context)
     {
         LastFaults = result.Faults.Values.Sum();
         if (result.Violation is { } violation)
         {
-            Violation = StorageMessage.Of(violation, context()) with
+            Violation = context().Complete(violation) with
             {
                 Step = _steps + violation.Step,
                 At = _virtualTime + violation.At,

@@ -5,7 +5,9 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Strategies;
+using SimGraph.Simulation.Trace;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -20,7 +22,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void A_lost_answer_at_one_of_200_calls_is_found_within_16_seeds_and_shrinks_to_that_call()
     {
-        HostedPlan smallest = FindAndShrink(16, "server", "procedures 150", "call-procedures server 200");
+        var smallest = (HostedPlan)FindAndShrink(16, ScenarioOf("server", "procedures 150", "call-procedures server 200")).Plan;
 
         HostedFault fault = Assert.Single(smallest.Faults);
         Assert.Equal(("answer", "POST /run-fu", 0), (fault.Event, fault.Containing, fault.Skip));
@@ -29,9 +31,17 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void A_data_race_is_found_without_an_option_and_shrinks_to_one_line()
     {
-        HostedPlan smallest = FindAndShrink(128, "m", "race");
+        HostedScenario scenario = ScenarioOf("m", "race");
+        FailingCase smallest = FindAndShrink(128, scenario);
+        var plan = (HostedPlan)smallest.Plan;
+        List<TraceRecord> events = [];
+        var request = new ScenarioRequest { Seed = smallest.Seed, Choices = smallest.CreateChoices(), TraceListener = events.Add };
+        Story story = new RecordedRun("race", events, scenario.Run(request, plan).Result.Violation).Story;
 
-        Assert.StartsWith("wrote `count` at Threads.cs:", Assert.Single(smallest.Scheduling.SwitchPlaces!), StringComparison.Ordinal);
+        Assert.StartsWith("wrote `count` at Threads.cs:", Assert.Single(plan.Scheduling.SwitchPlaces!), StringComparison.Ordinal);
+        Assert.Matches(
+            "^SWITCH on m: thread .* pauses before it writes `count` at Threads.cs:[0-9]+, and meanwhile thread .* `count` at Threads.cs",
+            story.Lines.First(line => line.Event == story.DecidingEvent).Text);
     }
 
     [Fact]
@@ -61,15 +71,14 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
     { Runtime = fixture.Runtime, Warm = _pool };
 
     // Continues after a failure, so that a lucky seed does not hide what the sweeps find.
-    private HostedPlan FindAndShrink(int seeds, string first, params string[] programs)
+    private static FailingCase FindAndShrink(int seeds, HostedScenario scenario)
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        HostedScenario scenario = ScenarioOf(first, programs);
         var options = new ExplorerOptions { Seeds = seeds, Jobs = 1, KeepGoing = true, Sweeps = scenario.CreatePlanner(Profiles.Swarm) };
         List<RunDigest> runs = [];
         new Explorer(scenario, options, new SeedSource(1, options.Sweeps) { Observer = runs.Add }).Run(cancellation);
         RunCase failed = runs.First(static run => run is { IsSweep: true, Violation.Name: "hosted.exit-code" }).Case;
         var shrinker = new Shrinker(scenario, FailingCase.Of(failed.Seed, failed.Plan!), new() { Jobs = 1, Time = TimeSpan.MaxValue });
-        return (HostedPlan)shrinker.Run(cancellation)!.Smallest.Plan;
+        return shrinker.Run(cancellation)!.Smallest;
     }
 }

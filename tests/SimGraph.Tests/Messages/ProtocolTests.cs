@@ -122,6 +122,10 @@ public sealed class ProtocolTests
         Redis.Lines);
 
     [Fact]
+    public void Only_the_messages_of_a_client_expect_an_answer() =>
+        Assert.All(Redis.Messages, static message => Assert.Equal(message.From == "me", message.ExpectsAnswer));
+
+    [Fact]
     public void Only_failures_are_errors() => Assert.Equal(
         ["503 (2 bytes)", "404", "UNAVAILABLE: try later", "ERROR 42501: denied", "READONLY replica"],
         All.SelectMany(sample => sample.Messages).Where(message => message.IsError).Select(message => message.Text));

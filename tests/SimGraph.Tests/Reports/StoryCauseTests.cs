@@ -118,6 +118,21 @@ public sealed class StoryCauseTests
         Assert.Equal(["SWITCH on api: A pauses, and B reads"], LinesWith("SWITCH"));
     }
 
+    [Fact]
+    public void A_service_that_has_exited_is_shown_with_its_last_error_and_a_finished_job_is_not()
+    {
+        foreach (string machine in (string[])["shop", "shop-setup"])
+        {
+            _trace.Add(machine, TraceKind.Boot, 1);
+            _trace.Add(machine, TraceKind.Output, text: "fatal: no license");
+            _trace.Add(machine, TraceKind.Output, text: "bye");
+            _trace.Add(machine, TraceKind.Exit, 1);
+        }
+
+        _trace.Connect("me", "shop");
+        Assert.Equal(["shop prints: fatal: no license", "shop exits by itself, and is still down at the end"], LinesWith("shop"));
+    }
+
     private RecordedRun FailAfterManyFaults()
     {
         for (int machine = 100; machine < 130; machine++)

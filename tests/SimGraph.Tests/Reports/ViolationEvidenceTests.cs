@@ -9,6 +9,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Storage.Log;
+using SimGraph.Tests.Storage.CrashExploration;
 using Xunit;
 
 namespace SimGraph.Tests.Reports;
@@ -72,10 +73,10 @@ public sealed class ViolationEvidenceTests
     public void A_storage_report_shows_the_operations_of_the_plan_without_its_options()
     {
         var violation = new Violation(ViolationClass.Safety, "wal.other", "broken", 1, TimeSpan.Zero);
-        violation = StorageMessage.Of(violation, "after power loss; survivor: chosen 4\nlog with segments of 64: append 1x0");
+        violation = new StorageMessage("after power loss", new ToyWorkload(default, puts: 3)).Complete(violation);
         Assert.Equal(
-            ["broken", "after power loss", "The workload: append 1x0"],
+            ["broken", "after power loss", "The workload: put 3 numbers"],
             ViolationLines.Of(new RecordedRun("run", [], violation)));
-        Assert.Contains("segments of 64", violation.Message, StringComparison.Ordinal);
+        Assert.Contains("toy with", violation.Message, StringComparison.Ordinal);
     }
 }

@@ -23,6 +23,8 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 
     public object Expectation => _expectation;
 
+    public string Operations => string.Join("; ", plan.Operations);
+
     public string Describe() => $"audit log with {plan}";
 
     public void Adopt(object expectation) => _expectation = (AuditExpectation)expectation;

@@ -33,6 +33,8 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 
     public object Expectation => _expectation;
 
+    public string Operations => string.Join("; ", plan.Steps);
+
     public string Describe() => $"graph with {plan}";
 
     public void Adopt(object expectation) => _expectation = (GraphExpectation)expectation;

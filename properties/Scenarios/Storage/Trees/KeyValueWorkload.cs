@@ -22,6 +22,8 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
 
     public object Expectation => _expectation;
 
+    public string Operations => string.Join("; ", plan.Tree.Operations);
+
     public string Describe() => $"store with {plan}";
 
     public void Adopt(object expectation) => _expectation = (KeyValueExpectation)expectation;

@@ -40,6 +40,8 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
     }
 
+    public string Operations => string.Join("; ", plan.Operations);
+
     public string Describe() => $"tree with {plan}";
 
     public void Adopt(object expectation) => _expectation = (TreeExpectation)expectation;

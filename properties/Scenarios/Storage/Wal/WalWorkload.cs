@@ -23,6 +23,8 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
 
     public object Expectation => _expectation;
 
+    public string Operations => string.Join("; ", plan.Operations);
+
     public string Describe() => $"log with {plan}";
 
     public void Adopt(object expectation) => _expectation = (WalExpectation)expectation;

@@ -19,4 +19,7 @@ internal enum Evidence
 
     /// <summary>The last write of the row that the violation names.</summary>
     Row,
+
+    /// <summary>The exit of a program that others need.</summary>
+    Exit,
 }

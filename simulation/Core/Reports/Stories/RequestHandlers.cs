@@ -35,6 +35,9 @@ internal sealed class RequestHandlers
             Exchange? parent = Choose(start, Likeliest(OpenAt(start), unit));
             parent = WithNumbersOf(unit[0], start) is { } match && (parent is null || parent.Shape == match.Shape) ? match : parent;
             unit.ForEach(step => (step.Parent, step.Companions) = (parent, unit.Count > 1 ? unit : []));
+
+            // A transaction whose end is not shown would seem to stay open.
+            unit[0].Explanations = unit is [_, .., { EndsTransaction: true } end] ? [end] : [];
         }
 
         foreach (Exchange step in requests)

@@ -135,6 +135,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
                 Exchange { IsRead: true } => step == firstRead ? 0.97 : 0.88,
                 Exchange when request.Steps[0] is Exchange first && first.Request.To != step.Source.Machine => 0.9,
                 Exchange => 0.95,
+                _ when request.Request.IsSql => 0.3,
                 _ => request.Parent is null ? 0.95 : 0.5,
             };
             if (step is Exchange inner)

@@ -55,8 +55,8 @@ internal static class StorySelection
     private static IEnumerable<StoryItem> EvidenceIn(List<StoryItem> items)
     {
         ILookup<Evidence, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
-        Evidence[] shown =
-            [kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch, Evidence.Exception, Evidence.Lock, Evidence.Row];
+        Evidence threads = kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch;
+        Evidence[] shown = [threads, Evidence.Exit, Evidence.Exception, Evidence.Lock, Evidence.Row];
         return shown.SelectMany(kind => kinds[kind].DistinctBy(static item => item.Shape).Take(EvidenceMax));
     }
 
@@ -66,10 +66,11 @@ internal static class StorySelection
         SectionKind[] background = [SectionKind.Hint, SectionKind.Context, SectionKind.State];
         string violation = string.Join('\n', ViolationLines.Of(run, background));
         bool isHang = run.Violation?.Class == ViolationClass.Liveness;
+        StoryItem[] logged = [.. LogItems.Read(events, traffic, violation)];
         List<StoryItem> items =
         [
             .. traffic.Exchanges, .. new MachineFaults(events, traffic, isHang).Read(), .. new NetworkFaultItems(events, traffic).Read(),
-            .. LogItems.Read(events, traffic, violation),
+            .. logged, .. ExitItems.Read(events, logged),
         ];
         items.RemoveAll(item => item.IsFault && run.Need == FaultNeed.NotNeeded);
 

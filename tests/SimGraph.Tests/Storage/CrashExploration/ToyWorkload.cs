@@ -11,6 +11,8 @@ internal sealed class ToyWorkload(ToyDefect defect, int puts) : IStorageWorkload
 
     public object Expectation => _expectation;
 
+    public string Operations => $"put {puts} numbers";
+
     public string Describe() => $"toy with {defect}, {puts} numbers";
 
     public void Adopt(object expectation) => _expectation = (ToyExpectation)expectation;
