@@ -57,8 +57,8 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     {
         Violation found = Run(Seed, $"m={Programs} deadlock").Result.Violation!;
         Assert.Equal(ViolationClass.Liveness, found.Class);
-        Assert.Contains("On m, main waits for the lock of a System.Object (held by ", found.Message, StringComparison.Ordinal);
-        Assert.Contains("(held by main)", found.Message, StringComparison.Ordinal);
+        Assert.Contains("On m, main waits for a Lock (held by ", found.Message, StringComparison.Ordinal);
+        Assert.Contains("waits for the lock of a System.Object (held by main)", found.Message, StringComparison.Ordinal);
         Assert.Equal(2, found.Message.Split("HostedPrograms.Threads.Take").Length - 1);
     }
 

@@ -170,6 +170,16 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void A_refused_file_lock_is_shown_with_its_holder()
+    {
+        List<TraceRecord> events = [];
+        Run(new HostedPlan { Machines = [$"me={BuiltPrograms.Hosted} files /data"], RunTimeout = RealTime.NoTimeout }, events.Add);
+        Assert.Matches(
+            @"me cannot lock /data/\S+: another of its own handles has held the lock since [0-9.]+ s, from \S+WriteAndRead \(Files.cs:",
+            string.Join('\n', new RecordedRun("files", events, violation: null).Story.Lines.Select(static line => line.Text)));
+    }
+
+    [Fact]
     public void A_hang_is_explained_by_its_awaits()
     {
         RunResult result = Run(Plan("other=block", "me=hang"));

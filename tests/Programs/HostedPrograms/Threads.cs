@@ -57,7 +57,7 @@ internal static class Threads
     public static int Deadlock()
     {
         object first = new();
-        object second = new();
+        Lock second = new();
         var other = new Thread(() => Take(second, first));
         other.Start();
         Take(first, second);
@@ -86,7 +86,19 @@ internal static class Threads
         return 0;
     }
 
-    private static void Take(object outer, object inner)
+    private static void Take(Lock outer, object inner)
+    {
+        lock (outer)
+        {
+            Thread.Sleep(1);
+            lock (inner)
+            {
+                Console.WriteLine("has both");
+            }
+        }
+    }
+
+    private static void Take(object outer, Lock inner)
     {
         lock (outer)
         {

@@ -35,6 +35,13 @@ public sealed class StoryCauseTests
         Assert.Equal((2, 2), (run.Story.Lines[0].Event, run.Story.DecidingEvent));
     }
 
+    [Fact]
+    public void Of_many_faults_the_one_that_has_reached_the_failing_program_is_shown()
+    {
+        RecordedRun run = FailAfterManyFaults();
+        Assert.Equal(2, new RecordedRun("a run", run.Events, run.Violation! with { FaultEvents = [2] }).Story.Lines[0].Event);
+    }
+
     [Theory]
     [InlineData($"fail: Shop[0] Failed: {Thrown}", $"fail: Shop[0] Failed\n{Thrown}")]
     [InlineData($"fail: Shop[0] Failed: {Thrown} (Shop.cs:7)", $"fail: Shop[0] Failed {Thrown} {Frame}")]

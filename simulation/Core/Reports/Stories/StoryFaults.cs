@@ -31,7 +31,7 @@ internal sealed class StoryFaults
     /// <summary>Returns the faults in the order of their evidence: a passing run, a causal link, and then only the score.</summary>
     public IEnumerable<StoryItem> Required()
     {
-        IEnumerable<StoryItem> linked = ItemsOf([]).Where(fault => !fault.IsMinor || _major is []);
+        IEnumerable<StoryItem> linked = ItemsOf(_run.Violation?.FaultEvents ?? []).Where(fault => !fault.IsMinor || _major is []);
         StoryItem[] minor = [.. _faults.Except(_major).DistinctBy(static fault => KindOf(fault.Source))];
         return Omitted.Union(linked.Take(BestMax))
             .Union(_major.Length <= AllMax ? _major : _major.Take(BestMax))

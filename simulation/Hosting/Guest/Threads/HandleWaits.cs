@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
 
 namespace SimGraph.Hosting.Guest.Threads;
@@ -5,6 +6,15 @@ namespace SimGraph.Hosting.Guest.Threads;
 /// <summary>Waits for events, semaphores and mutexes. The handles are real, and are polled after each step of their process.</summary>
 internal static class HandleWaits
 {
+    /// <summary>Returns whether the handle was signaled. It may be the event on which a <see cref="Lock"/> parks its waiters.</summary>
+    public static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
+    {
+        return ThreadControl.Self!.ContendedLock is Lock awaited && EventOf(awaited) == handle
+            ? MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal) : WaitForSignal();
+
+        bool WaitForSignal() => Wait(control, [handle], all: true, milliseconds) == 0;
+    }
+
     /// <summary>Returns the index of a signaled handle, or <see cref="WaitHandle.WaitTimeout"/>.</summary>
     public static int Wait(ThreadControl control, WaitHandle[] handles, bool all, int milliseconds)
     {
@@ -38,7 +48,8 @@ internal static class HandleWaits
         int signaled = WaitHandle.WaitTimeout;
         Mutex[] mutexes = [];
         bool isAbandoned = false;
-        string what = string.Join(all ? " and " : " or ", handles.Select(static handle => $"a {handle.GetType().Name}"));
+        string what = ThreadControl.Self!.HoldsAwaitedLock is not null ? "a Lock"
+            : string.Join(all ? " and " : " or ", handles.Select(static handle => $"a {handle.GetType().Name}"));
         while (control.WaitInterruptibly(Probe, limit.Left, what))
         {
             if (mutexes.Length == 0)
@@ -82,6 +93,9 @@ internal static class HandleWaits
             return true;
         }
     }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_waitEvent")]
+    private static extern ref AutoResetEvent? EventOf(Lock subject);
 
     private static int Poll(WaitHandle[] handles, bool all) =>
         !all ? WaitHandle.WaitAny(handles, 0)

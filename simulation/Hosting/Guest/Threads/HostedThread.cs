@@ -49,6 +49,9 @@ internal sealed class HostedThread(string name)
     /// <summary>A description of the wait condition, for reports.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
 
+    /// <summary>The last <see cref="Lock"/> that the thread could not enter at once.</summary>
+    public object? ContendedLock { get; set; }
+
     /// <summary>While the thread waits for a lock: returns whether the calling thread holds that lock.</summary>
     public Func<bool>? HoldsAwaitedLock { get; set; }
 

@@ -97,6 +97,9 @@ internal static class ThreadCalls
                 process.Activity.OnRethrow((Exception)subject!);
                 process.Trails.OnRethrow((Exception)subject!);
                 return Unanswered;
+            case ThreadCall.ContendLock:
+                self.ContendedLock = subject;
+                return Unanswered;
             case ThreadCall.End:
                 control.End(self);
                 return Unanswered;
@@ -159,7 +162,7 @@ internal static class ThreadCalls
         ThreadCall.WaitForPulse when Monitor.IsEntered(subject!) => Flag(MonitorWaits.WaitForPulse(control, subject!, milliseconds)),
         _ when milliseconds == 0 => Unanswered,
         ThreadCall.EnterLock => Flag(MonitorWaits.Enter(control, subject!, milliseconds)),
-        ThreadCall.WaitOne => Flag(HandleWaits.Wait(control, [(WaitHandle)subject!], all: true, milliseconds) == 0),
+        ThreadCall.WaitOne => Flag(HandleWaits.WaitOne(control, (WaitHandle)subject!, milliseconds)),
         ThreadCall.WaitAny or ThreadCall.WaitAll => HandleWaits.Wait(
             control, subject as WaitHandle[] ?? HandleWaits.Borrow((SafeWaitHandle[])subject!), call == ThreadCall.WaitAll, milliseconds),
         _ => Unanswered,
