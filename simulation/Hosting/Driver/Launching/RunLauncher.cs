@@ -26,7 +26,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     ];
 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
-    private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
+    private readonly Lock _repair = new();
+    private string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
     private int _hasPrecompiled;
 
     public SecretValues Secrets { get; init; } = SecretValues.None;
@@ -59,7 +60,17 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         return run(process, request with { IsWarm = request.IsWarm || request.Plan.System.Rules.HasContainers });
     }
 
-    public RunProcess Start(HostedRequest request) => new(StartInfoOf(request)) { Secrets = Secrets };
+    public RunProcess Start(HostedRequest request)
+    {
+        // The cache may be deleted during a campaign.
+        lock (_repair)
+        {
+            runtime.Repair(Console.Error.WriteLine, CancellationToken.None);
+            _simulator = File.Exists(_simulator) ? _simulator : PrecompiledSimulator.Ensure(runtime, CancellationToken.None);
+        }
+
+        return new RunProcess(StartInfoOf(request)) { Secrets = Secrets };
+    }
 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
     public string SettingsOf(HostedRequest request) => $"{request.Plan.FindsRaces} {string.Join('\n', StartInfoOf(request).Environment)}";

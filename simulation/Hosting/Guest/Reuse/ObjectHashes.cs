@@ -33,9 +33,27 @@ internal static class ObjectHashes
         Entry ofType = Entries.TryGetValue(type, out known) ? known : Named(type)!;
         ulong next = process?.NextHash(ofType.Value, ofType.SeedsInstances ??= EndsWithProcess(type))
             ?? StableHash.Mix((ulong)Interlocked.Increment(ref s_outsideProcesses));
-        entry ??= Entries.GetOrAdd(subject, new Entry(next));
+        entry ??= Add(subject, new Entry(next));
         entry.User = process?.Token;
         return entry.Value;
+    }
+
+    // The JIT compiler's thread also hashes objects, while it loads an assembly. Waiting for the table's own lock would then be a step of
+    // the run, so this spins instead.
+    private static Entry Add(object subject, Entry entry)
+    {
+        while (!Monitor.TryEnter(Entries))
+        {
+        }
+
+        try
+        {
+            return Entries.GetOrAdd(subject, entry);
+        }
+        finally
+        {
+            Monitor.Exit(Entries);
+        }
     }
 
     // The other types may have instances in static fields that are never reset.
@@ -55,7 +73,7 @@ internal static class ObjectHashes
             ParameterInfo parameter when IsOfRuntime(subject) => $"{parameter.Member.Name} {parameter.Name}",
             _ => null,
         };
-        return name is null ? null : Entries.GetOrAdd(subject, new Entry(StableHash.Of(name)) { IsNamed = true });
+        return name is null ? null : Add(subject, new Entry(StableHash.Of(name)) { IsNamed = true });
     }
 
     // Other subclasses, such as builders, may be incomplete.

@@ -38,6 +38,8 @@ internal sealed class ProcessHeap
                 Find(subject)?.Finalizer = 0;
                 return false;
             case CollectorCall.Collect:
+                // Drops the completed tasks, which would keep their results alive.
+                _ = Caller.Unsimulated(Caller.Process!.Activity.Suspended);
                 return Caller.Unsimulated(Collect);
             case CollectorCall.WaitForFinalizers:
                 WaitForFinalizers();

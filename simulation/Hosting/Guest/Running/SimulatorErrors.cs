@@ -11,6 +11,7 @@ using SimGraph.Hosting.Guest.Rewriting;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Running;
@@ -24,22 +25,33 @@ internal sealed class SimulatorErrors : IDisposable
     /// <summary>Each hosted process that starts later inherits the handler.</summary>
     public SimulatorErrors() => AppDomain.CurrentDomain.FirstChanceException += Add;
 
-    /// <summary>Replaces the verdict of a failed run if an exception of the simulator has reached a program, or is that verdict.</summary>
+    /// <summary>Finds an exception of the simulator that has reached a program, or that the verdict is about.</summary>
+    public static Exception? Find(IEnumerable<Exception> exceptions, Violation? verdict)
+    {
+        return exceptions.FirstOrDefault(one => IsOfSimulator(one.GetBaseException()) && (ReachedProgram(one) || IsVerdict(one)));
+
+        bool IsVerdict(Exception thrown) => verdict is { Class: ViolationClass.Unhandled }
+            && verdict.Message.Contains($"{thrown.GetType()}: {thrown.Message}", StringComparison.Ordinal);
+    }
+
+    /// <summary>Replaces the verdict of a failed run if the simulator has failed.</summary>
     public RunResult Explain(RunResult failed)
     {
-        Exception? error = _latest.OfType<Exception>().Distinct()
-            .FirstOrDefault(thrown => IsOfSimulator(thrown.GetBaseException()) && (ReachedProgram(thrown) || IsVerdict(thrown)));
-        if (error is null || failed.Violation?.Class == ViolationClass.Harness)
+        if (failed.Violation?.Class == ViolationClass.Harness || Find(_latest.OfType<Exception>(), failed.Violation) is not { } error)
         {
             return failed;
         }
 
         string message = $"the simulator failed, so this run says nothing about the programs: {error}";
         var violation = new Violation(ViolationClass.Harness, UnfinishedRun.SimulatorError, message, failed.Steps, failed.VirtualTime);
-        return failed with { Violation = violation.WithException(error.GetBaseException()) };
 
-        bool IsVerdict(Exception thrown) => failed.Violation is { Class: ViolationClass.Unhandled } unhandled
-            && unhandled.Message.Contains($"{thrown.GetType()}: {thrown.Message}", StringComparison.Ordinal);
+        // A campaign of tests continues after a test that it cannot simulate, but it must not pass.
+        KeyValuePair<string, long> unmet = Premises.Of(isMet: false, "the simulator itself failed in a run. Report that as its bug");
+        return failed with
+        {
+            Violation = violation.WithException(error.GetBaseException()),
+            Counters = failed.Counters.Append(unmet).ToDictionary(),
+        };
     }
 
     public void Dispose() => AppDomain.CurrentDomain.FirstChanceException -= Add;
