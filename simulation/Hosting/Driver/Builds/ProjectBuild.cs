@@ -9,6 +9,8 @@ internal static class ProjectBuild
 {
     public static bool IsProject(string path) => Path.GetExtension(path) is ".csproj" or ".fsproj" or ".vbproj";
 
+    public static bool IsSourceFile(string path) => Path.GetExtension(path) == ".cs";
+
     /// <summary>Returns the path of the built assembly.</summary>
     /// <exception cref="FormatException">The project does not build.</exception>
     public static string Run(string project, CancellationToken cancellation, string? framework = null)

@@ -146,6 +146,20 @@ public sealed class ComposeProgramTests : IDisposable
         Assert.All(system.Services, service => Assert.Equal(_folder.PathOf("App/App.csproj"), service.Program.Path));
     }
 
+    [Theory]
+    [InlineData("CMD dotnet run src/api.cs -- a")]
+    [InlineData("CMD dotnet run --file src/api.cs a")]
+    [InlineData("CMD dotnet src/api.cs a")]
+    [InlineData("RUN dotnet publish -o /out src/api.cs\nCMD /out/api a")]
+    public void A_Dockerfile_may_run_or_publish_a_single_source_file(string instructions)
+    {
+        _folder.Write("one/src/api.cs", string.Empty);
+        _folder.Write("one/old/api.cs", string.Empty);
+        _folder.Write("one/Dockerfile", Runtime + instructions);
+        HostedProgram program = _folder.App("services: { app: { build: one } }").Program;
+        Assert.Equal([_folder.PathOf("one/src/api.cs"), "a"], program.Arguments.Prepend(program.Path));
+    }
+
     [Fact]
     public void A_Dockerfile_declares_volumes_and_refers_to_the_variables_of_its_base_image()
     {

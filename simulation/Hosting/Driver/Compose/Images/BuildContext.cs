@@ -33,7 +33,9 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         string name = Path.GetFileName(start.Program!.Replace('\\', '/'));
         name = Path.GetExtension(name).ToLowerInvariant() is ".dll" or ".exe" ? Path.GetFileNameWithoutExtension(name) : name;
         bool IsNamed(string file) => name.Equals(AssemblyNameOf(file), StringComparison.OrdinalIgnoreCase);
-        string[] found = FirstKind(Files.Where(ProjectBuild.IsProject).Where(IsNamed), AssembliesIn(Files).Where(IsNamed));
+        IEnumerable<string> sources = image.BuiltProjects.Where(ProjectBuild.IsSourceFile).Where(IsNamed).Take(1)
+            .SelectMany(built => FindProject(built, image));
+        string[] found = FirstKind(sources, Files.Where(ProjectBuild.IsProject).Where(IsNamed), AssembliesIn(Files).Where(IsNamed));
         return Best(found, image.BuiltProjects, image);
     }
 
@@ -55,8 +57,10 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
 
     /// <summary>The number of names with which both paths end.</summary>
     private static int Similarity(string project, string built) =>
-        Enumerable.Reverse((ProjectBuild.IsProject(built) ? project : Path.GetDirectoryName(project)!).Split('/'))
+        Enumerable.Reverse((IsFile(built) ? project : Path.GetDirectoryName(project)!).Split('/'))
             .Zip(Enumerable.Reverse(built.Split('/')), StringComparer.OrdinalIgnoreCase.Equals).TakeWhile(static same => same).Count();
+
+    private static bool IsFile(string built) => ProjectBuild.IsProject(built) || ProjectBuild.IsSourceFile(built);
 
     private static string[] FirstKind(params IEnumerable<string>[] kinds) =>
         kinds.Select(static kind => kind.ToArray()).FirstOrDefault(static kind => kind.Length > 0) ?? [];
@@ -91,14 +95,14 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         }
 
         string[] files = [.. Directory.GetFiles(path, "*", new EnumerationOptions()).Order(StringComparer.Ordinal)];
-        return FirstKind(files.Where(ProjectBuild.IsProject), AssembliesIn(files), files.Where(static file => file is [.., '.', 'c', 's']));
+        return FirstKind(files.Where(ProjectBuild.IsProject), AssembliesIn(files), files.Where(ProjectBuild.IsSourceFile));
     }
 
-    /// <summary>Returns the projects that best match the path of a project or its folder in the container.</summary>
+    /// <summary>Returns the projects that best match the path of a C# file, a project or its folder in the container.</summary>
     private string[] FindProject(string built, ContainerImage image)
     {
-        string[] matches = [.. Files.Where(file => ProjectBuild.IsProject(file) && Similarity(file, built) > 0)];
-        return matches.Length > 0 || ProjectBuild.IsProject(built) ? Best(matches, [built], image)
+        string[] matches = [.. Files.Where(file => (IsFile(built) || ProjectBuild.IsProject(file)) && Similarity(file, built) > 0)];
+        return matches.Length > 0 || IsFile(built) ? Best(matches, [built], image)
             : [.. OwnPrograms().Where(ProjectBuild.IsProject)];
     }
 
@@ -110,7 +114,7 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         {
             ShouldIncludePredicate = (ref entry) => ++entries > EntriesMax
                 ? throw line.Error($"the build context has more than {EntriesMax} files; name its project in 'replace' of 'x-simgraph'")
-                : Path.GetExtension(entry.FileName) is ".csproj" or ".fsproj" or ".vbproj" or ".json" or ".sh" && !entry.IsDirectory,
+                : Path.GetExtension(entry.FileName) is ".csproj" or ".fsproj" or ".vbproj" or ".cs" or ".json" or ".sh" && !entry.IsDirectory,
             ShouldRecursePredicate = static (ref entry) =>
                 entry.FileName is not ("obj" or "node_modules") && !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
         };

@@ -208,8 +208,8 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
     [GeneratedRegex(@"\b(?:(?<cd>cd)|dotnet[ \t]+(?:(?<publish>publish)|build))\b(?<arguments>[^;&|\n]*)")]
     private static partial Regex BuildCommand();
 
-    // A project file anywhere, or a folder as the first argument.
-    [GeneratedRegex(@"""(?<path>[^""]+\.(?:cs|fs|vb)proj)""|(?<![^\s'])(?<path>[^\s""']+\.(?:cs|fs|vb)proj)"
+    // A project or a C# file anywhere, or a folder as the first argument.
+    [GeneratedRegex(@"""(?<path>[^""]+\.(?:(?:cs|fs|vb)proj|cs\b))""|(?<![^\s'])(?<path>[^\s""']+\.(?:(?:cs|fs|vb)proj|cs\b))"
         + @"|^\s*[""']?(?<path>[\w.][^\s""']*)(?=[""'\s]|$)")]
     private static partial Regex ProjectArgument();
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
 
@@ -65,6 +66,11 @@ internal sealed partial record StartCommand(string? Program, IReadOnlyList<strin
             return OfRun(words[1..]);
         }
 
+        if (words is [var first, ..] && ProjectBuild.IsSourceFile(first))
+        {
+            return OfRun(words);
+        }
+
         int assembly = Array.FindIndex(words, static word => word.EndsWith(".dll", StringComparison.OrdinalIgnoreCase));
         return assembly == 0 || (assembly > 0 && words[0] is "exec" or ['-', ..]) ? new(words[assembly], words[(assembly + 1)..]) : null;
     }
@@ -80,7 +86,7 @@ internal sealed partial record StartCommand(string? Program, IReadOnlyList<strin
             {
                 case "--":
                     return new StartCommand(project, [.. arguments, .. words[(i + 1)..]]);
-                case "--project" or "-p":
+                case "--project" or "-p" or "--file":
                     project = words.ElementAtOrDefault(++i);
                     break;
                 case "-c" or "--configuration" or "-f" or "--framework" or "-lp" or "--launch-profile" or "-v" or "--verbosity":
@@ -88,6 +94,9 @@ internal sealed partial record StartCommand(string? Program, IReadOnlyList<strin
                     break;
                 case var word when word.StartsWith("--project=", StringComparison.Ordinal):
                     project = word["--project=".Length..];
+                    break;
+                case var word when project is null && arguments is [] && ProjectBuild.IsSourceFile(word):
+                    project = word;
                     break;
                 case not ("run" or "--no-build" or "--no-restore" or "--no-launch-profile" or "--no-hot-reload" or "--non-interactive"):
                     arguments.Add(words[i]);
