@@ -57,6 +57,9 @@ internal sealed class ProcessStatics
     /// <summary>Null if the command names a working folder.</summary>
     public ProgramContent? Content { get; }
 
+    /// <summary>The values of variables that handlers have returned.</summary>
+    public PinnedTexts Texts { get; } = new();
+
     /// <summary>Call when the process starts running, and again when it stops.</summary>
     public void Exchange() => _fields.Exchange();
 

@@ -2,7 +2,6 @@
 // simulator's working folder. So it starts there, and the entries of its own folder appear in that folder as if they were symbolic links.
 
 using System.Runtime.InteropServices;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Model.Programs;
@@ -16,7 +15,7 @@ internal sealed class ProgramContent(HostedCommand command, params string[] fold
 
     private readonly string[] _prefixes = [.. folders.Select(static folder => $"{folder.TrimEnd('/')}/")];
     private readonly Dictionary<string, string?> _targets = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, byte[]> _pinned = new(StringComparer.Ordinal);
+    private readonly PinnedTexts _pinned = new();
 
     /// <summary>Returns the path that a full path stands for, or null if it stands for itself.</summary>
     public string? Map(string path)
@@ -37,21 +36,7 @@ internal sealed class ProgramContent(HostedCommand command, params string[] fold
     }
 
     /// <summary>Maps a C string. The result is valid as long as the process.</summary>
-    public nint Map(nint path)
-    {
-        if (Map(Marshal.PtrToStringUTF8(path) ?? string.Empty) is not { } mapped)
-        {
-            return path;
-        }
-
-        if (!_pinned.TryGetValue(mapped, out byte[]? bytes))
-        {
-            _pinned[mapped] = bytes = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(mapped) + 1, pinned: true);
-            Encoding.UTF8.GetBytes(mapped, bytes);
-        }
-
-        return Marshal.UnsafeAddrOfPinnedArrayElement(bytes, 0);
-    }
+    public nint Map(nint path) => Map(Marshal.PtrToStringUTF8(path) ?? string.Empty) is { } mapped ? _pinned.AddressOf(mapped) : path;
 
     private string? PrefixOf(string path)
     {

@@ -2,7 +2,6 @@
 // file itself, with the faults of its disk, and OpenSSL receives a copy in memory.
 
 using System.Runtime.InteropServices;
-using System.Text;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Guest.Processes;
 
@@ -12,10 +11,6 @@ namespace SimGraph.Hosting.Guest.SystemCalls;
 internal static unsafe partial class CertificateHandlers
 {
     private const string Library = "libSystem.Security.Cryptography.Native.OpenSsl";
-
-    // The framework copies a returned text before its next call.
-    [ThreadStatic]
-    private static byte[]? t_returnedText;
 
     public static nint BioNewFile(byte* path, byte* mode, ref bool real)
     {
@@ -58,9 +53,7 @@ internal static unsafe partial class CertificateHandlers
         }
 
         *isDefault = 0;
-        t_returnedText = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(value) + 1, pinned: true);
-        Encoding.UTF8.GetBytes(value, t_returnedText);
-        return Marshal.UnsafeAddrOfPinnedArrayElement(t_returnedText, 0);
+        return Caller.Process.Statics.Texts.AddressOf(value);
     }
 
     private static byte[]? Read(string? path)

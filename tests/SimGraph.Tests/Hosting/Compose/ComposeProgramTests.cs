@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Guest.Systems;
+using SimGraph.Hosting.Linux.Files;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;
 
@@ -101,14 +101,13 @@ public sealed class ComposeProgramTests : IDisposable
     [Fact]
     public void The_image_folder_leads_to_the_files_of_the_build()
     {
-        _folder.Write("App/bin/rules.json", "{}");
+        _folder.Write("App/bin/App.dll", "MZ");
         _folder.Write("App/wwwroot/index.html", "<p>");
         _folder.Write("App/bin/App.staticwebassets.runtime.json", $$"""{ "ContentRoots": ["{{_folder.PathOf("App/wwwroot")}}"] }""");
-        var command = new HostedCommand("app", _folder.PathOf("App/bin/App.dll"), ["/app/rules.json"]) { ImageFolder = "/app" };
-        var content = new ProgramContent(command, _folder.PathOf("App/bin"), "/app");
-        Assert.Equal(_folder.PathOf("App/bin/rules.json"), content.Map("/app/rules.json"));
-        Assert.Equal(_folder.PathOf("App/wwwroot/index.html"), content.Map(_folder.PathOf("App/bin/wwwroot/index.html")));
-        Assert.Null(content.Map("/app/other"));
+        var mounts = new FolderMounts(ProgramMounts.Of(_folder.App(Head), _folder.PathOf("App/bin/App.dll")));
+        Assert.Equal(_folder.PathOf("App/bin"), $"/{mounts.Find("app/rules.json")?.Source}");
+        Assert.Equal(_folder.PathOf("App/wwwroot"), $"/{mounts.Find("app/wwwroot/index.html")?.Source}");
+        Assert.Null(mounts.Find("other"));
     }
 
     [Fact]
