@@ -131,11 +131,12 @@ internal static class Survivors
     {
         try
         {
-            _ = Enumerable.Empty<int>().First();
+            Expression<Func<int>> compiled = () => Enumerable.Empty<int>().First() + 1;
+            _ = compiled.Compile()();
         }
         catch (InvalidOperationException exception)
         {
-            string[] methods = [nameof(Enumerable.First), nameof(PrintFrames)];
+            string[] methods = [nameof(Enumerable.First), "lambda_method", nameof(PrintFrames)];
             Console.WriteLine($"frames: {string.Join(' ', methods.Where(exception.StackTrace!.Contains))}");
         }
     }

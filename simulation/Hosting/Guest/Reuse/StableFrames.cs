@@ -3,6 +3,7 @@
 // of packages that the JIT compiler could remove. The simulator's own reports show all frames.
 
 using System.Reflection;
+using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Rewriting;
@@ -14,7 +15,11 @@ internal static class StableFrames
 {
     private static readonly ConditionalWeakTable<Assembly, StrongBox<bool>> IsOwnCode = [];
 
-    public static bool Contains(MethodBase method) =>
+    // A compiled expression has a number in its name that grows in a warm process. Reflection generates a stub for the second call of a
+    // method, and a collection discards it.
+    public static bool Contains(MethodBase method) => method is not DynamicMethod && IsKeptByCompiler(method);
+
+    private static bool IsKeptByCompiler(MethodBase method) =>
         method.MethodImplementationFlags.HasFlag(MethodImplAttributes.NoInlining)
         || (method.Name == nameof(IAsyncStateMachine.MoveNext) && typeof(IAsyncStateMachine).IsAssignableFrom(method.DeclaringType))
         || IsOwnCode.GetValue(method.Module.Assembly, static assembly => new StrongBox<bool>(HasSymbolFile(assembly))).Value;
