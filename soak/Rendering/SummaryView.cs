@@ -65,6 +65,7 @@ internal static class SummaryView
         foreach ((string name, long count) in report.Counters
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.RequestsPrefix, StringComparison.Ordinal))
+            .Where(static counter => !counter.Key.StartsWith(HostedChecks.LeftoverPrefix, StringComparison.Ordinal))
             .Where(static counter => !Premises.Includes(counter.Key))
             .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {

@@ -2,21 +2,26 @@ using SimGraph.Hosting.Model.Description;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Lists the exceptions of hosted request handlers and background services that were not violations.</summary>
+/// <summary>Lists the exceptions and leftovers of hosted programs that were not violations.</summary>
 internal static class ToleratedView
 {
     private const int KindsMax = 10;
 
     public static void Write(IReadOnlyDictionary<string, long> counters, Terminal terminal)
     {
-        IReadOnlyList<KeyValuePair<string, long>> tolerated = HostedChecks.ToleratedIn(counters);
+        Write("Unhandled exceptions that were tolerated:", HostedChecks.ToleratedIn(counters), terminal);
+        Write("Left open at an exit, which only --leaks reports as a violation:", HostedChecks.LeftoversIn(counters), terminal);
+    }
+
+    private static void Write(string title, IReadOnlyList<KeyValuePair<string, long>> tolerated, Terminal terminal)
+    {
         if (tolerated.Count == 0)
         {
             return;
         }
 
         terminal.Out.WriteLine();
-        terminal.Out.WriteLine("Unhandled exceptions that were tolerated:");
+        terminal.Out.WriteLine(title);
         foreach ((string kind, long count) in tolerated.Take(KindsMax))
         {
             terminal.Out.WriteLine($"  {Quantity.Count(count),7}  {kind}");

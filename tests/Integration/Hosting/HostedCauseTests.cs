@@ -59,8 +59,7 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
             place => Assert.Contains($"Leftovers.{place}", message, StringComparison.Ordinal));
         Assert.Equal(
             ["delay of Leftovers.AbandonDelay on me", "socket of Leftovers.OpenIdleSocket on me", "timer of Leftovers.SetTimeLimit on me"],
-            result.Counters.Keys.Where(static name => name.StartsWith(HostedChecks.LeftoverPrefix, StringComparison.Ordinal))
-                .Select(static name => Regex.Replace(name, "^.*: |SimGraph.HostedServices.", "")).Order(StringComparer.Ordinal));
+            HostedChecks.LeftoversIn(result.Counters).Select(static one => Regex.Replace(one.Key, "SimGraph.HostedServices.", "")));
     }
 
     [Fact]

@@ -32,9 +32,15 @@ internal static class HostedChecks
 
     /// <summary>Selects the tolerated exceptions from the counters of a run or a campaign, the most frequent first.</summary>
     public static IReadOnlyList<KeyValuePair<string, long>> ToleratedIn(IReadOnlyDictionary<string, long> counters) =>
+        WithPrefix(ToleratedPrefix, counters);
+
+    public static IReadOnlyList<KeyValuePair<string, long>> LeftoversIn(IReadOnlyDictionary<string, long> counters) =>
+        WithPrefix(LeftoverPrefix, counters);
+
+    private static KeyValuePair<string, long>[] WithPrefix(string prefix, IReadOnlyDictionary<string, long> counters) =>
     [
-        .. counters.Where(static counter => counter.Key.StartsWith(ToleratedPrefix, StringComparison.Ordinal))
+        .. counters.Where(counter => counter.Key.StartsWith(prefix, StringComparison.Ordinal))
             .OrderByDescending(static counter => counter.Value).ThenBy(static counter => counter.Key, StringComparer.Ordinal)
-            .Select(static counter => KeyValuePair.Create(counter.Key[ToleratedPrefix.Length..], counter.Value)),
+            .Select(counter => KeyValuePair.Create(counter.Key[prefix.Length..], counter.Value)),
     ];
 }
