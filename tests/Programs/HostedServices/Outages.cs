@@ -87,7 +87,7 @@ internal static class Outages
     private static async Task MeetFaultAsync() =>
         await GetAsync("http://other/").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private static Task GetAsync(string url) => Http.GetStringAsync(new Uri(url));
+    private static Task<string> GetAsync(string url) => Http.GetStringAsync(new Uri(url));
 
     private sealed class Breaker
     {
