@@ -5,6 +5,7 @@ using SimGraph.Hosting.Guest.Channel;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Running;
+using SimGraph.Hosting.Guest.SystemCalls;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -12,6 +13,7 @@ using SimGraph.Simulation.Kernel;
 const long MemoryBytesMax = 1L << 30;
 
 CoreStateCalls.Install();
+OpenSslRandom.Install();
 var parent = new ParentChannel();
 ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)

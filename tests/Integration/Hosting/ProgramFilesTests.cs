@@ -69,7 +69,11 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
             Environment = new Dictionary<string, string> { ["SSL_CERT_DIR"] = "/trust/all", ["SSL_CERT_FILE"] = "/trust/one.pem" },
         };
         HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }.Add("a", program);
-        Assert.Contains("trusted: CN=file CN=folder CN=user.", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
+        string output = await world.RunAsync(1, Cancellation);
+        Assert.Contains("trusted: CN=file CN=folder CN=user.", output, StringComparison.Ordinal);
+
+        // The thumbprint covers a new key and its signature.
+        Assert.Equal(output, await world.RunAsync(1, Cancellation));
     }
 
     [Theory]

@@ -24,6 +24,7 @@ internal static class Certificates
 
         X509Certificate2[] all = [file, folder, user, stranger];
         Console.WriteLine($"trusted: {string.Join(' ', all.Where(static one => one.Verify()).Select(static one => one.Subject))}.");
+        Console.WriteLine($"thumbprint: {user.Thumbprint}");
         return 0;
     }
 }
