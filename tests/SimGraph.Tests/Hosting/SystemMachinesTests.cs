@@ -6,6 +6,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -15,8 +16,9 @@ public sealed class SystemMachinesTests
     [Fact]
     public void A_server_that_joins_a_run_is_named_and_supervised_like_the_others()
     {
-        var system = new HostedSystem([new("tests", new("/app/tests.dll"))], "tests") { PowerLoss = PowerLossPolicy.KeepsFirstSector };
-        var cache = new HostedService("cache", new("/usr/bin/redis-server")) { Image = "redis", Aliases = ["sessions"] };
+        using var folder = new TemporaryFolder();
+        var system = new HostedSystem([new("tests", ProgramNamed("tests.dll"))], "tests") { PowerLoss = PowerLossPolicy.KeepsFirstSector };
+        var cache = new HostedService("cache", ProgramNamed("redis-server")) { Image = "redis", Aliases = ["sessions"] };
         List<string> started = [];
         RunResult result = new World(new WorldOptions { Seed = 1 }).Run(async (world, harness) =>
         {
@@ -40,6 +42,12 @@ public sealed class SystemMachinesTests
         });
         Assert.Null(result.Violation);
         Assert.Equal(["tests tests.dll", "cache redis-server", "cache redis-server", "cache-copy1 redis-server"], started);
+
+        HostedProgram ProgramNamed(string name)
+        {
+            File.WriteAllBytes(Path.Join(folder.Path, name), []);
+            return new HostedProgram(Path.Join(folder.Path, name));
+        }
 
         Incarnation Boot(Machine machine, HostedCommand command)
         {

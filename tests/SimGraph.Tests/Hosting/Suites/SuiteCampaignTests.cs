@@ -54,8 +54,9 @@ public sealed class SuiteCampaignTests
 
         TestFinding finding = Assert.Single(suite.Explore(Seeds with { Jobs = jobs }).Findings);
 
+        // Seed 3 fails first, but has a time zone or culture of its own, so the report prefers the next one.
         Assert.Equal(
-            (FindingRank.Error, 3UL, 10, 67, true), (finding.Rank, finding.Run.Seed, finding.Failures, finding.Runs, finding.Repeats));
+            (FindingRank.Error, 10UL, 10, 67, true), (finding.Rank, finding.Run.Seed, finding.Failures, finding.Runs, finding.Repeats));
     }
 
     [Theory]
