@@ -15,6 +15,7 @@ internal sealed class ConnectionCauses
     private SimulatedConnection? _connection;
     private FaultMark? _fault;
     private TimeSpan? _inTransitSince;
+    private bool _isReading;
 
     public ConnectionCauses(ProgramCauses program, Machine peer, bool isClient)
     {
@@ -26,6 +27,9 @@ internal sealed class ConnectionCauses
 
     /// <summary>When the client began the connect or the request that has no answer yet.</summary>
     public TimeSpan? WaitingSince { get; private set; }
+
+    /// <summary>Whether the client waits for an answer, or for its rest: it reads, and the server does not read again yet.</summary>
+    public bool IsInUse => WaitingSince is not null || (_isClient && _isReading && OtherEnd is { _isReading: false });
 
     /// <summary>The fault after which nothing arrives any more, although the connection seems to be open.</summary>
     public FaultMark? Silence => _connection is { IsOpen: true, HasEnded: false } and not { IsPeerOpen: true, IsPeerReachable: true }
@@ -92,9 +96,12 @@ internal sealed class ConnectionCauses
         _inTransitSince = null;
     }
 
+    public void OnNothingToReceive() => _isReading = true;
+
     public void OnReceived(ReadOnlySpan<byte> bytes)
     {
         (Peer.TrafficAt, WaitingSince) = (Now, null);
+        _isReading = false;
         if (_isClient && IsServerError(bytes))
         {
             Fail(FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());

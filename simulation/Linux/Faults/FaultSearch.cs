@@ -91,8 +91,7 @@ internal sealed class FaultSearch
             connection.RecordDelays();
 
             // An idle connection that died long ago matters only to a server that keeps its locks.
-            if (connection.Silence is { } fault
-                && (fault.At >= _since || connection.WaitingSince is not null || (isAwaited && program.Results is null)))
+            if (connection.Silence is { } fault && (fault.At >= _since || connection.IsInUse || (isAwaited && program.Results is null)))
             {
                 return fault;
             }

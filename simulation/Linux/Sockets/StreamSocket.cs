@@ -76,6 +76,7 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
 
         if (!CanReceive())
         {
+            OnNothingToReceive();
             return ErrorNumber.TryAgain;
         }
 
@@ -88,6 +89,10 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
         received = Take(target, peeks);
         _readsAtEnd += received == 0 && !target.IsEmpty && !IsSpinning ? 1 : 0;
         return 0;
+    }
+
+    protected virtual void OnNothingToReceive()
+    {
     }
 
     protected abstract bool TryAccept(out StreamSocket? accepted);

@@ -161,6 +161,8 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
 
     protected override void OnFailedCall() => Causes?.OnFailedCall();
 
+    protected override void OnNothingToReceive() => Causes?.OnNothingToReceive();
+
     protected override int Take(Span<byte> target, bool peeks)
     {
         int count = _received.Take(target, peeks);

@@ -49,6 +49,16 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void A_power_loss_explains_each_later_wait_for_the_rest_of_an_answer()
+    {
+        var script = new HostedScript(Fault(MachineFaultKind.PowerLoss, "web") with { Delay = TimeSpan.FromSeconds(0.5) });
+        HostedService[] services = [Service("web", "answer-in-part"), Service("me", "wait-for-rest")];
+        RunResult result = Run(new HostedSystem(services, "me") { Scripts = [script] });
+        Assert.Null(result.Violation);
+        Assert.EndsWith("power loss of web", Assert.Single(HostedChecks.ToleratedIn(result.Counters)).Key, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Only_the_users_own_running_work_is_a_leak_of_a_system()
     {
         RunResult result = Run(new HostedSystem([Service("me", "leave")], "me"));

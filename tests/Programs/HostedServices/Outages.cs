@@ -22,6 +22,35 @@ internal static class Outages
             CallWrongPortAsync, GiveUpAsync, ReadMisspelledFileAsync, CastInRecoveryAsync, FailAfterRecoveryAsync, CallThroughServiceAsync,
             breaker.CallAsync, breaker.CallAsync, RefuseAsync, WriteAsync,
         ];
+        await CallHandlersAsync(handlers);
+    }
+
+    public static async Task AnswerInPartAsync()
+    {
+        using var listener = TcpListener.Create(80);
+        listener.Start();
+        using Socket socket = await listener.AcceptSocketAsync();
+        await socket.ReceiveAsync(new byte[1]);
+        await socket.SendAsync(new byte[1]);
+        await Task.Delay(60 * Second);
+    }
+
+    /// <summary>Receives some bytes, and waits twice for more, as a database client does when it cancels a command.</summary>
+    public static async Task WaitAgainForRestAsync()
+    {
+        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        await socket.ConnectAsync("web", 80);
+        await socket.SendAsync(new byte[1]);
+        using var stream = new NetworkStream(socket);
+        using var first = new CancellationTokenSource(Second);
+        await stream.CopyToAsync(Stream.Null, first.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Delay(2.5 * Second);
+        using var second = new CancellationTokenSource(Second);
+        await stream.CopyToAsync(Stream.Null, second.Token);
+    }
+
+    public static async Task CallHandlersAsync(params Func<Task>[] handlers)
+    {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().UseUrls("http://0.0.0.0:80");
         await using WebApplication app = builder.Build();
@@ -85,7 +114,7 @@ internal static class Outages
     private static async Task WriteAsync() => await File.WriteAllTextAsync("/tmp/outages.txt", "text");
 
     private static async Task MeetFaultAsync() =>
-        await GetAsync("http://other/").ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)GetAsync("http://other/")).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private static Task<string> GetAsync(string url) => Http.GetStringAsync(new Uri(url));
 

@@ -9,6 +9,8 @@ await (args[0] switch
     "leak" => Client.LeakAsync(),
     "leave" => Leftovers.LeaveAsync(),
     "outages" => Outages.RunAsync(),
+    "answer-in-part" => Outages.AnswerInPartAsync(),
+    "wait-for-rest" => Outages.CallHandlersAsync(Outages.WaitAgainForRestAsync),
     "worker" => Hosts.RunFailingWorkerAsync(),
     "slow-start" => Hosts.StartSlowlyAsync(),
     "failed-start" => Hosts.HideFailedStartAsync(),
