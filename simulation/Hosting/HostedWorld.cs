@@ -107,7 +107,7 @@ public sealed class HostedWorld
     /// <summary>The virtual time after which a run that has not ended is a violation. Defaults to ten years.</summary>
     public TimeSpan? Duration { get; init; }
 
-    /// <summary>The time zone of programs without their own <c>TZ</c>, such as <c>Asia/Tokyo</c>. By default, most seeds have UTC.</summary>
+    /// <summary>The time zone of programs without their own <c>TZ</c>, such as <c>Asia/Tokyo</c>. Otherwise most seeds have UTC.</summary>
     public string? TimeZone { get; init; }
 
     /// <summary>The culture of .NET programs without their own <c>LANG</c>, such as <c>de-DE</c>. Defaults to <c>invariant</c>.</summary>

@@ -26,7 +26,8 @@ internal sealed class PrecompiledAssemblies(string runtime)
     private string Loads => Path.Join(_root, "loads");
 
     /// <summary>Returns the cache of the rewritten assemblies, from which the copies are compiled.</summary>
-    public static ContentCache SourcesOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"), CacheLimits.Rewritten);
+    public static ContentCache SourcesOf(string runtime) =>
+        new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"), CacheLimits.Rewritten);
 
     /// <summary>Returns a path of the precompiled copy that this process has not used yet. Without a copy, counts the load.</summary>
     /// <param name="key">The key of the rewritten assembly.</param>

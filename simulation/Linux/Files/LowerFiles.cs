@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Linux.Files;
 
-/// <summary>The read-only layer below the simulated disk: the real files that a program may see, at the places where it sees them.</summary>
+/// <summary>The read-only layer below the simulated disk: the real files that a program may see, at their simulated places.</summary>
 internal class LowerFiles(Machine machine)
 {
     /// <summary>All times of a real file. The real ones differ in each clone.</summary>

@@ -111,7 +111,8 @@ internal static class StorySelection
             ? first.Text == second.Text && first.Steps.Count + second.Steps.Count == 0 && first.Answer?.Text == second.Answer?.Text
                 && (first.HasFailed ? second.HasFailed : first.Connection == second.Connection && !second.HasFailed)
             : next.Affected.Count == 0 && one.Shape == next.Shape && one.Mention == next.Mention
-                && (one.Text == next.Text ? one.Remark == next.Remark : !one.IsFault && one.Evidence == Evidence.None && one.Mention < 0.5));
+                && (one.Text == next.Text ? one.Remark == next.Remark
+                    : !one.IsFault && one.Evidence == Evidence.None && one.Mention < 0.5));
 
     private static IEnumerable<StoryItem> Best(List<StoryItem> items)
     {

@@ -38,7 +38,8 @@ internal sealed class SuiteCampaign(
         long start = clock.GetTimestamp();
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         SoloTrial[] tests = [.. List(assembly, cancellation).Where(_options.Selects).Select(test => new SoloTrial(test, _options))];
-        var source = new TrialSource(assembly, tests, _options, clock) { Progressed = progress, Failed = Keep, Cancellation = cancellation };
+        var source =
+            new TrialSource(assembly, tests, _options, clock) { Progressed = progress, Failed = Keep, Cancellation = cancellation };
 
         // The source divides the time among its stages, and a hosted run limits its own CPU time.
         var campaign = new ExplorerOptions

@@ -114,7 +114,8 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         {
             ShouldIncludePredicate = (ref entry) => ++entries > EntriesMax
                 ? throw line.Error($"the build context has more than {EntriesMax} files; name its project in 'replace' of 'x-simgraph'")
-                : Path.GetExtension(entry.FileName) is ".csproj" or ".fsproj" or ".vbproj" or ".cs" or ".json" or ".sh" && !entry.IsDirectory,
+                : Path.GetExtension(entry.FileName) is ".csproj" or ".fsproj" or ".vbproj" or ".cs" or ".json" or ".sh"
+                    && !entry.IsDirectory,
             ShouldRecursePredicate = static (ref entry) =>
                 entry.FileName is not ("obj" or "node_modules") && !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
         };
