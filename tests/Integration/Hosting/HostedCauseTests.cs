@@ -59,6 +59,18 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void An_exit_is_tolerated_only_if_the_program_has_started_before_its_dependency_was_healthy()
+    {
+        var program = new HostedProgram("/bin/sh", ["-c", "sleep 1; exit 1"]);
+        var early = new HostedService("early", program) { Restart = RestartPolicy.Always, DependsOn = [new("web")] };
+        RunResult result = Run(new HostedSystem([Service("web", "web", "plain"), early, Service("me", "sleep", "1")], "me"));
+        Assert.NotNull(result.Violation);
+        Assert.Contains(
+            HostedChecks.ToleratedIn(result.Counters),
+            static one => one.Value == 1 && one.Key.EndsWith("while a dependency starts", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Only_the_users_own_running_work_is_a_leak_of_a_system()
     {
         RunResult result = Run(new HostedSystem([Service("me", "leave")], "me"));

@@ -114,9 +114,10 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         }
 
         return CauseOf(replica, process, exit) is { } cause ? $"caused by {cause}"
-            : machines.Phase == RunPhase.Start && service.DependsOn.Any(IsStarting) ? "while a dependency starts" : null;
+            : machines.Phase == RunPhase.Start && HasStartedEarly(replica) ? "while a dependency starts" : null;
     }
 
-    private bool IsStarting(ServiceDependency dependency) =>
-        machines.Of(dependency.Service).Any(machine => !machines.ReplicaOf(machine).HasBeenHealthy);
+    // A dependency may become healthy between the error of a program and its exit.
+    private bool HasStartedEarly(Replica replica) => replica.Service.DependsOn.SelectMany(dependency => machines.Of(dependency.Service))
+        .Any(machine => machines.ReplicaOf(machine).FirstHealthyAt is not { } healthyAt || healthyAt > replica.StartedAt);
 }

@@ -50,7 +50,9 @@ internal sealed class Replica(HostedService service, Machine machine)
     /// <summary>Whether the program has done its work, and has ended with the exit code 0.</summary>
     public bool HasCompleted { get; set; }
 
-    public bool HasBeenHealthy { get; set; }
+    public TimeSpan? FirstHealthyAt { get; set; }
+
+    public bool HasBeenHealthy => FirstHealthyAt is not null;
 
     public int ExitsAfterHealing { get; set; }
 

@@ -200,7 +200,7 @@ internal sealed class SystemMachines
     {
         Replica replica = ReplicaOf(machine);
         await new HealthWatch(replica, _clock, () => Phase).WaitAsync(timeout, cancellationToken);
-        replica.HasBeenHealthy = true;
+        replica.FirstHealthyAt ??= replica.Machine.World.Now;
         Notify();
     }
 
