@@ -77,7 +77,14 @@ public sealed class KillTests(ITestOutputHelper output)
     {
         StoragePlatform platform = Platform(folder);
         await using var scope = new TaskScope(platform.Tasks, "check");
-        KeyValueStore store = await KeyValueStore.OpenAsync(platform, scope, KeyValueWriting.Options, CancellationToken.None);
+
+        // The check starts no flush or compaction of its own: its stop could interrupt one, whose tables only the next open removes.
+        LsmOptions idle = KeyValueWriting.Options.Tree with
+        {
+            MemtableBytes = 16 << 20, LevelZeroCompactionTables = 32, LevelZeroStallTables = 64, LevelOneBytes = 64 << 20,
+        };
+        KeyValueStore store =
+            await KeyValueStore.OpenAsync(platform, scope, KeyValueWriting.Options with { Tree = idle }, CancellationToken.None);
         LsmValue found = await store.GetAsync(KeyValueWriting.LastKey, at: null, CancellationToken.None);
         ulong last = found.Found ? BinaryPrimitives.ReadUInt64LittleEndian(found.Value.Span) : 0;
         Assert.True(last >= acknowledged, $"batch {acknowledged} of the store was acknowledged, the last one is {last}");
