@@ -9,6 +9,9 @@ internal sealed record CoyoteLimits
     /// </summary>
     internal int SchedulesPerEngine { get; init; } = 2000;
 
+    /// <summary>Whether every access to a field is a step, in an assembly that is rewritten for that.</summary>
+    internal bool SwitchesAtFields { get; init; } = CoyoteMode.MemoryAccesses;
+
     /// <summary>Steps after which every strategy schedules tasks fairly.</summary>
     internal uint UnfairSteps { get; init; } = 4000;
 

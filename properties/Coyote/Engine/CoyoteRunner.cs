@@ -131,7 +131,7 @@ internal static class CoyoteRunner
         .WithPartiallyControlledDataNondeterminismAllowed(false)
         .WithMaxSchedulingSteps(limits.UnfairSteps, limits.Steps)
         .WithLivenessTemperatureThreshold(limits.PromiseSteps)
-        .WithMemoryAccessRaceCheckingEnabled(CoyoteMode.MemoryAccesses)
+        .WithMemoryAccessRaceCheckingEnabled(limits.SwitchesAtFields)
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
