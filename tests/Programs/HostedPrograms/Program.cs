@@ -44,6 +44,7 @@ return args[0] switch
     "end" => ProcessLife.End(args[1]),
     "signal" => ProcessLife.WatchSignal(),
     "race" => Threads.Race(isLocked: args is [_, "locked"]),
+    "races" => await SimGraph.HostedPrograms.Races.RaceTable.RunAsync(args[1]),
     "scheduling" => await Scheduling.RunAsync(args[1]),
     "shared" => SharedState.Run(args[1..]),
     "deadlock" => Threads.Deadlock(),
