@@ -66,6 +66,11 @@ public sealed record HostedCase
             throw new ArgumentException($"there is no strategy '{strategy}'; there are: {string.Join(", ", Scheduling.Strategies)}");
         }
 
+        if (Scheduling.ReversedRace is { Count: not 2 })
+        {
+            throw new ArgumentException($"{nameof(Scheduling.ReversedRace)} must have two accesses");
+        }
+
         string[] known = [.. plan.System.Services.SelectMany(static service => SystemPlan.MachinesOf(service).Prepend(service.Name))];
         IEnumerable<string> named =
             Faults.SelectMany(static fault => fault.Machine.Split(HostedFault.Separator).Append(fault.Other).OfType<string>());

@@ -27,13 +27,19 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         Baseline.Entry EntryOf(Violation found) =>
             new(ResultRow.Simulation, scenario.Name, FindingRank.Error, $"{found.Class} {ViolationSignature.Of(found)}");
 
+        static Baseline.Entry EntryOfRace(RaceWarning race) => Baseline.Entry.OfRace(ResultRow.Simulation, race.Subject);
+
         // A failure of the harness says nothing about the system.
         bool Accepts(Violation found) =>
             found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(EntryOf(found)));
 
         CampaignReport report = explore(files is { Baseline.IsEmpty: true, UpdatesBaseline: false } ? options
             : options with { Accepts = Accepts });
-        files.Update(report.Accepted.Select(group => EntryOf(group.First)), terminal.Out);
+        files.Update(
+            report.Accepted.Select(group => EntryOf(group.First)).Concat(report.Races.Select(static seen => EntryOfRace(seen.Race))),
+            terminal.Out);
+        report = report with { Races = [.. report.Races.Where(seen => !files.Baseline.Accepts(EntryOfRace(seen.Race)))] };
+        RaceView.Write(report, IsVerbose, terminal);
 
         // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.
         if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
@@ -60,6 +66,7 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)] : failures,
             SkipReason = report.Interrupted ? "interrupted" : report.Shortcoming,
             Notes = string.Join('\n', report.Accepted.Select(static group => $"Accepted: {ViolationSignature.Of(group.First)}")
+                .Concat(report.Races.SelectMany(static seen => seen.Race.Lines()))
                 .Concat(ExerciseText.Sentences(report.CountersAndFaults()))),
         };
     }

@@ -91,5 +91,9 @@ internal sealed class Baseline
     private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
 
     /// <summary>Identifies a finding of a test or of a scenario.</summary>
-    internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature);
+    internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature)
+    {
+        /// <summary>A data race names no test, because chance decides which test shows it first.</summary>
+        public static Entry OfRace(string suite, string subject) => new(suite, "-", FindingRank.Warning, $"DataRace {subject}");
+    }
 }

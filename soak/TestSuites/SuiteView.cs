@@ -28,7 +28,7 @@ internal static class SuiteView
             }
 
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
-            if (finding is { Recording: { } recording, Run.Faults: [] })
+            if (finding is { Recording: { } recording, Run.NeedsRecording: false })
             {
                 terminal.Out.WriteLine($"  Recording: {TestText.Line(recording)}");
             }
@@ -164,6 +164,7 @@ internal static class SuiteView
         TestVerdict.Hung => "hangs",
         TestVerdict.CollectionRace => "uses a collection without synchronization",
         TestVerdict.UnobservedException => "ignores a failed task",
+        TestVerdict.DataRace => "has a data race",
         TestVerdict.Leak => "leaks a resource",
         TestVerdict.NotSimulated => "cannot be simulated",
         TestVerdict.NotRepeatable => "runs differently",

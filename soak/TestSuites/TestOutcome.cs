@@ -14,8 +14,9 @@ internal static class TestOutcome
     /// <summary>The name of the test that a finding is about.</summary>
     public static string TestOf(TestFinding finding) => finding.Result.Test ?? (finding.Run.Tests is [.., { } last] ? last.Name : "-");
 
-    public static Baseline.Entry EntryOf(TestFinding finding) =>
-        new(finding.Assembly, TestOf(finding), finding.Rank, $"{finding.Result.Verdict} {finding.Result.Signature}");
+    public static Baseline.Entry EntryOf(TestFinding finding) => finding.Result.Verdict == TestVerdict.DataRace
+        ? Baseline.Entry.OfRace(finding.Assembly, finding.Result.Signature)
+        : new(finding.Assembly, TestOf(finding), finding.Rank, $"{finding.Result.Verdict} {finding.Result.Signature}");
 
     /// <summary>A finding that belongs to no listed test gets a row of its own, so that no report hides it.</summary>
     public static ResultRow[] Of(SuiteReport report)

@@ -56,7 +56,6 @@ internal static class TestPages
             return finding;
         }
 
-        // A seed alone does not repeat a run with faults.
-        return finding with { Recording = saved, Command = finding.Run.Faults.Count > 0 ? ReproduceCommand.For(saved) : finding.Command };
+        return finding with { Recording = saved, Command = finding.Run.NeedsRecording ? ReproduceCommand.For(saved) : finding.Command };
     }
 }

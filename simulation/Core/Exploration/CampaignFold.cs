@@ -10,6 +10,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
     private readonly Dictionary<(ViolationClass Class, string Signature, string? Strategy), ViolationGroup> _groups = [];
+    private readonly RaceTally<RunCase> _races = new();
     private ulong _hash;
     private long _runs;
     private long _sweeps;
@@ -47,6 +48,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         RunsForProbes = scenario.RunsForProbes,
         Violations = GroupsOf(areAccepted: false),
         Accepted = GroupsOf(areAccepted: true),
+        Races = _races.Groups,
         Interrupted = interrupted,
         Hash = _hash,
     };
@@ -76,6 +78,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         if (run.Result is { } result)
         {
             CountResult(result);
+            _races.Count(run.Case, result.Races);
         }
 
         if (run.Violation is { } violation)

@@ -71,6 +71,9 @@ public sealed record CampaignReport
     /// <summary>The groups that <see cref="ExplorerOptions.Accepts"/> has kept out of <see cref="Violations"/>.</summary>
     internal IReadOnlyList<ViolationGroup> Accepted { get; init; } = [];
 
+    /// <summary>The data races of hosted programs. They do not change the <see cref="ExitCode"/>.</summary>
+    internal IReadOnlyList<(RaceWarning Race, RunCase First, int Runs)> Races { get; init; } = [];
+
     /// <summary>Steps per second of real time.</summary>
     public double StepsPerWallSecond => PerSecond(Steps + RepeatedSteps, WallTime);
 

@@ -46,4 +46,7 @@ public sealed record RunResult
 
     /// <summary>The accesses before which hosted services have switched threads.</summary>
     internal IReadOnlyList<string> SwitchPlaces { get; init; } = [];
+
+    /// <summary>The data races of hosted programs, one for each pair of places.</summary>
+    internal IReadOnlyList<RaceWarning> Races { get; init; } = [];
 }

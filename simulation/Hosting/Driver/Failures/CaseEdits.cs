@@ -86,7 +86,8 @@ internal static class CaseEdits
         Calendar = WithoutBoundary(plan.Calendar),
     };
 
-    private static Scheduling Ideal(Scheduling scheduling) => new() { SwitchPlaces = scheduling.SwitchPlaces };
+    private static Scheduling Ideal(Scheduling scheduling) =>
+        new() { SwitchPlaces = scheduling.SwitchPlaces, ReversedRace = scheduling.ReversedRace, ReversedAt = scheduling.ReversedAt };
 
     private static RunCalendar WithoutBoundary(RunCalendar calendar) =>
         calendar with { Boundary = DateBoundary.None, UntilBoundary = TimeSpan.Zero };

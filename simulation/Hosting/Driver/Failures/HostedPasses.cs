@@ -3,6 +3,7 @@
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
@@ -27,6 +28,7 @@ internal sealed class HostedPasses : IShrinkPasses
 
         HostedFault[] begun = [.. loop.First.Result.BegunFaults.Order().Select(index => PlanOf(loop).Faults[index])];
         loop.TryFirst(loop.With(CaseEdits.WithoutUnused(PlanOf(loop), begun, loop.First.Result)), []);
+        loop.TryFirst(loop.With(WithoutReversal(PlanOf(loop))), []);
         ReduceSwitches(loop);
         HashSet<string> reseeded = [];
         do
@@ -42,6 +44,17 @@ internal sealed class HostedPasses : IShrinkPasses
         while (TryOtherSeeds(loop, reseeded));
 
         Repeat(CaseEdits.WithRoundFaults);
+    }
+
+    // A reversal is tied to a time, which other edits move. Short switches at its place are often enough.
+    private static IEnumerable<PlanEdit> WithoutReversal(HostedPlan plan)
+    {
+        if (plan.Scheduling.ReversedRace is [var delayed, _])
+        {
+            Scheduling untimed = plan.Scheduling with { ReversedAt = TimeSpan.Zero };
+            yield return new("no reversal", plan with { Scheduling = untimed with { ReversedRace = null, SwitchPlaces = [delayed] } });
+            yield return new("early reversal", plan with { Scheduling = untimed });
+        }
     }
 
     // Removing one switch would move all later ones. So this removes the places in the code, and switches often at the remaining ones.

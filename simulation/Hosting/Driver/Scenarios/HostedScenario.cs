@@ -207,8 +207,13 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
     }
 
-    public ISweepPlanner? CreatePlanner(string profile) =>
-        profile is Profiles.Swarm or Profiles.Brutal && plans[0].Test is null ? new HostedSweepPlanner() : null;
+    public ISweepPlanner? CreatePlanner(string profile) => plans[0] switch
+    {
+        { Test: not null } => null,
+        _ when profile is Profiles.Swarm or Profiles.Brutal => new ReversalPlanner(new HostedSweepPlanner()),
+        { FindsRaces: true } => new ReversalPlanner(others: null),
+        _ => null,
+    };
 
     public object AddSweep(object plan, string sweep) => HostedSweep.Parse(sweep).ApplyTo((HostedPlan)plan);
 

@@ -51,6 +51,7 @@ internal sealed class SuiteCampaign(
             RunTwicePercent = _options.RunTwicePercent,
         };
         CampaignReport explored = new Explorer(assembly.Scenario, campaign, source).Run(cancellation);
+        Array.ForEach(source.Reversals, static reversal => reversal.Origin.Include(reversal));
         TestFinding[] findings = Review(SuiteFindings.Of(name, tests, source.Further, source.Fields), source, cancellation);
         var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
         TestTotals[] totals =

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
@@ -13,7 +14,37 @@ internal static class SuiteFindings
         IEnumerable<TestFinding> alone = tests.Where(static test => test.Quiet is not null)
             .SelectMany(test => Alone(assembly, test, prerequisites[test.Test].FirstOrDefault()?.Prerequisites));
         IEnumerable<TestFinding> together = Together(assembly, tests, [.. combined.OfType<CombinedTrial>()], fields);
-        return [.. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).OrderBy(static finding => finding.Rank)];
+        return
+        [
+            .. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).Concat(Races(assembly, tests, combined))
+                .OrderBy(static finding => finding.Rank),
+        ];
+    }
+
+    private static TestFinding OfRace(string assembly, TestRun run, RaceWarning race) => new(FindingRank.Warning, assembly, run, new()
+    {
+        Verdict = TestVerdict.DataRace,
+        Test = run.Tests[^1].Name,
+        Signature = race.Subject,
+        Message = string.Join('\n', race.Lines()),
+    });
+
+    // One field is one warning, whichever tests use it. A test that fails has a more useful finding already.
+    private static IEnumerable<TestFinding> Races(string assembly, SoloTrial[] tests, Trial[] combined)
+    {
+        Trial[] trials = [.. tests, .. combined];
+        var failing = trials.SelectMany(static trial => trial.Failures).Where(static failure => failure.Result.Verdict != TestVerdict.Leak)
+            .Select(static failure => failure.Result.Test).ToHashSet();
+        IEnumerable<TestFinding> warnings =
+            from trial in trials
+            from seen in trial.Races.Groups
+            where !seen.First.NeedsRecording && !seen.First.Tests.Any(test => failing.Contains(test.Name))
+            orderby seen.First.Tests.Count, !seen.Race.HasBothStacks
+            select OfRace(assembly, seen.First, seen.Race) with { Failures = seen.Runs, Runs = trial.Runs };
+        return warnings.GroupBy(static warning => warning.Result.Signature).Select(static same => same.First() with
+        {
+            OtherTests = [.. same.Skip(1).Where(static one => one.Run.Tests is [_]).Select(static one => one.Result.Test!)],
+        });
     }
 
     private static IEnumerable<TestFinding> UnderFaults(string assembly, SoloTrial[] tests, Trial[] trials) =>

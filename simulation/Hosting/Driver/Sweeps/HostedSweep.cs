@@ -20,6 +20,11 @@ internal sealed record HostedSweep
 
     public bool UsesPct { get; init; }
 
+    /// <summary>See <see cref="Threads.Scheduling.ReversedRace"/>.</summary>
+    public IReadOnlyList<string>? ReversedRace { get; init; }
+
+    public TimeSpan ReversedAt { get; init; }
+
     /// <exception cref="FormatException">The text is not that of <see cref="ToCase"/>.</exception>
     public static HostedSweep Parse(string text) => (HostedSweep)PlanText.Read(text, typeof(HostedSweep));
 
@@ -31,7 +36,12 @@ internal sealed record HostedSweep
         {
             ListsCalls = ListsCalls,
             FindsRaces = drawn.FindsRaces || SwitchesThreads,
-            Scheduling = drawn.Scheduling with { Strategy = drawn.Scheduling.Strategy ?? (UsesPct ? StrategyCatalog.Pct : null) },
+            Scheduling = drawn.Scheduling with
+            {
+                Strategy = drawn.Scheduling.Strategy ?? (UsesPct ? StrategyCatalog.Pct : null),
+                ReversedRace = ReversedRace,
+                ReversedAt = ReversedAt,
+            },
         };
         return Faults is null ? plan : plan with
         {

@@ -11,6 +11,7 @@ internal static class HostedChecks
     public const string Hang = "hosted.hang";
     public const string Leak = "hosted.leak";
     public const string CollectionRace = "hosted.collection-race";
+    public const string DataRace = "hosted.data-race";
     public const string MissedProbe = "hosted.missed-probe";
     public const string Inconclusive = "hosted.inconclusive";
 
@@ -24,7 +25,10 @@ internal static class HostedChecks
     public const string LeftoverPrefix = "left open: ";
 
     public static IReadOnlyList<string> All { get; } =
-        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe, Inconclusive];
+    [
+        Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, DataRace, MissedProbe,
+        Inconclusive,
+    ];
 
     /// <summary>Returns the error message for the first unknown name, or null.</summary>
     public static string? FindUnknown(IEnumerable<string> names) => names.Except(All)

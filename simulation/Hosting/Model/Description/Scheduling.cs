@@ -53,6 +53,17 @@ public sealed record Scheduling
     [KeptInShrinking]
     public IReadOnlyList<string>? SwitchPlaces { get; init; }
 
+    /// <summary>
+    /// With <see cref="HostedWorld.FindsRaces"/>, the two accesses of a data race, in the form of <see cref="SwitchPlaces"/>. A thread
+    /// pauses before the first until another thread has made the second, for at most 100 ms.
+    /// </summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string>? ReversedRace { get; init; }
+
+    /// <summary>The virtual time at which the <see cref="ReversedRace"/> is expected. Pauses begin 100 ms earlier.</summary>
+    [KeptInShrinking]
+    public TimeSpan ReversedAt { get; init; }
+
     /// <summary>A depth-first search cannot cover the schedules of whole programs.</summary>
     internal static IReadOnlyList<string> Strategies { get; } = [.. StrategyCatalog.Names.Except([StrategyCatalog.DepthFirst])];
 

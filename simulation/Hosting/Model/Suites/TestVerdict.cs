@@ -26,4 +26,7 @@ internal enum TestVerdict
 
     /// <summary>Two runs with the same seed differ, even in new processes.</summary>
     NotRepeatable,
+
+    /// <summary>The test passes with a data race. Only a finding has this verdict, and no run.</summary>
+    DataRace,
 }

@@ -1,4 +1,6 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
@@ -9,6 +11,9 @@ namespace SimGraph.Hosting.Driver.Suites.Trials;
 /// <param name="runsMax">The length of the series.</param>
 internal abstract class Trial(long runsMax)
 {
+    private const int RacesMax = 16;
+
+    private readonly List<(RaceWarning Race, TestRun Run)> _pairs = [];
     private readonly Dictionary<long, (TestRun Run, TestRunResult Result, TimeSpan Elapsed)> _early = [];
     private readonly List<FailureTally> _failures = [];
     private long _started;
@@ -20,6 +25,11 @@ internal abstract class Trial(long runsMax)
 
     /// <summary>The distinct failures, in the order in which they first appeared.</summary>
     public IReadOnlyList<FailureTally> Failures => _failures;
+
+    public RaceTally<TestRun> Races { get; } = new();
+
+    /// <summary>The first races with distinct places, each with the first run that had it.</summary>
+    public IReadOnlyList<(RaceWarning Race, TestRun Run)> RacingPairs => _pairs;
 
     public bool HasMore => _started < RunsMax && !IsDecided;
 
@@ -53,19 +63,31 @@ internal abstract class Trial(long runsMax)
             Elapsed += next.Elapsed;
             _slowest = next.Elapsed > _slowest ? next.Elapsed : _slowest;
             Count(next.Run, next.Result);
+            CountRaces(next.Run, next.Result.World?.Races ?? []);
         }
+    }
+
+    /// <summary>Counts the runs and failures of a trial that has varied its runs. Call it after both have ended.</summary>
+    public void Include(Trial variants)
+    {
+        Runs += variants.Runs;
+        Elapsed += variants.Elapsed;
+        variants._failures.ForEach(Add);
+        Races.Include(variants.Races);
     }
 
     protected abstract TestRun RunAt(long number);
 
     protected virtual void Count(TestRun run, TestRunResult result)
     {
-        if (!result.IsFailure)
+        if (result.IsFailure)
         {
-            return;
+            Add(new FailureTally(run, result with { Test = result.Test ?? run.Tests[^1].Name, ReadFields = [], WrittenFields = [] }));
         }
+    }
 
-        var failure = new FailureTally(run, result with { Test = result.Test ?? run.Tests[^1].Name, ReadFields = [], WrittenFields = [] });
+    private void Add(FailureTally failure)
+    {
         int known = _failures.FindIndex(failure.IsSameAs);
         if (known < 0)
         {
@@ -74,6 +96,15 @@ internal abstract class Trial(long runsMax)
         else
         {
             _failures[known] = _failures[known].Plus(failure);
+        }
+    }
+
+    private void CountRaces(TestRun run, IReadOnlyList<RaceWarning> races)
+    {
+        Races.Count(run, races);
+        foreach (RaceWarning race in races.Where(race => _pairs.Count < RacesMax && !_pairs.Exists(known => known.Race.Pair == race.Pair)))
+        {
+            _pairs.Add((race, run));
         }
     }
 }

@@ -14,7 +14,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private const double OrderShare = 0.08;
     private const double PairShare = 0.32;
     private const double FaultShare = 3;
-    private const double VictimShare = 0.1;
+    private const double SuspectShare = 0.1;
 
     private readonly long _start = clock.GetTimestamp();
     private readonly CpuClock? _cpu = options.CpuTime is null ? null : new CpuClock(countsChildren: true);
@@ -31,7 +31,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         Quiet,
         Exploring,
-        Victims,
+        Suspects,
     }
 
     /// <summary>Is called after each run.</summary>
@@ -48,6 +48,8 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     /// <summary>The trials of several tests, and those with faults.</summary>
     public Trial[] Further { get; private set; } = [];
+
+    public ReversalTrial[] Reversals { get; private set; } = [];
 
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
@@ -66,7 +68,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         }
 
         RunCase? next = NextOfStage();
-        while (next is null && _runs == _started && _stage != Stage.Victims)
+        while (next is null && _runs == _started && _stage != Stage.Suspects)
         {
             BeginStage(_stage + 1);
             next = NextOfStage();
@@ -126,8 +128,8 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private void BeginStage(Stage stage)
     {
         _stage = stage;
-        _shares = stage == Stage.Exploring ? PlanExploration() : PlanVictims();
-        double part = stage == Stage.Exploring ? 1 - VictimShare : VictimShare;
+        _shares = stage == Stage.Exploring ? PlanExploration() : PlanSuspects();
+        double part = stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare;
         _stageEnd = (Elapsed + (_budget.Time * part), _cpu?.Elapsed + (_budget.Cpu * part));
     }
 
@@ -146,10 +148,17 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     }
 
     // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
-    private TrialShare[] PlanVictims()
+    // A data race that has failed no test so far may do so in its other order.
+    private TrialShare[] PlanSuspects()
     {
         var victims = Further.SelectMany(static trial => trial.Failures).Select(static failure => failure.Result.Test).ToHashSet();
-        return [new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
+        Reversals =
+        [
+            .. tests.Where(static test => !test.AlwaysFails).Concat<Trial>(Further.OfType<CombinedTrial>())
+                .Where(static trial => trial.RacingPairs.Count > 0 && !trial.Failures.Any(static failure => failure.IsError))
+                .Select(static trial => new ReversalTrial(trial)),
+        ];
+        return [new(1, Reversals), new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
     }
 
     private TrialCase Start(Trial trial, TrialShare? share)

@@ -1,0 +1,21 @@
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Two conflicting accesses of a hosted program that no synchronization orders. It does not fail its run.</summary>
+/// <param name="Subject">The field or the object. It has no line numbers, so it identifies the warning in a baseline.</param>
+/// <param name="First">The earlier access.</param>
+/// <param name="Second">The later access.</param>
+internal sealed record RaceWarning(string Subject, RaceSide First, RaceSide Second)
+{
+    public string Machine { get; init; } = string.Empty;
+
+    /// <summary>The virtual time of the later access.</summary>
+    public TimeSpan At { get; init; }
+
+    /// <summary>The two places, whichever came first.</summary>
+    public (string, string) Pair =>
+        string.CompareOrdinal(First.Place, Second.Place) < 0 ? (First.Place, Second.Place) : (Second.Place, First.Place);
+
+    public bool HasBothStacks => First.Stack.Length > 0 && Second.Stack.Length > 0;
+
+    public IEnumerable<string> Lines() => [$"No synchronization orders these accesses to {Subject}:", .. First.Lines(), .. Second.Lines()];
+}

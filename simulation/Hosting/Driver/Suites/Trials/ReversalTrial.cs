@@ -1,0 +1,32 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites.Trials;
+
+/// <summary>Repeats the runs in which another trial has seen data races, and lets each access overtake the other.</summary>
+internal sealed class ReversalTrial : Trial
+{
+    private readonly TestRun[] _runs;
+
+    public ReversalTrial(Trial origin)
+        : base(0)
+    {
+        Origin = origin;
+
+        // Switches come first, because a failure that needs a stall is only a warning.
+        _runs = [.. RunsOf(stalls: false), .. RunsOf(stalls: true)];
+        RunsMax = _runs.Length;
+    }
+
+    public Trial Origin { get; }
+
+    protected override double Promise => 1;
+
+    protected override bool IsDecided => Failures.Any(static failure => failure.IsError);
+
+    protected override TestRun RunAt(long number) => _runs[number];
+
+    private IEnumerable<TestRun> RunsOf(bool stalls) => Origin.RacingPairs
+        .SelectMany(seen => new[] { seen.Race.First, seen.Race.Second }
+            .Select(side => seen.Run with { Steering = new(side.Place, stalls) }))
+        .Distinct();
+}
