@@ -24,7 +24,6 @@ namespace SimGraph.Replication.Node;
 public sealed class ReplicaNode
 #pragma warning restore CA1001
 {
-    private readonly object _gate = new();
     private readonly IPlatform _platform;
     private readonly ReplicaOptions _options;
     private readonly IReplicaObserver? _observer;
@@ -32,7 +31,7 @@ public sealed class ReplicaNode
     private readonly AsyncLock _lifecycle = new();
     private readonly CancellationTokenSource _stopRequested = new();
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private RunningReplica? _running;
+    private volatile RunningReplica? _running;
     private DataFolder? _folder;
     private bool _started;
 
@@ -55,46 +54,19 @@ public sealed class ReplicaNode
     public Task Completion => _completion.Task;
 
     /// <summary>The node's current status; default values before it runs.</summary>
-    public ReplicaStatus Status
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _running?.ReadStatus() ?? new ReplicaStatus { Self = _options.Self };
-            }
-        }
-    }
+    public ReplicaStatus Status => _running?.ReadStatus() ?? new ReplicaStatus { Self = _options.Self };
 
     /// <summary>
     /// The graph as this node has applied it, to be read through snapshots; it may lag the cluster. Null before the node runs. Read this
     /// property again for each snapshot, because a state received from a leader replaces the graph.
     /// </summary>
-    public GraphStore? Graph
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _running?.Graph;
-            }
-        }
-    }
+    public GraphStore? Graph => _running?.Graph;
 
     /// <summary>
     /// The members that discovery has found, and their liveness as this node sees it; null without discovery, or before it has started. For
     /// tools only: safety does not depend on it.
     /// </summary>
-    public MemberSnapshot? Found
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return _running?.Found;
-            }
-        }
-    }
+    public MemberSnapshot? Found => _running?.Found;
 
     /// <summary>
     /// Locks the data folder until this node has stopped. <see cref="StartAsync"/> also does this; a host that keeps its own files in the
@@ -149,11 +121,7 @@ public sealed class ReplicaNode
             _folder ??= await OpenFolderAsync(linked.Token);
             var scope = new TaskScope(_platform.Tasks, $"replica-{_options.Self.Value}");
             running = new RunningReplica(_platform, _options, _folder, scope, _observer, _logger, Fail);
-            lock (_gate)
-            {
-                _running = running;
-            }
-
+            _running = running;
             await running.OpenAsync(linked.Token);
         }
         catch (Exception exception)
@@ -192,12 +160,7 @@ public sealed class ReplicaNode
         _stopRequested.Cancel();
         using AsyncLock.Holder turn = await _lifecycle.TryEnterAsync(_platform.Clock, _options.CloseBound)
             ?? throw new StopTimeoutException($"replica-{_options.Self.Value}", _options.CloseBound, []);
-        RunningReplica? running;
-        lock (_gate)
-        {
-            running = _running;
-        }
-
+        RunningReplica? running = _running;
         if (running is not null && !running.IsClosed)
         {
             await running.CloseAsync();
@@ -213,12 +176,7 @@ public sealed class ReplicaNode
     /// </summary>
     internal async Task<bool> InspectAsync(ReplicaInspection inspection, CancellationToken cancellationToken)
     {
-        RunningReplica? running;
-        lock (_gate)
-        {
-            running = _running;
-        }
-
+        RunningReplica? running = _running;
         return running is not null && await running.InspectAsync(inspection, cancellationToken);
     }
 

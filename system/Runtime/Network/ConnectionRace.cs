@@ -18,7 +18,7 @@ public sealed class ConnectionRace
     private readonly object _gate = new();
     private readonly AsyncSignal _attemptEnded = new();
     private readonly List<NetworkException> _failures = [];
-    private IConnection? _winner;
+    private volatile IConnection? _winner;
     private int _running;
 
     private ConnectionRace(TimeProvider clock, NetworkAddress address, Func<string, CancellationToken, ValueTask<IConnection>> connect)

@@ -4,74 +4,40 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>A read replica's status, written by its loop and readable from any thread.</summary>
+/// <summary>A read replica's status, written only by its loop and readable from any thread.</summary>
 internal sealed class PublishedFollowStatus
 {
-    private readonly object _gate = new();
-    private ReadReplicaStatus _status = new();
+    private volatile ReadReplicaStatus _status = new();
 
     public FanoutCounters Counters { get; } = new();
 
-    public ReadReplicaStatus Read()
-    {
-        lock (_gate)
-        {
-            return _status with { Malformed = Counters.MalformedCount };
-        }
-    }
+    public ReadReplicaStatus Read() => _status with { Malformed = Counters.MalformedCount };
 
     public void Show(LogPosition applied, ulong known)
     {
-        lock (_gate)
+        if (_status.Applied != applied || _status.Known != known)
         {
-            if (_status.Applied != applied || _status.Known != known)
-            {
-                _status = _status with { Applied = applied, Known = known };
-            }
+            _status = _status with { Applied = applied, Known = known };
         }
     }
 
     public void ShowHealth(ReplicaHealth health)
     {
-        lock (_gate)
+        if (_status.Health != health)
         {
-            if (_status.Health != health)
-            {
-                _status = _status with { Health = health };
-            }
+            _status = _status with { Health = health };
         }
     }
 
     public void ShowSource(NetworkAddress source, int links, bool keepsHealth)
     {
-        lock (_gate)
-        {
-            ReplicaHealth health = keepsHealth ? _status.Health : ReplicaHealth.None;
-            _status = _status with { Source = source, SourceChanges = links - 1, Health = health };
-        }
+        ReplicaHealth health = keepsHealth ? _status.Health : ReplicaHealth.None;
+        _status = _status with { Source = source, SourceChanges = links - 1, Health = health };
     }
 
-    public void ShowObstacle(string? obstacle)
-    {
-        lock (_gate)
-        {
-            _status = _status with { Obstacle = obstacle };
-        }
-    }
+    public void ShowObstacle(string? obstacle) => _status = _status with { Obstacle = obstacle };
 
-    public void Gap()
-    {
-        lock (_gate)
-        {
-            _status = _status with { Gaps = _status.Gaps + 1 };
-        }
-    }
+    public void Gap() => _status = _status with { Gaps = _status.Gaps + 1 };
 
-    public void Repeated()
-    {
-        lock (_gate)
-        {
-            _status = _status with { Repeated = _status.Repeated + 1 };
-        }
-    }
+    public void Repeated() => _status = _status with { Repeated = _status.Repeated + 1 };
 }
