@@ -11,6 +11,7 @@ public sealed class MemoryRewritingTests
     [InlineData("SimGraph.Storage")]
     [InlineData("SimGraph.Replication")]
     [InlineData("SimGraph.Query")]
+    [InlineData("SimGraph.Http")]
     [InlineData("SimGraph.CoyoteMemory.Tests")]
     public void The_assembly_is_rewritten(string name) =>
         Assert.True(RewritingEngine.IsAssemblyRewritten(System.Reflection.Assembly.Load(name)));

@@ -1,5 +1,11 @@
-// Run by the build before Coyote rewrites (properties/CoyoteRewrite.targets).
+// Run by the build before Coyote rewrites, and with --watch after it (properties/CoyoteRewrite.targets).
 
 using SimGraph.RewriteCheck;
+
+if (args is ["--watch", .. string[] assemblies])
+{
+    Array.ForEach(assemblies, AccessHooks.AddTo);
+    return 0;
+}
 
 return RewriteCheckProgram.Run(args, Console.Out);

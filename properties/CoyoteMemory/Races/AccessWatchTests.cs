@@ -1,0 +1,33 @@
+using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Replication.Peers;
+using SimGraph.Replication.StateMachine;
+using Xunit;
+
+namespace SimGraph.CoyoteMemory.Tests.Races;
+
+/// <summary>Shares classes that have no lock. Neither race changes a result under Coyote, so only the watch can find them.</summary>
+public sealed class AccessWatchTests
+{
+    [Fact]
+    public void A_race_on_a_property_is_found_and_replays() =>
+        AssertFound(typeof(ClientSession), "ClientSession.set_LastRequest writes", () =>
+        {
+            var session = new ClientSession(1);
+            return Race.RunAsync(() => session.LastRequest = 1, () => Assert.InRange(session.LastRequest, 0ul, 1ul));
+        });
+
+    [Fact]
+    public void A_race_on_a_queue_is_found_and_replays() =>
+        AssertFound(typeof(SnapshotTransfer), "SnapshotTransfer.Note writes a Queue", () =>
+        {
+            var transfer = new SnapshotTransfer(message: null!, state: null!, id: 1, marksMax: 2);
+            return Race.RunAsync(() => transfer.Note(SnapshotMark.Beginning), () => transfer.Note(SnapshotMark.Beginning));
+        });
+
+    private static void AssertFound(Type watched, string access, Func<Task> scenario)
+    {
+        CoyoteOutcome found = Race.Search([watched], scenario);
+        Assert.Contains(access, found.Bug, StringComparison.Ordinal);
+        Assert.Contains(access, Race.Replay([watched], scenario, found.Trace!).Bug, StringComparison.Ordinal);
+    }
+}

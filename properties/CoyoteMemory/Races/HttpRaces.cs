@@ -1,0 +1,62 @@
+using System.Text;
+using System.Text.Json;
+using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Http;
+using SimGraph.Http.Imports;
+using SimGraph.Http.Prometheus;
+using Xunit;
+
+namespace SimGraph.CoyoteMemory.Tests.Races;
+
+/// <summary>What concurrent HTTP requests share.</summary>
+public sealed class HttpRaces
+{
+    [Fact]
+    public void RequestGate_drains_the_requests_that_it_admitted() => Race.Explore([typeof(RequestGate)], async () =>
+    {
+        var gate = new RequestGate(requestsMax: 2);
+        gate.Enter();
+        void Serve()
+        {
+            try
+            {
+                gate.Enter();
+                gate.Leave();
+            }
+            catch (HttpProblemException)
+            {
+                Assert.True(gate.IsClosed);
+            }
+        }
+
+        Task work = Race.RunTasksAsync(() => Race.RunAsync(Serve, gate.Leave), async () =>
+        {
+            Assert.True(await gate.CloseAsync(new CoyoteClock(), TimeSpan.FromHours(1)));
+            Assert.Equal(0, gate.Count);
+        });
+        await Race.RepeatDuringAsync(work, () => Assert.True(gate.IsClosed || gate.Count <= 2));
+    });
+
+    [Fact]
+    public void MetricFamily_is_written_while_it_records() => Race.Explore([typeof(MetricFamily)], async () =>
+    {
+        var family = new ValueFamily("requests", "counter", "Requests.", isSum: true);
+        var page = new StringBuilder();
+        await Race.RunAsync(() => family.Record("", 1), family.Clear, () => family.Write(page));
+        Assert.True(page.Length == 0 || page.ToString().EndsWith("requests 1\n", StringComparison.Ordinal));
+    });
+
+    [Fact]
+    public void RunningImport_shows_a_whole_report() => Race.Explore([typeof(RunningImport)], async () =>
+    {
+        var import = new RunningImport(name: null);
+        using var text = new MemoryStream();
+        await Race.RunAsync(() => import.Report(new(IsChecking: false, 1, 1, 1, 1)), () =>
+        {
+            using var writer = new Utf8JsonWriter(text);
+            import.Write(writer);
+        });
+        using var shown = JsonDocument.Parse(text.ToArray());
+        Assert.Equal(shown.RootElement.GetProperty("phase").ValueEquals("writing"), shown.RootElement.TryGetProperty("total", out _));
+    });
+}
