@@ -12,6 +12,7 @@ public sealed class RewritingTests
     [InlineData("SimGraph.Cluster")]
     [InlineData("SimGraph.Replication")]
     [InlineData("SimGraph.Query")]
+    [InlineData("SimGraph.Http")]
     [InlineData("SimGraph.Coyote.Tests")]
     public void The_assembly_is_rewritten(string name) =>
         Assert.True(RewritingEngine.IsAssemblyRewritten(System.Reflection.Assembly.Load(name)));

@@ -7,6 +7,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Randomness;
 using SimGraph.Runtime.Tasks;
+using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
@@ -14,6 +15,8 @@ namespace SimGraph.Coyote.Tests.Engine;
 internal sealed class CoyotePlatform(
     string name, CoyoteClock clock, CoyoteNetwork network, CoyoteSockets? sockets = null, IProbes? probes = null) : IPlatform
 {
+    private readonly CoyoteTaskHost _tasks = new(clock);
+
     public string MachineName => name;
 
     public TimeProvider Clock => clock;
@@ -24,7 +27,7 @@ internal sealed class CoyotePlatform(
 
     public IDisk Disk => Files;
 
-    public ITaskHost Tasks { get; } = new CoyoteTaskHost(clock);
+    public ITaskHost Tasks => _tasks;
 
     public IRandomSource Random { get; } = new CoyoteRandom();
 
@@ -36,6 +39,13 @@ internal sealed class CoyotePlatform(
 
     /// <summary>The machine's files; they persist when a component is stopped and reopened.</summary>
     internal CoyoteDisk Files { get; } = new();
+
+    /// <summary>Asserts that this machine has no running task and no open file.</summary>
+    internal void AssertStopped()
+    {
+        Assert.False(_tasks.Alive.Any(), $"tasks outlive the stop of {name}: {string.Join(", ", _tasks.Alive)}");
+        Assert.True(Files.OpenFiles == 0, $"a file is open after the stop of {name}");
+    }
 
     /// <summary>Resolves every name to itself.</summary>
     private sealed class CoyoteNames : INameResolver

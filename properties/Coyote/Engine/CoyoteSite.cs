@@ -1,4 +1,5 @@
 using Microsoft.Coyote.Runtime;
+using SimGraph.Runtime.Probes;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
@@ -12,9 +13,9 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
     private readonly CoyoteSockets _sockets = new();
     private readonly List<CoyotePlatform> _machines = [];
 
-    internal CoyotePlatform AddMachine(string name)
+    internal CoyotePlatform AddMachine(string name, IProbes? probes = null)
     {
-        var machine = new CoyotePlatform(name, _clock, _network, _sockets);
+        var machine = new CoyotePlatform(name, _clock, _network, _sockets, probes);
         _machines.Add(machine);
         return machine;
     }
@@ -22,12 +23,15 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
     /// <summary>Resets every connection, as if a switch had lost power.</summary>
     internal void ResetConnections() => _network.ResetAll();
 
+    /// <summary>Advances time to the next timer and fires it. Returns false if none is due soon.</summary>
+    internal bool FireNextTimer() => _clock.FireNext(Horizon);
+
     /// <summary>Fires timers one at a time until the condition holds or the maximum is reached.</summary>
     internal async Task DriveTimeAsync(int timersMax, Func<bool> until)
     {
         for (int timer = 0; timer < timersMax && !until(); timer++)
         {
-            _clock.FireNext(Horizon);
+            FireNextTimer();
             await Task.Yield();
 
             // If time advanced any faster, no work could finish: every election would be overtaken by the next.

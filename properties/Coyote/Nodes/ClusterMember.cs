@@ -1,0 +1,85 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Http.Changes;
+using SimGraph.Query;
+using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime.Network;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Log;
+using SimGraph.Storage.Lsm;
+using Xunit;
+
+namespace SimGraph.Coyote.Tests.Nodes;
+
+/// <summary>A machine that runs a real node, and reports its decisions to the history. It can start again on the same files.</summary>
+internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions options, ClusterHistory history) : ReplicaTap(inner: null)
+{
+    private const int GraphNodesMax = 100;
+    private ReplicaNode? _node;
+    private ReplicatedStateMachine? _state;
+
+    internal NodeId Id => options.Self;
+
+    internal NetworkAddress Address => options.Address;
+
+    internal ReplicaNode Node => _node ?? throw new InvalidOperationException($"{machine.MachineName} has not started");
+
+    internal LogPosition LastApplied { get; private set; }
+
+    internal ulong LastPersisted { get; private set; }
+
+    /// <summary>Whether a backup, a transfer or a query holds a snapshot of the state.</summary>
+    internal bool IsFrozen => _state?.Unreleased.Snapshots > 0;
+
+    /// <summary>Receives the changes of the graph from the next start on.</summary>
+    internal IGraphChangeSink? Changes { get; set; }
+
+    public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Observe(state);
+
+    public override void Applied(LogEntry entry, ReplicatedStateMachine state) => Observe(state);
+
+    public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state) => Observe(state);
+
+    public override void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries) =>
+        LastPersisted = entries.Count > 0 ? entries[^1].Index : LastPersisted;
+
+    public override void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
+    {
+        if (role == ConsensusRole.Leader)
+        {
+            history.Elected(Id.Value, term);
+        }
+    }
+
+    internal Task StartAsync()
+    {
+        _node = new ReplicaNode(machine, options, Changes is null ? this : new ChangeTap(Changes, this));
+        return _node.StartAsync(CancellationToken.None);
+    }
+
+    /// <summary>Checks for leftovers as soon as the stop returns, before a late task has time to end.</summary>
+    internal async Task StopAsync()
+    {
+        await Node.StopAsync();
+        machine.AssertStopped();
+        await Node.Completion;
+    }
+
+    internal void AssertReleased() => Assert.False(IsFrozen, $"a snapshot of the state outlives the stop of {machine.MachineName}");
+
+    internal async Task CheckWritesAsync()
+    {
+        GraphStore graph = Node.Graph!;
+        using LsmSnapshot at = graph.TakeSnapshot();
+        NodePage page = await graph.ListNodesAsync(default, new ElementId(ulong.MaxValue), GraphNodesMax, at, CancellationToken.None);
+        history.CheckWrites(page.Nodes);
+    }
+
+    private void Observe(ReplicatedStateMachine state)
+    {
+        _state = state;
+        LastApplied = state.Applied;
+        history.CheckState(LastApplied.Index, state.Digest);
+    }
+}
