@@ -45,6 +45,19 @@ internal sealed class MutantsArguments
             + "Needs a checkout and the .NET SDK.",
     };
 
+    private readonly Option<bool> _locks = new("--locks")
+    {
+        Description = "With --generic: remove locks and split them in two, and let the Coyote tests and the race detector try each. "
+            + "Needs a checkout and the .NET SDK.",
+    };
+
+    private readonly Option<bool> _noBuild = new("--no-build")
+    {
+        Description = "Use the checkout's Release build, which must be up to date, as the unchanged system.",
+    };
+
+    private readonly Option<bool> _compileOnly = new("--compile-only") { Description = "Only check that the patches compile." };
+
     private readonly Option<string?> _edit = new("--edit")
     {
         Description = "Also report whether the seed that shows a defect still does when this unrelated patch is applied too. "
@@ -68,12 +81,12 @@ internal sealed class MutantsArguments
 
     public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_only, _time, _jobs, _keep, Markdown, List, _generic, _sample, _tests, _edit, _shrink])
-        {
-            command.Add(option);
-        }
-
-        command.Add(_campaigns);
+        Option[] options =
+        [
+            _only, _time, _jobs, _keep, Markdown, List, _generic, _sample, _tests, _locks, _edit, _shrink, _campaigns, _noBuild,
+            _compileOnly,
+        ];
+        Array.ForEach(options, command.Add);
     }
 
     public DefectChoice ChoiceOf(ParseResult parsed)
@@ -83,9 +96,20 @@ internal sealed class MutantsArguments
             throw new UsageException("--tests: requires --generic; a planted defect names its test");
         }
 
+        if (parsed.GetValue(_locks) && (parsed.GetValue(_generic) is null || parsed.GetValue(_tests)))
+        {
+            throw new UsageException("--locks: requires --generic, and cannot be combined with --tests");
+        }
+
+        if (parsed.GetValue(_compileOnly) && (parsed.GetValue(_generic) is not null || parsed.GetValue(List)))
+        {
+            throw new UsageException("--compile-only: cannot be combined with --generic or --list");
+        }
+
         IEnumerable<string> names = (parsed.GetValue(_only) ?? [])
             .SelectMany(static text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
-        return new DefectChoice([.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests));
+        return new DefectChoice(
+            [.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests), parsed.GetValue(_locks));
     }
 
     public MutantsOptions OptionsOf(ParseResult parsed)
@@ -97,7 +121,12 @@ internal sealed class MutantsArguments
 
         return new MutantsOptions(
             parsed.GetValue(_time), parsed.GetValue(_jobs) ?? Environment.ProcessorCount, parsed.GetValue(_keep),
-            FullPath(parsed.GetValue(_edit)), parsed.GetValue(_shrink)) { Campaigns = parsed.GetValue(_campaigns) };
+            FullPath(parsed.GetValue(_edit)), parsed.GetValue(_shrink))
+        {
+            Campaigns = parsed.GetValue(_campaigns),
+            UsesExistingBuild = parsed.GetValue(_noBuild),
+            OnlyCompiles = parsed.GetValue(_compileOnly),
+        };
     }
 
     private static string? FullPath(string? patch) => patch is null ? null

@@ -1,9 +1,10 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants;
-using SimGraph.Soak.Tools.Mutants.Generic;
+using SimGraph.Soak.Tools.Mutants.Compilation;
 
 namespace SimGraph.Soak.Commands;
 
@@ -50,10 +51,20 @@ internal static class MutantsCommand
         DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, string? markdown, Terminal terminal)
     {
         using var workspace = Workspace.Create(onlyList ? null : options.KeepFolder, terminal.Error);
+        if (options.UsesExistingBuild)
+        {
+            workspace.UseBuildOf(Checkout.Find(Environment.CurrentDirectory));
+        }
+
         IReadOnlyList<PlantedDefect> defects;
         IDefectTrial trial;
         try
         {
+            if (options.OnlyCompiles)
+            {
+                return await PatchCheck.RunAsync(choice.Names, workspace, options.Jobs, terminal);
+            }
+
             (defects, trial) = await choice.SelectAsync(workspace, options, terminal);
         }
         catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
@@ -73,11 +84,12 @@ internal static class MutantsCommand
         }
 
         using FileStream? document = Parsing.Create("--markdown", markdown);
+        string method = choice.OfLocks ? "the Coyote tests and the race detector"
+            : $"profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each";
         terminal.Out.WriteLine(
-            $"{defects.Count} planted defects, profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each, "
-                + $"{options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
+            $"{defects.Count} planted defects, {method}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
         var run = new MutantsRun(defects, trial, options.Jobs, terminal);
-        return await run.RunAsync(result => Report(result, options, trial is MutationTrial, document, terminal));
+        return await run.RunAsync(result => Report(result, options, choice.Generated is not null, document, terminal));
     }
 
     private static void Report(MutantsResult result, MutantsOptions options, bool isGeneric, FileStream? document, Terminal terminal)

@@ -3,7 +3,8 @@ namespace SimGraph.Soak.Processes;
 /// <summary>The working tree that the command is run in.</summary>
 internal sealed record Checkout(string Root)
 {
-    private const string Mark = "SimGraph.sln";
+    public const string Mark = "SimGraph.sln";
+
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(1);
 
     public string PlantedFolder => PlantedFolderIn(Root);

@@ -47,6 +47,9 @@ internal sealed record RunSummary
     /// <summary>Ordered by first seed.</summary>
     public required IReadOnlyList<RunSummaryViolation> Violations { get; init; }
 
+    /// <summary>The fields and objects of the warnings about data races; null if there are none.</summary>
+    public IReadOnlyList<string>? Races { get; init; }
+
     public static RunSummary Of(CampaignReport report, ExplorerOptions options) => new()
     {
         Scenario = report.Scenario,
@@ -66,6 +69,7 @@ internal sealed record RunSummary
         Shortcoming = report.Shortcoming,
         RequiredProbesMissed = report.RequiredProbesMissed,
         Violations = [.. report.Violations.Select(RunSummaryViolation.Of)],
+        Races = report.Races.Count == 0 ? null : [.. report.Races.Select(static seen => seen.Race.Subject).Distinct()],
     };
 
     public void WriteTo(Stream file) => JsonSerializer.Serialize(file, this, SoakJson.Default.RunSummary);

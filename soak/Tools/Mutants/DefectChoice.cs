@@ -8,7 +8,8 @@ namespace SimGraph.Soak.Tools.Mutants;
 /// <param name="Generated">The number of mutants to generate; null to use the patches.</param>
 /// <param name="Sample">Seed of the sample.</param>
 /// <param name="WithTests">Whether unit tests are run against the generated mutants that no run finds.</param>
-internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests)
+/// <param name="OfLocks">Whether the generated mutants change locks, which no scenario can reveal.</param>
+internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests, bool OfLocks)
 {
     /// <summary>Returns the defects, and the trial that tests them.</summary>
     /// <exception cref="UsageException">A name is unknown, or the checkout is missing or does not build.</exception>
@@ -19,6 +20,16 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
         {
             var checkout = Checkout.Find(Environment.CurrentDirectory);
             return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTrial(checkout, workspace, options));
+        }
+
+        if (OfLocks)
+        {
+            terminal.Error.WriteLine("Preparing the server and the Coyote tests.");
+            await workspace.PrepareAsync(
+                Checkout.Find(Environment.CurrentDirectory), LockTrial.Projects, options.Jobs, terminal.Interrupted);
+            var catalogue = new MutationCatalogue(workspace.OutputOf(Workspace.ServerProject));
+            IReadOnlyList<Mutation> locks = Select(count, catalogue.FindAll(MutationArea.All));
+            return ([.. locks.Select(static mutation => mutation.ToDefect())], new LockTrial(locks, workspace));
         }
 
         // The server is not part of this program, so its mutation sites are known only after the tests are built.
@@ -39,10 +50,12 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
 
     private IReadOnlyList<Mutation> Select(int count, IReadOnlyList<Mutation> all)
     {
+        all = [.. all.Where(mutation => mutation.ChangesLock == OfLocks)];
         if (Names.FirstOrDefault(id => !all.Any(mutation => mutation.Id == id)) is { } unknown)
         {
             throw new UsageException(
-                $"--only: there is no mutation called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them");
+                $"--only: there is no mutation called '{unknown}'; "
+                    + $"`simgraph mutants --generic 100000 {(OfLocks ? "--locks " : string.Empty)}--list` lists them");
         }
 
         IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);

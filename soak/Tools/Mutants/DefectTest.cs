@@ -61,6 +61,11 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
             return DefectOutcome.NotTried(defect, $"its assemblies cannot be rewritten: {failure}");
         }
 
+        if (PatchBuild.Verify(folder) is { } lost)
+        {
+            return DefectOutcome.NotTried(defect, lost);
+        }
+
         (Ending after, detail, TimeSpan time) = await RunAsync(project, program, test, cancellation);
 
         // A test that never ends reports nothing, so the defect counts as survived.

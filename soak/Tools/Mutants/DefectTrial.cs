@@ -12,17 +12,9 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
 
     public async Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
-        onStage("copies the checkout");
-        await workspace.CopyAsync(checkout, cancellation);
-        await workspace.CheckSdkAsync(cancellation);
-        onStage("builds the unchanged system");
-        ChildResult build = await workspace.BuildAsync(options.Jobs, cancellation);
-        if (!build.Succeeded)
-        {
-            throw new UsageException($"the unchanged system does not build: {build.Explanation}");
-        }
-
-        workspace.KeepUnchanged();
+        onStage("prepares the unchanged system");
+        await workspace.PrepareAsync(checkout, [Workspace.ToolProject], options.Jobs, cancellation);
+        workspace.KeepUnchanged(workspace.Built);
     }
 
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)

@@ -11,4 +11,9 @@ internal sealed record MutantsOptions(TimeSpan Time, int Jobs, string? KeepFolde
 {
     /// <summary>How often each defect is explored. With more than one, <see cref="Edit"/> is compared in as many campaigns.</summary>
     public int Campaigns { get; init; } = 1;
+
+    /// <summary>Whether the checkout's Release build serves as the unchanged system.</summary>
+    public bool UsesExistingBuild { get; init; }
+
+    public bool OnlyCompiles { get; init; }
 }

@@ -12,7 +12,11 @@ namespace SimGraph.Soak.Tools.Mutants;
 /// <summary>A copy of a checkout, with the program built from it.</summary>
 internal sealed class Workspace : IDisposable
 {
+    public const string ToolProject = "soak/SimGraph.Soak.csproj";
+    public const string ServerProject = "system/Server/SimGraph.Server.csproj";
+
     private const int DeleteAttempts = 20;
+    private const string CompilerEnding = ".compiler";
     private const string RewriteTargets = "CoyoteRewrite.targets";
     private static readonly TimeSpan DeleteInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
@@ -31,14 +35,24 @@ internal sealed class Workspace : IDisposable
     private readonly bool _isKept;
     private readonly TextWriter _error;
     private readonly Dictionary<string, string?> _environment;
+    private string? _builtCheckout;
+    private string? _compiler;
+    private string[] _projectFolders = [];
 
     private Workspace(string folder, bool isKept, TextWriter error)
     {
         Folder = folder;
         _isKept = isKept;
         _error = error;
-        string recorder = Path.Combine(Directory.CreateDirectory(CompilerCalls).FullName, "record.targets");
-        File.WriteAllText(recorder, CompilerCall.Recorder(CompilerCalls));
+        string recorder = Path.Combine(folder, "record.targets");
+        File.WriteAllText(recorder, $"""
+            <Project>
+              <Target Name="RecordCompiler" BeforeTargets="CoreCompile">
+                <WriteLinesToFile File="{folder}/$(MSBuildProjectName){CompilerEnding}" Overwrite="true"
+                                  Lines="$(RoslynTargetsPath)/bincore/csc.dll" />
+              </Target>
+            </Project>
+            """);
         _environment = new Dictionary<string, string?>
         {
             // Git must treat the copy as a plain folder, even inside another working tree or when called from a hook.
@@ -56,7 +70,6 @@ internal sealed class Workspace : IDisposable
 
             // A warm compiler is several times faster. Each copy has its own compiler server, which stops with it.
             ["SharedCompilationId"] = CompilerServer,
-            ["ProvideCommandLineArgs"] = "true",
 
             // Many defects make a test hang, and the tests that are tried against them need seconds.
             ["TEST_LIMIT_MINUTES"] = "2",
@@ -76,10 +89,13 @@ internal sealed class Workspace : IDisposable
     public string Unchanged => Path.Combine(Folder, "unchanged");
 
     /// <summary>The most recently built program.</summary>
-    public string Built => Path.Combine(Tree, "soak", BuildOutput);
+    public string Built => PathInTree(Path.Combine("soak", BuildOutput));
 
-    /// <summary>The folder with the recorded compiler invocations of this copy's builds.</summary>
-    public string CompilerCalls => Path.Combine(Folder, "calls");
+    /// <summary>The recorded compiler invocations of the unchanged system.</summary>
+    public IReadOnlyList<CompilerCall> ReadCompilerCalls() => CompilerCall.ReadAll(_projectFolders.Select(PathInTree));
+
+    /// <summary>Takes sources and programs from a checkout that is built already, and builds no project.</summary>
+    public void UseBuildOf(Checkout checkout) => _builtCheckout = checkout.Root;
 
     public static Workspace Create(string? keepFolder, TextWriter error)
     {
@@ -103,9 +119,11 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    public async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
+    private async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
     {
         IReadOnlyList<string> files = await checkout.FilesAsync(cancellation);
+        _projectFolders =
+            [.. files.Where(static file => Path.GetExtension(file) == ".csproj").Select(static file => Path.GetDirectoryName(file)!)];
         try
         {
             foreach (string file in files)
@@ -129,7 +147,7 @@ internal sealed class Workspace : IDisposable
     }
 
     /// <exception cref="UsageException">The SDK is missing or has the wrong version.</exception>
-    public async Task CheckSdkAsync(CancellationToken cancellation)
+    private async Task CheckSdkAsync(CancellationToken cancellation)
     {
         ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitTimeout), cancellation);
         if (!version.Succeeded)
@@ -138,11 +156,30 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    public Task<ChildResult> BuildAsync(int jobs, CancellationToken cancellation) => BuildAsync("soak", jobs, cancellation);
+    /// <summary>Copies the checkout, and builds projects of it, given by their paths from its root.</summary>
+    /// <exception cref="UsageException">A project does not build.</exception>
+    public async Task PrepareAsync(Checkout checkout, IEnumerable<string> projects, int jobs, CancellationToken cancellation)
+    {
+        await CopyAsync(checkout, cancellation);
+        await CheckSdkAsync(cancellation);
+        foreach (string project in projects)
+        {
+            if (await BuildAsync(project, jobs, cancellation) is { Succeeded: false } build)
+            {
+                throw new UsageException($"the unchanged {project} does not build: {build.Explanation}");
+            }
+        }
+    }
 
     /// <summary>Builds without analyzers and allows warnings, because a planted defect need not be clean code.</summary>
     public async Task<ChildResult> BuildAsync(string project, int jobs, CancellationToken cancellation)
     {
+        if (_builtCheckout is not null)
+        {
+            return Directory.Exists(OutputOf(project)) ? new ChildResult(0, TimedOut: false, [], [])
+                : throw new UsageException($"--no-build: {project} is not built; run `dotnet build -c Release`");
+        }
+
         string[] arguments =
         [
             "build", project, "-c", "Release", "-v", "q", "-nologo", "-nodeReuse:false",
@@ -152,16 +189,19 @@ internal sealed class Workspace : IDisposable
         return await RunInTreeAsync(Dotnet, arguments, BuildTimeout, cancellation);
     }
 
-    public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
-        new ChildCommand(
-            Dotnet,
-            ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"],
-            call.ProjectFolder,
-            BuildTimeout) { Environment = _environment },
-        cancellation);
+    public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation)
+    {
+        _compiler = call.Compiler;
+        string[] arguments = ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"];
+        return RunAsync(new ChildCommand(Dotnet, arguments, call.ProjectFolder, BuildTimeout), cancellation);
+    }
 
-    /// <summary>Saves the current build as the program of the unchanged system.</summary>
-    public void KeepUnchanged() => CopyFolder(Built, Unchanged);
+    /// <summary>Saves a build as the program of the unchanged system.</summary>
+    public void KeepUnchanged(string program)
+    {
+        CopyFolder(program, Unchanged);
+        PrecompiledCode.RemoveFrom(Unchanged);
+    }
 
     public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
         ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitTimeout) { Environment = _environment }, cancellation);
@@ -182,7 +222,7 @@ internal sealed class Workspace : IDisposable
         {
             if (Directory.EnumerateFiles(folder, "*.csproj").FirstOrDefault() is { } project)
             {
-                return project;
+                return PathInTree(Path.GetRelativePath(Tree, project));
             }
         }
 
@@ -196,7 +236,11 @@ internal sealed class Workspace : IDisposable
     public Task<ChildResult> RewriteAsync(string project, string folder, CancellationToken cancellation) =>
         File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
             ? RunInTreeAsync(
-                Dotnet, ["msbuild", project, "-nologo", "-t:CoyoteRewrite", "-p:Configuration=Release", $"-p:OutDir={folder}/"],
+                Dotnet,
+                [
+                    "msbuild", project, "-nologo", "-t:RewritePatched", "-p:Configuration=Release", "-p:BuildProjectReferences=false",
+                    $"-p:PatchedOutput={folder}",
+                ],
                 BuildTimeout, cancellation)
             : Task.FromResult(new ChildResult(0, TimedOut: false, [], []));
 
@@ -213,9 +257,10 @@ internal sealed class Workspace : IDisposable
             cancellation);
     }
 
-    public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(project)!, BuildOutput);
+    public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(PathInTree(project))!, BuildOutput);
 
-    public string PathInTree(string path) => Path.Combine(Tree, path);
+    /// <summary>A path in the tree from which the unchanged system is built.</summary>
+    public string PathInTree(string path) => Path.Combine(_builtCheckout ?? Tree, path);
 
     public string PatchOf(PlantedDefect defect) => Path.Combine(Checkout.PlantedFolderIn(Tree), defect.Patch + PlantedIndex.PatchEnding);
 
@@ -273,7 +318,8 @@ internal sealed class Workspace : IDisposable
 
     private void StopCompiler()
     {
-        if (CompilerCall.FindCompiler(CompilerCalls) is { } compiler)
+        IEnumerable<string> records = Directory.Exists(Folder) ? Directory.EnumerateFiles(Folder, $"*{CompilerEnding}") : [];
+        if ((_compiler ?? records.SelectMany(File.ReadLines).FirstOrDefault()) is { } compiler)
         {
             string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
             using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);

@@ -27,7 +27,7 @@ public sealed class MutantsTests
             {
                 string[] names = test.Split('.');
                 Assert.Contains(
-                    $" {names[1]}()", File.ReadAllText(
+                    $" {names[1]}(", File.ReadAllText(
                         Assert.Single(sources, source => Path.GetFileNameWithoutExtension(source) == names[0])), StringComparison.Ordinal);
                 Assert.NotNull(defect.Note);
             }

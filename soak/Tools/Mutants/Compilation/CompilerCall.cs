@@ -1,18 +1,16 @@
 namespace SimGraph.Soak.Tools.Mutants.Compilation;
 
-/// <summary>One invocation of the C# compiler, as recorded during a build.</summary>
+/// <summary>One invocation of the C# compiler, as Directory.Build.targets records it.</summary>
 /// <param name="ProjectFolder">The working directory, against which relative paths resolve.</param>
 /// <param name="Compiler">Path of csc.dll.</param>
 /// <param name="Arguments">Lines of its response file.</param>
 internal sealed record CompilerCall(string ProjectFolder, string Compiler, IReadOnlyList<string> Arguments)
 {
-    public const string FileEnding = ".call";
-
     private const string OutputOption = "/out:";
     private const string ReferenceOption = "/reference:";
 
-    // The build passes these on its own command line, or they are set separately for each output.
-    private static readonly string[] OptionsLeftOut = ["/noconfig", OutputOption, "/refout:", "/doc:", "/pathmap:"];
+    // The build passes these on its own command line, or they are set separately for each output. A defect may cause warnings.
+    private static readonly string[] OptionsLeftOut = ["/noconfig", OutputOption, "/refout:", "/doc:", "/pathmap:", "/warnaserror"];
 
     public string AssemblyFile =>
         Path.GetFileName(Arguments.First(static argument => argument.StartsWith(OutputOption, StringComparison.Ordinal)).Trim('"'));
@@ -20,33 +18,19 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
     /// <summary>The file names of the referenced assemblies.</summary>
     public IEnumerable<string> References => Arguments.Where(IsReference).Select(static argument => Path.GetFileName(argument.Trim('"')));
 
-    /// <summary>
-    /// Returns an MSBuild target that records each project's compiler invocation. An up-to-date project is not compiled, and keeps its
-    /// earlier record.
-    /// </summary>
-    public static string Recorder(string folder) =>
-        $"""
-        <Project>
-          <Target Name="RecordCompilerCall" AfterTargets="CoreCompile" Condition="'@(CscCommandLineArgs)' != ''">
-            <WriteLinesToFile File="{folder}/$(AssemblyName){FileEnding}" Overwrite="true"
-                Lines="$(MSBuildProjectDirectory);$([System.IO.Path]::GetFullPath('$(RoslynTargetsPath)/bincore/csc.dll'));@(CscCommandLineArgs)" />
-          </Target>
-        </Project>
-        """;
-
-    /// <summary>The compiler of the invocations recorded in a folder; null if there are none.</summary>
-    public static string? FindCompiler(string folder) => !Directory.Exists(folder) ? null
-        : Directory.EnumerateFiles(folder, $"*{FileEnding}").SelectMany(static file => File.ReadLines(file).Skip(1)).FirstOrDefault();
-
-    /// <summary>Reads the invocations recorded in a folder, in dependency order.</summary>
-    public static IReadOnlyList<CompilerCall> ReadAll(string folder)
+    /// <summary>Reads the invocations of those projects that have a Release build, in dependency order.</summary>
+    public static IReadOnlyList<CompilerCall> ReadAll(IEnumerable<string> projectFolders)
     {
         var calls = new SortedDictionary<string, CompilerCall>(StringComparer.Ordinal);
-        foreach (string file in Directory.EnumerateFiles(folder, $"*{FileEnding}"))
+        foreach (string folder in projectFolders)
         {
-            string[] lines = File.ReadAllLines(file);
-            var call = new CompilerCall(lines[0], lines[1], lines[2..]);
-            calls.Add(call.AssemblyFile, call);
+            string file = Path.Combine(folder, "obj", "Release", "net10.0", "compiler.call");
+            if (File.Exists(file))
+            {
+                string[] lines = File.ReadAllLines(file);
+                var call = new CompilerCall(folder, lines[0], lines[1..]);
+                calls.TryAdd(call.AssemblyFile, call);
+            }
         }
 
         var ordered = new List<CompilerCall>();

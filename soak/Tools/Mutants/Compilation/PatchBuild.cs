@@ -2,6 +2,8 @@
 // invocations are recorded while the unchanged system is built, and an invocation is repeated only if its sources or the API of its
 // references have changed.
 
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 using SimGraph.Soak.Processes;
 
@@ -48,16 +50,45 @@ internal sealed partial class PatchBuild(Workspace workspace)
         }
 
         Workspace.CopyFolder(program, ProgramIn(folder));
-        return await CompileAsync(files, folder, cancellation);
+        return await CompileAsync(files, folder, cancellation) ?? Verify(folder);
     }
 
     public static string ProgramIn(string folder) => Path.Combine(folder, "program");
 
+    /// <summary>
+    /// Returns an error unless the program has each assembly that was compiled from the patches. Rewriting keeps a module's version id.
+    /// </summary>
+    public static string? Verify(string folder)
+    {
+        string compiled = Path.Combine(folder, "compiled");
+        if (!Directory.Exists(compiled))
+        {
+            return "the patch changes no assembly";
+        }
+
+        string? replaced = Directory.EnumerateFiles(compiled, "*.dll")
+            .FirstOrDefault(file => VersionOf(file) != VersionOf(Path.Combine(ProgramIn(folder), Path.GetFileName(file))));
+        return replaced is null ? null : $"the program's {Path.GetFileName(replaced)} does not contain the patch";
+    }
+
+    private static Guid VersionOf(string assembly)
+    {
+        using var file = new PEReader(File.OpenRead(assembly));
+        MetadataReader metadata = file.GetMetadataReader();
+        return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+    }
+
     private async Task<string?> CompileAsync(string[] files, string folder, CancellationToken cancellation)
     {
         var references = new Dictionary<string, string>(StringComparer.Ordinal);
-        IReadOnlyList<CompilerCall> calls = CompilerCall.ReadAll(workspace.CompilerCalls);
-        foreach (CompilerCall call in calls.Where(call => File.Exists(Path.Combine(ProgramIn(folder), call.AssemblyFile))))
+        CompilerCall[] calls =
+            [.. workspace.ReadCompilerCalls().Where(call => File.Exists(Path.Combine(ProgramIn(folder), call.AssemblyFile)))];
+        if (Array.Find(files, file => OwnerOf(file, calls) is null) is { } foreign)
+        {
+            return $"the patch changes {foreign}, which is in no built project of the program";
+        }
+
+        foreach (CompilerCall call in calls)
         {
             Dictionary<string, string?> sources = files.Where(file => OwnerOf(file, calls) == call).ToDictionary(
                 workspace.PathInTree, file => Path.Combine(folder, "source", file) is var path && File.Exists(path) ? path : null,

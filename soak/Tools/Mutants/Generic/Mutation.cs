@@ -17,11 +17,14 @@ internal sealed record Mutation(
     /// <summary>Stable as long as the methods with this source name do not change.</summary>
     public string Id => string.Create(CultureInfo.InvariantCulture, $"{Source}-{Operator}-{Number}");
 
+    public bool ChangesLock => Operator is MutationOperator.LockRemoved or MutationOperator.LockSplit;
+
     public PlantedDefect ToDefect() => new()
     {
         Patch = Id,
         Title = string.Create(CultureInfo.InvariantCulture, $"{Describe(Operator)} in {Source}, line {Line}"),
-        Scenarios = Area.Scenarios,
+        Scenarios = ChangesLock ? [] : Area.Scenarios,
+        Test = ChangesLock ? "Coyote and the race detector" : null,
     };
 
     private static string Describe(MutationOperator mutationOperator) => mutationOperator switch
@@ -33,6 +36,8 @@ internal sealed record Mutation(
         MutationOperator.SkippedFlush => "a flush is skipped",
         MutationOperator.SwallowedException => "exceptions are swallowed",
         MutationOperator.SkippedCancellation => "a call gets no cancellation token",
+        MutationOperator.LockRemoved => "a lock is removed",
+        MutationOperator.LockSplit => "a lock is split in two",
         _ => throw new ArgumentOutOfRangeException(nameof(mutationOperator)),
     };
 }

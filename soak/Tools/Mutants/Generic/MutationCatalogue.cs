@@ -1,6 +1,8 @@
 // Lists all mutations that the operators can make in the compiled assemblies. A sample takes from each area and operator in turn, in an
 // order that depends only on a seed and the ids, so changing one method does not change the mutants of the others.
 
+using System.Security.Cryptography;
+using System.Text;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
@@ -11,6 +13,8 @@ namespace SimGraph.Soak.Tools.Mutants.Generic;
 /// <summary>Finds, samples and applies mutations. Not thread-safe.</summary>
 internal sealed class MutationCatalogue(string programFolder)
 {
+    private const int GuidBytes = 16;
+
     // These methods only affect text for humans, or are compiler-generated.
     private static readonly HashSet<string> ExcludedMethods = new(StringComparer.Ordinal)
     {
@@ -41,9 +45,10 @@ internal sealed class MutationCatalogue(string programFolder)
     /// <summary>Takes one mutation from each area and operator in turn, until the sample is large enough.</summary>
     public static IReadOnlyList<Mutation> Sample(IReadOnlyList<Mutation> all, int count, ulong seed = 0)
     {
+        // Locks are drawn uniformly, whatever their area.
         var queues = all
-            .GroupBy(mutation => (mutation.Area, mutation.Operator))
-            .OrderBy(static group => Seeds.OfText($"{group.Key.Area.Namespace} {group.Key.Operator}"))
+            .GroupBy(mutation => (Area: mutation.ChangesLock ? null : mutation.Area, mutation.Operator))
+            .OrderBy(static group => Seeds.OfText($"{group.Key.Area?.Namespace} {group.Key.Operator}"))
             .Select(
                 group => new Queue<Mutation>(
                     group.OrderBy(mutation => seed == 0 ? Seeds.OfText(mutation.Id) : Seeds.Derive(seed, Seeds.OfText(mutation.Id)))
@@ -72,7 +77,11 @@ internal sealed class MutationCatalogue(string programFolder)
         method.Body.SimplifyMacros();
         MutationSites.Apply(method, Sites(method).Where(site => site.Operator == mutation.Operator).ElementAt(mutation.Ordinal));
         method.Body.OptimizeMacros();
-        module.Write(Path.Combine(targetFolder, $"{mutation.Area.Assembly}.dll"));
+
+        // With the original's version id, a cache of rewritten or precompiled code could return the original.
+        module.Mvid = new Guid(SHA256.HashData(Encoding.UTF8.GetBytes($"{module.Mvid} {mutation.Id}")).AsSpan(0, GuidBytes));
+        module.Write(
+            Path.Combine(targetFolder, $"{mutation.Area.Assembly}.dll"), new WriterParameters { WriteSymbols = mutation.ChangesLock });
     }
 
     /// <summary>Writes the assembly as <see cref="Write"/> does, but without a mutation.</summary>

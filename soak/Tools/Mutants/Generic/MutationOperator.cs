@@ -22,4 +22,9 @@ internal enum MutationOperator
 
     /// <summary>A call gets no cancellation token.</summary>
     SkippedCancellation,
+
+    LockRemoved,
+
+    /// <summary>A lock is released and taken again between the two halves of its statements.</summary>
+    LockSplit,
 }

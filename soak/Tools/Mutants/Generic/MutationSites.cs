@@ -21,6 +21,11 @@ internal static class MutationSites
             {
                 yield return new MutationSite(mutationOperator, instruction);
             }
+
+            foreach (MutationOperator ofLock in LockSites.OperatorsAt(method, instruction))
+            {
+                yield return new MutationSite(ofLock, instruction);
+            }
         }
     }
 
@@ -71,6 +76,12 @@ internal static class MutationSites
                     at.Operand = none;
                 }
 
+                break;
+            case MutationOperator.LockRemoved:
+                LockSites.Remove(method, at);
+                break;
+            case MutationOperator.LockSplit:
+                LockSites.Split(method, at);
                 break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(site));

@@ -12,8 +12,7 @@ internal sealed class MutationTrial(
     public Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
         onStage("copies the program");
-        Workspace.CopyFolder(AppContext.BaseDirectory, workspace.Unchanged);
-        PrecompiledCode.RemoveFrom(workspace.Unchanged);
+        workspace.KeepUnchanged(AppContext.BaseDirectory);
         return Task.CompletedTask;
     }
 

@@ -25,16 +25,9 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
     /// <exception cref="UsageException">The tests do not build.</exception>
     public async Task BuildAsync(CancellationToken cancellation)
     {
-        await workspace.CopyAsync(checkout, cancellation);
-        await workspace.CheckSdkAsync(cancellation);
-        foreach (string project in Projects.Select(workspace.PathInTree))
+        await workspace.PrepareAsync(checkout, Projects, options.Jobs, cancellation);
+        foreach (string project in Projects)
         {
-            ChildResult build = await workspace.BuildAsync(project, options.Jobs, cancellation);
-            if (!build.Succeeded)
-            {
-                throw new UsageException($"the unit tests do not build: {build.Explanation}");
-            }
-
             Workspace.CopyFolder(workspace.OutputOf(project), Built);
         }
     }
@@ -75,7 +68,8 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         return survived;
     }
 
-    private static string? FailedIn(ChildResult run) => run.Out.Concat(run.Error)
+    /// <summary>The full name of the first test that failed; null if there is none.</summary>
+    public static string? FailedIn(ChildResult run) => run.Out.Concat(run.Error)
         .Select(static line => Failure().Match(line))
         .FirstOrDefault(static match => match.Success)?.Groups["test"].Value;
 
@@ -83,6 +77,6 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         workspace.RunTestsAsync(project, folder, ["-parallel", "none", .. arguments], Timeout, cancellation);
 
     // The second form is that of a test that hangs (TimeLimitedTestRunner).
-    [GeneratedRegex(@"(?<test>SimGraph\.Tests\.[\w.+`]+)(\(.*\))? (\[FAIL\]|has not ended)")]
+    [GeneratedRegex(@"(?<test>SimGraph\.(\w+\.)?Tests\.[\w.+`]+)(\(.*\))? (\[FAIL\]|has not ended)")]
     private static partial Regex Failure();
 }
