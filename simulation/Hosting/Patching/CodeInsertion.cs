@@ -7,14 +7,14 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>Finds places in existing methods, and adds instructions there.</summary>
 internal static class CodeInsertion
 {
+    /// <summary>Returns the first prefix of an instruction, or else the instruction.</summary>
+    public static Instruction StartOf(Instruction instruction) =>
+        instruction.Previous is { OpCode.OpCodeType: OpCodeType.Prefix } prefix ? StartOf(prefix) : instruction;
+
     /// <summary>Inserts code before an instruction and its prefixes. Jumps to the instruction then reach that code.</summary>
     public static void Precede(this ILProcessor il, Instruction next, params Instruction[] inserted)
     {
-        while (next.Previous is { OpCode.OpCodeType: OpCodeType.Prefix } prefix)
-        {
-            next = prefix;
-        }
-
+        next = StartOf(next);
         Instruction moved = il.Create(OpCodes.Nop);
         (moved.OpCode, moved.Operand) = (next.OpCode, next.Operand);
         (next.OpCode, next.Operand) = (inserted[0].OpCode, inserted[0].Operand);

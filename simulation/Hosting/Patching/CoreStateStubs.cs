@@ -34,7 +34,10 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         ["RuntimeMethodInfo", "RuntimeConstructorInfo", "RuntimeEventInfo", "RuntimePropertyInfo", "RtFieldInfo", "MdFieldInfo"];
 
     public static IEnumerable<string> Pointers =>
-        [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer];
+    [
+        ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
+        MemoryHook.Pointer,
+    ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
     public IReadOnlyList<string> Apply()
@@ -50,6 +53,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchStackTraces();
             PatchReflection();
             new CollectorStubs(core, hook).PatchCore();
+            new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
             return [];
         }
         catch (MissingMethodException missing)

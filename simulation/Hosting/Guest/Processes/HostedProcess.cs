@@ -3,6 +3,7 @@
 
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Files;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Suites;
 using SimGraph.Hosting.Guest.Suites.Observations;
@@ -101,6 +102,9 @@ internal sealed class HostedProcess : MachineProgram
 
     public RaceFinder Races { get; }
 
+    /// <summary>Null unless the run finds races.</summary>
+    public RaceDetector? Detector { get; init; }
+
     /// <summary>Null unless the process runs tests in place of its <c>Main</c>.</summary>
     public TestSession? Tests { get; set; }
 
@@ -157,6 +161,7 @@ internal sealed class HostedProcess : MachineProgram
             Process = this,
             Task = Incarnation.CreateTask($"thread {name}", CancellationToken.None),
             Strand = Races.Schedule?.Fork(),
+            Actor = MemoryCalls.Fork(this, name),
             Origin = _checksLeaks ? new StackTrace(fNeedFileInfo: true) : null,
         };
         _started.Add(started);

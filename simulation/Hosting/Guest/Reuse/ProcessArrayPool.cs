@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Numerics;
+using SimGraph.Hosting.Guest.Processes;
 
 namespace SimGraph.Hosting.Guest.Reuse;
 
@@ -48,6 +49,7 @@ internal sealed class ProcessArrayPool<T> : ArrayPool<T>
         Stack<T[]> arrays = _returned[BitOperations.Log2((uint)array.Length)] ??= [];
         if (arrays.Count < ArraysPerLength)
         {
+            Caller.Process?.Detector?.Forget(array);
             arrays.Push(array);
         }
     }

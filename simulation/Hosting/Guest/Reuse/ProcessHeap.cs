@@ -5,6 +5,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.ConstrainedExecution;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Reuse;
@@ -28,7 +29,7 @@ internal sealed class ProcessHeap
         switch (call)
         {
             // The simulator never lists its own weak tables.
-            case CollectorCall.ReferWeakly when subject is not null && dependent is not (Finalizable or ObjectHashes.Entry):
+            case CollectorCall.ReferWeakly when subject is not null && dependent is not (Finalizable or ObjectHashes.Entry or Shadow):
                 Keep(subject);
                 return false;
             case CollectorCall.CreateFinalizable:
@@ -40,6 +41,7 @@ internal sealed class ProcessHeap
             case CollectorCall.Collect:
                 // Drops the completed tasks, which would keep their results alive.
                 _ = Caller.Unsimulated(Caller.Process!.Activity.Suspended);
+                Caller.Threads.ForgetAddresses();
                 return Caller.Unsimulated(Collect);
             case CollectorCall.WaitForFinalizers:
                 WaitForFinalizers();

@@ -44,6 +44,7 @@ internal sealed class AccessLabels
         (Code.Ldelema, _) => "used an array element",
         ((>= Code.Ldelem_I1 and <= Code.Ldelem_Ref) or Code.Ldelem_Any, _) => "read an array element",
         ((>= Code.Stelem_I and <= Code.Stelem_Ref) or Code.Stelem_Any, _) => "wrote an array element",
+        ( >= Code.Ldind_I1 and <= Code.Ldind_Ref, _) => "read through a reference",
         _ => "wrote through a reference",
     };
 

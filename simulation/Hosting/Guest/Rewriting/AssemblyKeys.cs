@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
 
@@ -10,7 +11,7 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// assemblies that it references. After an edit, the keys of the program's packages are therefore unchanged.
 /// </summary>
 /// <param name="settings">Everything else that the rewritten code of any assembly depends on.</param>
-/// <param name="findsRaces">Affects only the assemblies of programs.</param>
+/// <param name="findsRaces">Affects the assemblies of programs, and those that get <see cref="OrderPoints"/>.</param>
 /// <param name="keepsFrames">Affects only the assemblies of programs.</param>
 internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsFrames = false)
 {
@@ -23,7 +24,7 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsF
     {
         if (folders is [])
         {
-            return ContentCache.KeyOf([], settings, Path.GetFileName(path));
+            return ContentCache.KeyOf([], settings, $"{findsRaces && OrderPoints.Applies(path)} {Path.GetFileName(path)}");
         }
 
         List<string> files = [path];

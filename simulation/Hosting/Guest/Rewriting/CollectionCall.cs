@@ -42,7 +42,8 @@ internal static class CollectionCall
             return null;
         }
 
-        VariableDefinition[] arguments = [.. called.Parameters.Select(one => new VariableDefinition(Close(one.ParameterType, owner)))];
+        VariableDefinition[] arguments =
+            [.. called.Parameters.Select(one => new VariableDefinition(StackTypes.Close(one.ParameterType, called)))];
         var collection = new VariableDefinition(il.Body.Method.Module.TypeSystem.Object);
         Array.ForEach([.. arguments, collection], il.Body.Variables.Add);
         ThreadCall kind = IsWrite(called) ? ThreadCall.WriteCollection : ThreadCall.ReadCollection;
@@ -56,31 +57,44 @@ internal static class CollectionCall
         ];
     }
 
+    /// <summary>How a call uses its first argument, if that may be an object that is not thread-safe.</summary>
+    public static MemoryEvent? UseOf(MethodReference called, bool isVirtual)
+    {
+        TypeReference owner = called.DeclaringType;
+        if (!called.HasThis)
+        {
+            bool takesCollection = (owner.Namespace, owner.Name) is ("System.Linq", "Enumerable") or (Generic, "CollectionExtensions")
+                && called.Parameters is [{ ParameterType: GenericInstanceType { Namespace: Generic, IsValueType: false } }, ..];
+            return !takesCollection ? null : owner.Namespace == Generic && IsWrite(called) ? MemoryEvent.WriteObject
+                : MemoryEvent.ReadObject;
+        }
+
+        bool isGetter = called.Name.StartsWith("get_", StringComparison.Ordinal);
+        bool? writes = (owner.Namespace, owner.Name) switch
+        {
+            _ when called.Name == ".ctor" => null,
+            (Generic, var name) when Unsynchronized.Contains(name) => IsWrite(called),
+            (Generic, "IEnumerable`1" or "IReadOnlyCollection`1" or "IReadOnlyList`1" or "IReadOnlySet`1") => false,
+            ("System.Collections", "ArrayList") => IsWrite(called),
+            ("System", "Object") when isVirtual && called.Name == nameof(ToString) => false,
+            ("System", "Random") or ("System.Text", "StringBuilder")
+                or ("System.IO", "TextWriter" or "StreamWriter" or "StringWriter" or "BinaryWriter" or "Stream" or "MemoryStream") =>
+                !isGetter && called.Name is not (nameof(ToString) or "ToArray" or "CopyTo" or "WriteTo" or "GetBuffer" or "GetChunks"),
+            _ => null,
+        };
+        return writes switch
+        {
+            null => null,
+            true => MemoryEvent.WriteObject,
+            false => isGetter && !called.HasParameters ? MemoryEvent.PeekObject : MemoryEvent.ReadObject,
+        };
+    }
+
     // Threads may safely replace different elements of a list, as in Parallel.For. SortedSet.Reverse only enumerates.
     private static bool IsWrite(MethodReference called) => (called.DeclaringType.Name, called.Name) switch
     {
-        ("List`1" or "IList`1", "set_Item") or ("SortedSet`1", "Reverse") => false,
+        ("List`1" or "IList`1" or "ArrayList", "set_Item") or ("SortedSet`1", "Reverse") => false,
         (_, "set_Item") => true,
         (_, var name) => Array.Exists(Writes, start => name.StartsWith(start, StringComparison.Ordinal)),
     };
-
-    // Replaces the type parameters of the collection with its type arguments.
-    private static TypeReference Close(TypeReference type, GenericInstanceType owner)
-    {
-        switch (type)
-        {
-            case GenericParameter parameter:
-                return owner.GenericArguments[parameter.Position];
-            case ByReferenceType reference:
-                return new ByReferenceType(Close(reference.ElementType, owner));
-            case ArrayType array:
-                return new ArrayType(Close(array.ElementType, owner));
-            case GenericInstanceType open:
-                var closed = new GenericInstanceType(open.ElementType);
-                open.GenericArguments.ToList().ForEach(argument => closed.GenericArguments.Add(Close(argument, owner)));
-                return closed;
-            default:
-                return type;
-        }
-    }
 }

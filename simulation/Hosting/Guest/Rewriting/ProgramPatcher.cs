@@ -32,7 +32,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
 
     /// <summary>A quick test, which does not read the assembly's code.</summary>
-    public bool MayChange(string path, bool isFramework) => GetsResets(path) || (!isFramework && NeedsPatch(path));
+    public bool MayChange(string path, bool isFramework) =>
+        GetsResets(path) || GetsOnlyOrderPoints(path) || (!isFramework && NeedsPatch(path));
 
     /// <summary>Returns null if the assembly needs no change.</summary>
     /// <param name="path">The original file.</param>
@@ -53,6 +54,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     }
 
     private bool GetsSwitchPoints(string path) => FindsRaces && !SwitchPoints.IsFramework(path, frameworks);
+
+    private bool GetsOnlyOrderPoints(string path) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path);
 
     private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
 
@@ -89,8 +92,9 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         {
             if (GetsSwitchPoints(path))
             {
-                new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
-                new UsagePoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
+                var memory = new MemoryHook(module, Hook);
+                new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert(memory);
+                new UsagePoints(module, Hook, SwitchPoints.IsPackage(path)).Insert(memory.StaticAddresses);
             }
 
             if (KeepsFrames && !SwitchPoints.IsPackage(path))
@@ -102,6 +106,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             new CollectorStubs(module, Hook).PatchProgram();
         }
 
+        isPatched |= GetsOnlyOrderPoints(path) && new OrderPoints(module, new MemoryHook(module, Hook)).Insert(module.GetTypes());
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook).Rewrite();
         return isPatched ? Write(module) : null;
     }

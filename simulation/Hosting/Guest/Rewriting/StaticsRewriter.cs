@@ -77,7 +77,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     private static bool IsState(FieldDefinition field) =>
         field is { IsStatic: true, IsLiteral: false } && !field.Attributes.HasFlag(FieldAttributes.HasFieldRVA);
 
-    private static bool IsThreadStatic(FieldDefinition field) =>
+    public static bool IsThreadStatic(FieldDefinition field) =>
         field.CustomAttributes.Any(static attribute => attribute.AttributeType.FullName == "System.ThreadStaticAttribute");
 
     private static bool IsInitializedByCalls(TypeDefinition type) => !type.IsBeforeFieldInit && type.GetStaticConstructor() is not null;

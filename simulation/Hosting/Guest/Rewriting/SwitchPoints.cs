@@ -36,38 +36,36 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     /// <summary>Packages rarely ship a symbol file, so an assembly that has one is taken to be the program's own code.</summary>
     public static bool IsPackage(string path) => !File.Exists(Path.ChangeExtension(path, ".pdb"));
 
-    public void Insert()
+    /// <summary>Also inserts the calls of the race detector, so that no switch separates one of them from its access.</summary>
+    public void Insert(MemoryHook memory)
     {
-        foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        var accesses = new AccessPoints(memory, Resolve);
+        new OrderPoints(module, memory).Insert(module.GetTypes(), method => _isTestFramework ? []
+            : [.. isPackage ? [] : accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. Plan(method)]);
+        foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
+            .Where(static one => one is { HasBody: true }))
         {
             method.Body.SimplifyMacros();
             ILProcessor il = method.Body.GetILProcessor();
-            Instruction[] accesses = _isTestFramework ? [] : FindAccesses(method.Body);
-            Dictionary<Instruction, string> labels = _labels.Of(method, isPackage ? [] : accesses);
-            foreach (Instruction access in accesses)
+            foreach (Instruction end in method.Body.Instructions.Where(static one => one.OpCode == OpCodes.Ret).ToArray())
             {
-                Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
-                Instruction label = labels.TryGetValue(access, out string? text)
-                    ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
-                il.Precede(access, checkedPoint ?? il.Notify(hook, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch, label));
+                il.Precede(end, Call(il, ThreadCall.EndInitializer));
             }
 
-            if (method is { IsConstructor: true, IsStatic: true })
-            {
-                foreach (Instruction end in method.Body.Instructions.Where(static one => one.OpCode == OpCodes.Ret).ToArray())
-                {
-                    il.Precede(end, Call(il, ThreadCall.EndInitializer));
-                }
+            CodeInsertion.InsertFirst(method, _ => Call(il, ThreadCall.BeginInitializer));
+        }
+    }
 
-                // Inserted this way so that a jump back to the first instruction does not repeat the call.
-                Instruction first = method.Body.Instructions[0];
-                foreach (Instruction inserted in Call(il, ThreadCall.BeginInitializer))
-                {
-                    il.InsertBefore(first, inserted);
-                }
-            }
-
-            method.Body.OptimizeMacros();
+    private IEnumerable<Insertion> Plan(MethodDefinition method)
+    {
+        ILProcessor il = method.Body.GetILProcessor();
+        Instruction[] accesses = FindAccesses(method.Body);
+        Dictionary<Instruction, string> labels = _labels.Of(method, isPackage ? [] : accesses);
+        foreach (Instruction access in accesses)
+        {
+            Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
+            Instruction label = labels.TryGetValue(access, out string? text) ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
+            yield return new(access, checkedPoint ?? il.Notify(hook, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch, label));
         }
     }
 

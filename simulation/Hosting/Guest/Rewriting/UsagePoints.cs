@@ -17,7 +17,8 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
 {
     private readonly Dictionary<IMetadataScope, bool> _isOwn = [];
 
-    public void Insert()
+    /// <param name="added">Instructions that are not the program's own.</param>
+    public void Insert(IReadOnlySet<Instruction> added)
     {
         if (TestFrameworks.Contains(Path.GetFileNameWithoutExtension(module.Name)))
         {
@@ -29,7 +30,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
         {
             method.Body.SimplifyMacros();
             ILProcessor il = method.Body.GetILProcessor();
-            foreach (Instruction instruction in method.Body.Instructions.ToArray())
+            foreach (Instruction instruction in method.Body.Instructions.Where(one => !added.Contains(one)).ToArray())
             {
                 if (instruction is { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called })
                 {
@@ -47,7 +48,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
     }
 
     // The bookkeeping that test frameworks and coverage tools compile into the program's assemblies.
-    private static bool IsGenerated(TypeDefinition type) => type.DeclaringType is { } outer ? IsGenerated(outer)
+    public static bool IsGenerated(TypeDefinition type) => type.DeclaringType is { } outer ? IsGenerated(outer)
         : type.Namespace.Split('.') is ["TUnit" or "Coverlet", ..] or ["Microsoft", "CodeCoverage", ..];
 
     private static bool UsesClock(MethodReference called, TypeReference owner) => (owner.Namespace, owner.Name) switch

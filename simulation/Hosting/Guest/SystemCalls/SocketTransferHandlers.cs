@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
 
@@ -103,6 +104,7 @@ internal static unsafe class SocketTransferHandlers
     {
         sent = 0;
         UnixSocketHandlers.RequireStream(socket);
+        Caller.Process?.Detector?.Order.Send(ThreadControl.Self!.Actor!, socket.LocalPort, socket.RemotePort);
         int error;
         do
         {
@@ -123,6 +125,11 @@ internal static unsafe class SocketTransferHandlers
             error = socket.Receive(target, (flags & PalSocket.Peek) != 0, out received);
         }
         while (error == ErrorNumber.TryAgain && WaitUntilReadable(socket, flags));
+
+        if (error == 0)
+        {
+            Caller.Process?.Detector?.Order.Receive(ThreadControl.Self!.Actor!, socket.RemotePort, socket.LocalPort);
+        }
 
         if (error == 0 && socket.IsSpinning)
         {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Simulation.Kernel;
 
@@ -26,6 +27,11 @@ internal sealed class HostedThread(string name)
 
     /// <summary>What the thread is running; null unless the process runs tests.</summary>
     public Strand? Strand { get; set; }
+
+    /// <summary>The thread or its current work item, for the race detector; null unless races are detected.</summary>
+    public Actor? Actor { get; set; }
+
+    public AddressOwners Addresses { get; } = new();
 
     public Trail Trail { get; set; } = Trail.Empty;
 

@@ -13,7 +13,7 @@ internal static class StackText
     private static readonly string[] CallsOfMain =
     [
         " SimGraph.Hosting.", " System.RuntimeMethodHandle.InvokeMethod(", " System.Reflection.MethodBaseInvoker.",
-        " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_",
+        " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_", " System.SimulatorHook.",
     ];
 
     /// <summary>The text of an exception without the frames of the simulator.</summary>

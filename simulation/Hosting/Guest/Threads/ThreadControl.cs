@@ -193,11 +193,15 @@ internal sealed class ThreadControl(World world, int[] processor)
     /// <summary>Called last on a thread, to return control to the scheduler.</summary>
     public void End(HostedThread self)
     {
+        MemoryCalls.End(self);
         self.HasEnded = true;
         _ending = Thread.CurrentThread;
         t_self = null;
         PassToScheduler();
     }
+
+    /// <summary>Drops the references that the race detector holds, before a program collects garbage.</summary>
+    public void ForgetAddresses() => _all.ForEach(static known => known.Hosted.Addresses.Clear());
 
     public void Add(HostedThread hosted, Thread thread) => _all.Add((hosted, thread));
 
@@ -364,6 +368,7 @@ internal sealed class ThreadControl(World world, int[] processor)
         }
 
         CoreLibrary.ResetPoolThread(thread);
+        MemoryCalls.End(self);
         HashSeed.Exchange(0);
         self.Work = null;
         self.IsInterrupted = false;

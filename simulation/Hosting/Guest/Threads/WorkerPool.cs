@@ -2,6 +2,7 @@
 // the real pool: timers and the items that workers queued locally come first, and the others follow in the order of their arrival.
 
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
@@ -75,7 +76,9 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
     public void QueueBeyondLimit(object work)
     {
         Pending++;
-        process.PoolTask.Post(item => Run((WorkItem)item!), new WorkItem(this, work, owner: null, rank: 0));
+        var handler = new WorkItem(this, work, owner: null, rank: 0);
+        process.Detector?.Order.Await(handler.Actor!, subject: null);
+        process.PoolTask.Post(item => Run((WorkItem)item!), handler);
     }
 
     /// <summary>
@@ -193,6 +196,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         HostedThread worker = options.WorkerChangePercent > 0 ? ChooseWorker() : threads.AnyWorker();
         ThreadCount = Math.Max(ThreadCount, Busy + _idle.Count);
         worker.Strand = item.Strand;
+        worker.Actor = item.Actor;
         worker.Trail = item.Trail;
         threads.RunWork(process, worker, item.Work);
     }
@@ -230,6 +234,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         return worker;
     }
 
+    private Actor? Fork() => MemoryCalls.Fork(process, name: null);
+
     private uint Choose(string site, uint bound) => World.Choose(World.Site(site), process.Machine, bound);
 
     private sealed class WorkItem(WorkerPool pool, object work, HostedThread? owner, long rank)
@@ -242,6 +248,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         public long Rank => rank;
 
         public Strand? Strand { get; } = pool.Schedule?.Fork();
+
+        public Actor? Actor { get; } = pool.Fork();
 
         public Trail Trail { get; } = pool.Trail;
 

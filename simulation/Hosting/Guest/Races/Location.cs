@@ -1,0 +1,55 @@
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Races;
+
+/// <summary>The history of a field, an array element, a lock, or an object that is not thread-safe.</summary>
+internal sealed class Location(nint offset, Location? next)
+{
+    private const int ReadsMax = 8;
+
+    private Access[] _reads = [];
+    private int _count;
+
+    public nint Offset => offset;
+
+    /// <summary>Another location of the same object.</summary>
+    public Location? Next => next;
+
+    /// <summary>What has happened before its releases.</summary>
+    public VectorClock Released { get; set; }
+
+    public Access Write { get; private set; }
+
+    /// <summary>If the last write has stored a reference: the clock of its actor.</summary>
+    public VectorClock KnownToWriter { get; private set; }
+
+    /// <summary>The reads since the last write that no later read follows.</summary>
+    public ReadOnlySpan<Access> Reads => _reads.AsSpan(0, _count);
+
+    public void Add(in Access access)
+    {
+        if (access.Writes)
+        {
+            (Write, _count) = (access, 0);
+            KnownToWriter = access.Kind == MemoryEvent.WriteReference ? access.Actor.Known : default;
+            return;
+        }
+
+        int kept = 0;
+        for (int i = _count == ReadsMax ? 1 : 0; i < _count; i++)
+        {
+            if (!access.Actor.Follows(_reads[i]))
+            {
+                _reads[kept++] = _reads[i];
+            }
+        }
+
+        if (kept == _reads.Length)
+        {
+            Array.Resize(ref _reads, Math.Max(1, kept * 2));
+        }
+
+        _reads[kept] = access;
+        _count = kept + 1;
+    }
+}

@@ -1,0 +1,44 @@
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>What instrumented code reports to the race detector. The numbers are compiled into private runtimes.</summary>
+internal enum MemoryEvent
+{
+    /// <summary>Before the code takes the address of a field or an element: its object, or the address of a static field.</summary>
+    TakeAddress,
+
+    /// <summary>Before a volatile read.</summary>
+    Acquire,
+
+    /// <summary>Before a volatile write.</summary>
+    Release,
+
+    /// <summary>Before an interlocked operation.</summary>
+    Exchange,
+
+    /// <summary>After an attempt to enter a lock.</summary>
+    Enter,
+    Exit,
+    EnterAsReader,
+    ExitAsReader,
+
+    /// <summary>The code has waited for an object as a whole.</summary>
+    Await,
+
+    /// <summary>The code signals an object as a whole.</summary>
+    Signal,
+
+    /// <summary>The code uses state that belongs to its real thread.</summary>
+    UseThreadLocal,
+
+    /// <summary>The object comes from a field whose races are declared harmless.</summary>
+    Exempt,
+    Read,
+    Write,
+    ReadReference,
+    WriteReference,
+
+    /// <summary>Before a call that reads a single value, such as <c>Count</c>, of an object that may not be thread-safe.</summary>
+    PeekObject,
+    ReadObject,
+    WriteObject,
+}

@@ -1,0 +1,184 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>
+/// Creates the code that reports a <see cref="MemoryEvent"/>. It calls methods of the hook type, which do nothing unless races are
+/// detected, so a module gains no members. All code leaves the stack unchanged.
+/// </summary>
+internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
+{
+    public const string Pointer = "Memory";
+
+    /// <summary>The index that accompanies the address of a static field.</summary>
+    public const int StaticIndex = 1;
+
+    private readonly Dictionary<Operands, MethodReference> _methods = [];
+    private readonly Dictionary<(string Type, int Position), VariableDefinition> _locals = [];
+    private MethodBody? _body;
+
+    [Flags]
+    private enum Operands
+    {
+        Subject = 1,
+        Address = 2,
+        Index = 4,
+        Field = Subject | Address,
+        Element = Subject | Index,
+        Static = Address | Index,
+    }
+
+    /// <summary>The added instructions that take the address of a static field, which are not accesses of the program.</summary>
+    public HashSet<Instruction> StaticAddresses { get; } = [];
+
+    /// <summary>Adds the methods to the core library.</summary>
+    public void Define()
+    {
+        foreach (Operands operands in Enum.GetValues<Operands>().Except([Operands.Index]))
+        {
+            var method = new MethodDefinition($"On{operands}", MethodAttributes.Public | MethodAttributes.Static, module.TypeSystem.Void);
+            var site = new CallSite(module.TypeSystem.Void);
+            AddParameters(method, operands);
+            AddParameters(site, Operands.Field | Operands.Index);
+            hook[Pointer].DeclaringType.Methods.Add(method);
+            int next = 0;
+            Instruction end = Instruction.Create(OpCodes.Ret);
+            Instruction[] body =
+            [
+                Instruction.Create(OpCodes.Ldsfld, hook[Pointer]), Instruction.Create(OpCodes.Brfalse, end),
+                operands.HasFlag(Operands.Subject) ? Argument() : Instruction.Create(OpCodes.Ldnull),
+                .. ArgumentOrZero(Operands.Address), .. ArgumentOrZero(Operands.Index), Argument(), Argument(),
+                Instruction.Create(OpCodes.Ldsfld, hook[Pointer]), Instruction.Create(OpCodes.Calli, site), end,
+            ];
+            Array.ForEach(body, method.Body.Instructions.Add);
+
+            Instruction Argument() => Instruction.Create(OpCodes.Ldarg, method.Parameters[next++]);
+
+            Instruction[] ArgumentOrZero(Operands one) =>
+                operands.HasFlag(one) ? [Argument()] : [Instruction.Create(OpCodes.Ldc_I4_0), Instruction.Create(OpCodes.Conv_U)];
+        }
+    }
+
+    /// <summary>Selects the method for which code is created.</summary>
+    public void Begin(MethodBody body)
+    {
+        _body = body;
+        _locals.Clear();
+    }
+
+    /// <summary>Reports the object that <paramref name="load"/> pushes.</summary>
+    public Instruction[] Of(Instruction load, MemoryEvent kind, string? site = null) => [load, .. Call(Operands.Subject, kind, site)];
+
+    public Instruction[] OfObject(MemoryEvent kind, string? site = null) => Of(Dup(), kind, site);
+
+    public Instruction[] OfAddress(MemoryEvent kind, string? site = null) => [Dup(), .. Call(Operands.Address, kind, site)];
+
+    /// <summary>For an array and an index on top of the stack.</summary>
+    public Instruction[] OfElement(MemoryEvent kind, string? site = null)
+    {
+        VariableDefinition index = Local(module.TypeSystem.IntPtr, position: -1);
+        return
+        [
+            Instruction.Create(OpCodes.Conv_I), Instruction.Create(OpCodes.Stloc, index), Dup(), Instruction.Create(OpCodes.Ldloc, index),
+            .. Call(Operands.Element, kind, site), Instruction.Create(OpCodes.Ldloc, index),
+        ];
+    }
+
+    /// <summary>Precedes an instruction that uses a field. Returns no code for a field of a struct that is a value on the stack.</summary>
+    public Instruction[] OfField(Instruction access, MemoryEvent kind, string? site = null)
+    {
+        var field = (FieldReference)access.Operand;
+        if (access.OpCode.Code is Code.Ldsfld or Code.Ldsflda or Code.Stsfld)
+        {
+            Instruction address = Instruction.Create(OpCodes.Ldsflda, field);
+            StaticAddresses.Add(address);
+
+            // Inserted code loses the identity of its first instruction.
+            return
+            [
+                Instruction.Create(OpCodes.Nop), address, Instruction.Create(OpCodes.Ldc_I4, StaticIndex),
+                Instruction.Create(OpCodes.Conv_I), .. Call(Operands.Static, kind, site),
+            ];
+        }
+
+        bool isOfStruct = StackTypes.IsStruct(field.DeclaringType);
+        if (field.FieldType.IsByReference || field.FieldType.IsFunctionPointer
+            || (isOfStruct && access.OpCode.Code == Code.Ldfld && !StackTypes.PushesAddress(CodeInsertion.StartOf(access).Previous)))
+        {
+            return [];
+        }
+
+        Instruction[] code = isOfStruct ? [Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Address, kind, site)]
+            : [Dup(), Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Field, kind, site)];
+        return access.OpCode.Code == Code.Stfld ? Below([StackTypes.Close(field.FieldType, field)], code) : code;
+    }
+
+    /// <summary>Runs code while the receiver of a call, or the first argument of a static one, is on top of the stack.</summary>
+    public Instruction[] AtFirstArgument(MethodReference called, params Instruction[] code) =>
+        Below(called.Parameters.Skip(called.HasThis ? 0 : 1).Select(one => StackTypes.Close(one.ParameterType, called)), code);
+
+    /// <summary>Runs code while the topmost values, which have these types, are set aside.</summary>
+    public Instruction[] Below(IEnumerable<TypeReference> types, Instruction[] code)
+    {
+        VariableDefinition[] values = [.. types.Select(Local)];
+        return
+        [
+            .. Enumerable.Reverse(values).Select(static value => Instruction.Create(OpCodes.Stloc, value)), .. code,
+            .. values.SelectMany(Take),
+        ];
+    }
+
+    /// <summary>Loads a local and clears it, because unoptimized code would keep its object alive until the method returns.</summary>
+    public static Instruction[] Take(VariableDefinition local) =>
+        local.VariableType is { IsPrimitive: false, IsByReference: false, IsPointer: false } type
+            ? [Instruction.Create(OpCodes.Ldloc, local), Instruction.Create(OpCodes.Ldloca, local),
+                Instruction.Create(OpCodes.Initobj, type)]
+            : [Instruction.Create(OpCodes.Ldloc, local)];
+
+    public VariableDefinition Local(TypeReference type, int position)
+    {
+        (string, int) key = ($"{type.FullName} {(type as GenericParameter)?.Type}", position);
+        if (!_locals.TryGetValue(key, out VariableDefinition? local))
+        {
+            _body!.Variables.Add(_locals[key] = local = new VariableDefinition(type));
+        }
+
+        return local;
+    }
+
+    private static Instruction Dup() => Instruction.Create(OpCodes.Dup);
+
+    private Instruction[] Call(Operands operands, MemoryEvent kind, string? site)
+    {
+        if (!_methods.TryGetValue(operands, out MethodReference? method))
+        {
+            TypeReference type = hook.Pointer(Pointer, module).DeclaringType;
+            method = new MethodReference($"On{operands}", module.TypeSystem.Void, type);
+            AddParameters(method, operands);
+            _methods[operands] = method = type.IsDefinition ? method.Resolve() : method;
+        }
+
+        return
+        [
+            Instruction.Create(OpCodes.Ldc_I4, (int)kind),
+            site is null ? Instruction.Create(OpCodes.Ldnull) : Instruction.Create(OpCodes.Ldstr, site),
+            Instruction.Create(OpCodes.Call, method),
+        ];
+    }
+
+    private void AddParameters(IMethodSignature method, Operands operands)
+    {
+        TypeSystem types = module.TypeSystem;
+        TypeReference?[] all =
+        [
+            operands.HasFlag(Operands.Subject) ? types.Object : null,
+            operands.HasFlag(Operands.Address) ? new ByReferenceType(types.Byte) : null,
+            operands.HasFlag(Operands.Index) ? types.IntPtr : null, types.Int32, types.String,
+        ];
+        foreach (TypeReference type in all.OfType<TypeReference>())
+        {
+            method.Parameters.Add(new ParameterDefinition(type));
+        }
+    }
+}

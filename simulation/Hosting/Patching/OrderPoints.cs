@@ -1,0 +1,200 @@
+// Tasks, channels, concurrent collections and the primitives of packages are all built from locks, volatile accesses and interlocked
+// operations. Reporting those three gives the race detector the order that each of them establishes, without a model of any.
+
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>Reports the synchronization in a module to the race detector.</summary>
+internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
+{
+    private const string Threading = "System.Threading";
+
+    // Omits the thread pool, the timer queue, the console and the caches of the runtime, whose locks order unrelated work by accident.
+    private static readonly string[] CoreTypes =
+    [
+        "System.Threading.Tasks.", "System.Collections.Concurrent.", "System.Threading.CancellationToken", "System.Threading.SemaphoreSlim",
+        "System.Threading.ManualResetEventSlim", "System.Threading.SpinLock", "System.Threading.LazyInitializer", "System.Lazy",
+        "System.Threading.PeriodicTimer", "System.Runtime.CompilerServices.Async", "System.Runtime.CompilerServices.PoolingAsync",
+        "System.Runtime.CompilerServices.TaskAwaiter", "System.Progress", "Microsoft.Win32.SafeHandles.SafeFileHandle/",
+    ];
+
+    private static readonly string[] FrameworkAssemblies =
+    [
+        Threading, "System.Collections.Concurrent", "System.Collections.Immutable", "System.Linq.Parallel", "System.IO.Pipelines",
+        "System.Net.Sockets", "System.Net.Http", "System.Diagnostics.TraceSource", "System.Diagnostics.DiagnosticSource",
+        "Microsoft.Extensions.", "Microsoft.AspNetCore.Server.", "Microsoft.AspNetCore.SignalR.",
+    ];
+
+    // References that are stored atomically, as those of events are. A plain read of one also sees the contents of its object.
+    private readonly HashSet<(string Type, string Field)> _published = [];
+
+    /// <summary>Whether an assembly of the framework passes a program's objects between threads.</summary>
+    public static bool Applies(string path) =>
+        Array.Exists(FrameworkAssemblies, start => Path.GetFileName(path).StartsWith(start, StringComparison.Ordinal));
+
+    public void PatchCore()
+    {
+        hook.Define();
+        Insert(module.GetTypes()
+            .Where(static type => Array.Exists(CoreTypes, start => type.FullName.StartsWith(start, StringComparison.Ordinal))));
+        OnEntry($"{Threading}.EventWaitHandle", "Set", MemoryEvent.Signal);
+        OnEntry($"{Threading}.Semaphore", "Release", MemoryEvent.Signal);
+        OnEntry($"{Threading}.Mutex", "ReleaseMutex", MemoryEvent.Signal);
+        OnEntry($"{Threading}.WaitHandle", "SignalAndWait", MemoryEvent.Signal);
+
+        // Callbacks of a timer may overlap, like readers. Its disposal can wait for all of them, like a writer.
+        const string Timer = $"{Threading}.TimerQueueTimer";
+        OnEntry(Timer, "Change", MemoryEvent.Signal);
+        OnEntry(Timer, "Fire", MemoryEvent.EnterAsReader);
+        Array.ForEach(["Dispose", "DisposeAsync", "SignalNoCallbacksRunning"], name => OnEntry(Timer, name, MemoryEvent.Await));
+        Patch(Named(Timer, "CallCallback"), method => OnReturn(method, MemoryEvent.ExitAsReader));
+        Patch(
+            Named("System.Runtime.InteropServices.PosixSignalRegistration", "Create"),
+            method => [new(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.Signal))]);
+    }
+
+    /// <summary>Returns whether any code has changed.</summary>
+    /// <param name="types">The types to change.</param>
+    /// <param name="others">Plans further insertions for a method, which run before those of this class.</param>
+    public bool Insert(IEnumerable<TypeDefinition> types, Func<MethodDefinition, IEnumerable<Insertion>>? others = null)
+    {
+        MethodDefinition[] methods = [.. types.SelectMany(static type => type.Methods).Where(static one => one.HasBody)];
+        _published.UnionWith(
+            from method in methods
+            where method.Body.Instructions.Any(static one => one.Operand is MethodReference called && IsAtomic(called))
+            from instruction in method.Body.Instructions
+            where instruction is { OpCode.Code: Code.Ldflda or Code.Ldsflda, Operand: FieldReference { FieldType.IsValueType: false } }
+            select NameOf((FieldReference)instruction.Operand));
+        return Patch(methods, method => Plan(method).Concat(others?.Invoke(method) ?? []));
+    }
+
+    private static (string Type, string Field) NameOf(FieldReference field) => (field.DeclaringType.Name, field.Name);
+
+    private static bool IsAtomic(MethodReference called) =>
+        called is { DeclaringType: { Namespace: Threading, Name: "Interlocked" or "Volatile" }, HasParameters: true };
+
+    // ConcurrentDictionary replaces a value with a plain write, and reads it without a lock.
+    private static bool IsDictionaryValue(FieldReference field) =>
+        field.Name == "_value" && field.DeclaringType.GetElementType().DeclaringType?.Name == "ConcurrentDictionary`2";
+
+    // Most addresses are taken to call a struct of the framework that contains no synchronization.
+    private static bool MayBeSynchronized(TypeReference type) => !type.IsValueType || type.IsPrimitive
+        || !(type.Namespace is "System" or "System.Runtime.CompilerServices" or "System.Threading.Tasks"
+            || type.Name is "CancellationToken" or "Enumerator" || type.Name.EndsWith("Awaiter", StringComparison.Ordinal));
+
+    private static Instruction OwnerOf(MethodDefinition method) =>
+        method.IsStatic ? Instruction.Create(OpCodes.Ldstr, method.DeclaringType.FullName) : Instruction.Create(OpCodes.Ldarg_0);
+
+    private IEnumerable<MethodDefinition> Named(string type, string name) =>
+        module.Find(type, name).DeclaringType.Methods.Where(method => method.Name == name && method.HasBody);
+
+    private void OnEntry(string type, string name, MemoryEvent kind) =>
+        Patch(Named(type, name), method => [new(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_0), kind))]);
+
+    private IEnumerable<Insertion> OnReturn(MethodDefinition method, MemoryEvent kind) => method.Body.Instructions
+        .Where(static one => one.OpCode.Code is Code.Ret or Code.Throw).Select(end => new Insertion(end, hook.Of(OwnerOf(method), kind)));
+
+    private bool Patch(IEnumerable<MethodDefinition> methods, Func<MethodDefinition, IEnumerable<Insertion>> plan)
+    {
+        bool hasChanged = false;
+        foreach (MethodDefinition method in methods)
+        {
+            method.Body.SimplifyMacros();
+            hook.Begin(method.Body);
+            Insertion[] insertions = [.. plan(method)];
+            Insertion.Apply(method.Body, insertions);
+            if (method is { IsSynchronized: true, DeclaringType.IsValueType: false })
+            {
+                Insertion entry = new(method.Body.Instructions[0], hook.Of(OwnerOf(method), MemoryEvent.Await));
+                Insertion.Apply(method.Body, [.. OnReturn(method, MemoryEvent.Signal), entry]);
+            }
+
+            method.Body.OptimizeMacros();
+            hasChanged |= insertions.Length > 0;
+        }
+
+        return hasChanged;
+    }
+
+    private IEnumerable<Insertion> Plan(MethodDefinition method) => method.Body.Instructions.Select(one => one switch
+    {
+        { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference called } => OfCall(one, called),
+        { OpCode.Code: >= Code.Ldfld and <= Code.Stsfld, Operand: FieldReference field } => OfField(one, field, method),
+        { OpCode.Code: Code.Ldelema } => new Insertion(one, hook.OfElement(MemoryEvent.TakeAddress)),
+        _ => null,
+    }).OfType<Insertion>();
+
+    private Insertion? OfField(Instruction access, FieldReference field, MethodDefinition method)
+    {
+        bool isVolatile = access.Previous?.OpCode.Code == Code.Volatile || IsDictionaryValue(field);
+        MemoryEvent? kind = access.OpCode.Code switch
+        {
+            Code.Ldsflda when MayBeSynchronized(field.FieldType) && !field.DeclaringType.Name.StartsWith('<') => MemoryEvent.TakeAddress,
+            Code.Ldflda when MayBeSynchronized(field.FieldType) && !StackTypes.IsStruct(field.DeclaringType) => MemoryEvent.TakeAddress,
+            Code.Ldfld or Code.Ldsfld when isVolatile || _published.Contains(NameOf(field)) => MemoryEvent.Acquire,
+
+            // No other thread has the new object yet.
+            Code.Stfld when method.IsConstructor && field.DeclaringType.Name == method.DeclaringType.Name => null,
+            Code.Stfld or Code.Stsfld when isVolatile => MemoryEvent.Release,
+            _ => null,
+        };
+        return kind is null ? null : new Insertion(access, hook.OfField(access, kind.Value));
+    }
+
+    private Insertion? OfCall(Instruction call, MethodReference called)
+    {
+        if (IsAtomic(called))
+        {
+            MemoryEvent kind = called.Name switch
+            {
+                "Read" => MemoryEvent.Acquire,
+                "Write" => MemoryEvent.Release,
+                _ => MemoryEvent.Exchange,
+            };
+            return new Insertion(call, hook.AtFirstArgument(called, hook.OfAddress(kind)));
+        }
+
+        TypeReference owner = called.DeclaringType;
+        if (called.Name == "Dispose" && owner.FullName == $"{Threading}.Lock/Scope")
+        {
+            // The lock is the first field of its scope.
+            return new(call, [Instruction.Create(OpCodes.Dup), .. hook.Of(Instruction.Create(OpCodes.Ldind_Ref), MemoryEvent.Exit)]);
+        }
+
+        bool isCandidate = owner.Namespace is Threading or "System.Runtime.CompilerServices" && CodeInsertion.StartOf(call) == call;
+        return !isCandidate ? null : (owner.Name, called.Name.Replace("Try", null, StringComparison.Ordinal)) switch
+        {
+            ("Monitor" or "Lock", "Enter" or "EnterScope") => Around(call, [], MemoryEvent.Enter),
+            ("Monitor" or "Lock", "Exit") => Around(call, [MemoryEvent.Exit]),
+            ("Monitor", "Wait") => Around(call, [MemoryEvent.Signal], MemoryEvent.Await),
+            ("ReaderWriterLockSlim", "EnterReadLock") => Around(call, [], MemoryEvent.EnterAsReader),
+            ("ReaderWriterLockSlim", "ExitReadLock") => Around(call, [MemoryEvent.ExitAsReader]),
+            ("ReaderWriterLockSlim", "EnterWriteLock" or "EnterUpgradeableReadLock") => Around(call, [], MemoryEvent.Enter),
+            ("ReaderWriterLockSlim", "ExitWriteLock" or "ExitUpgradeableReadLock") => Around(call, [MemoryEvent.Exit]),
+            ("Thread", "get_IsAlive") => Around(call, [], MemoryEvent.Await),
+
+            // The detector itself uses this table, so its code is not instrumented.
+            ("ConditionalWeakTable`2", not ".ctor") => Around(call, [], MemoryEvent.Await, MemoryEvent.Signal),
+            _ => null,
+        };
+    }
+
+    /// <summary>Reports the first argument of a call.</summary>
+    private Insertion Around(Instruction call, MemoryEvent[] before, params MemoryEvent[] after)
+    {
+        var called = (MethodReference)call.Operand;
+        Instruction[] first = [.. before.SelectMany(kind => hook.OfObject(kind))];
+        if (after is [])
+        {
+            return new Insertion(call, hook.AtFirstArgument(called, first));
+        }
+
+        VariableDefinition subject = hook.Local(module.TypeSystem.Object, position: -1);
+        return new Insertion(
+            call, hook.AtFirstArgument(called, [.. first, Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Stloc, subject)]),
+            [.. MemoryHook.Take(subject), .. after.SelectMany(kind => hook.OfObject(kind)), Instruction.Create(OpCodes.Pop)]);
+    }
+}
