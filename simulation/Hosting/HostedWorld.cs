@@ -133,6 +133,9 @@ public sealed class HostedWorld
         init => field = value >= TimeSpan.Zero ? value : throw new ArgumentOutOfRangeException(nameof(value), "the time is negative");
     } = FailureAnalysis.DefaultShrinkTime;
 
+    /// <summary>The reports of the data races in the last <see cref="ExploreAsync"/>, one for each field or object.</summary>
+    public IReadOnlyList<string> DataRaces { get; private set; } = [];
+
     /// <summary>Lets the simulator's own tests supply an existing runtime.</summary>
     internal PrivateRuntime? Runtime { get; init; }
 
@@ -197,6 +200,7 @@ public sealed class HostedWorld
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(report.Counters);
+        DataRaces = [.. report.Races.Select(static seen => string.Join('\n', seen.Race.Lines()))];
         MissedProbes = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
         UndecidedHistories = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
         var analysis = new FailureAnalysis(scenario, Profile, static path => RunCommands.OfTool($"simgraph repro \"{path}\""))

@@ -31,6 +31,7 @@ internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : Pl
             Probes = new Dictionary<string, ProbeCount>(),
             Counters = new Dictionary<string, long>(),
             Checkpoints = [],
+            Races = tests.World?.Races ?? [],
         },
         tests);
 

@@ -1,0 +1,46 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
+using Xunit;
+using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+/// <summary>What a campaign of tests does with data races.</summary>
+public sealed class SuiteRaceTests
+{
+    private const string Write = "wrote `count` at Cart.cs:12";
+
+    private static readonly TestMethod A = Test("A.One"), B = Test("B.One");
+    private static readonly SuiteOptions Seeds = new() { Seeds = 3 };
+    private static readonly RaceWarning Race = new("Cart.count", new(Write, "a", [], ""), new("read `count` at Cart.cs:9", "b", [], ""));
+
+    [Fact]
+    public void A_race_that_fails_no_test_is_one_warning_which_a_baseline_accepts_in_any_test()
+    {
+        var suite = new ScriptedSuite([A, B], static run => WithRace(run, Passed));
+        var baseline = new Baseline();
+
+        TestFinding warning = Assert.Single(suite.Explore(Seeds).Findings);
+        baseline.Add([TestOutcome.EntryOf(warning)]);
+        TestFinding inOther = Assert.Single(suite.Explore(Seeds with { Selects = static test => test == B }).Findings);
+
+        Assert.Equal((FindingRank.Warning, A.Name, B.Name), (warning.Rank, warning.Result.Test, Assert.Single(warning.OtherTests)));
+        Assert.True(baseline.Accepts(TestOutcome.EntryOf(inOther)));
+    }
+
+    [Fact]
+    public void A_race_whose_other_order_fails_the_test_is_an_error()
+    {
+        var suite = new ScriptedSuite([A], static run => WithRace(run, run.Steering?.Place == Write ? Failed(A) : Passed));
+
+        TestFinding error = Assert.Single(suite.Explore(Seeds).Findings);
+
+        Assert.Equal((FindingRank.Error, TestVerdict.Failed, true), (error.Rank, error.Result.Verdict, error.Run.NeedsRecording));
+    }
+
+    private static TestRunResult WithRace(TestRun run, TestRunResult result) =>
+        result with { World = ScriptedScenario.WorldOf(run, result) with { Races = [Race] } };
+}
