@@ -54,11 +54,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         {
             string verdict = result.Verdict == TestVerdict.Excused ? "Failed only by the error of a scripted fault" : $"{result.Verdict}";
             terminal.Out.WriteLine($"{verdict} with seed {options.Seed}.");
-            if (result.World is { Races.Count: > 0 })
-            {
-                RaceView.Write(assembly.Run(run with { IsDescribed = true }, terminal.Interrupted).World!, isVerbose: true, terminal);
-            }
-
+            RaceView.Write(result.World!, isVerbose: true, terminal);
             WritePage(assembly, finding);
             return ExitCodes.Held;
         }

@@ -4,14 +4,14 @@ namespace SimGraph.Simulation.Kernel;
 /// <param name="Place">The label of the access, such as "wrote `count` at Cart.cs:31".</param>
 /// <param name="Thread">The name of its thread.</param>
 /// <param name="Locks">The locks that the thread held.</param>
-/// <param name="Stack">Its frames, one on each line; empty if they were not captured.</param>
+/// <param name="Stack">Its frames, one on each line.</param>
 internal sealed record RaceSide(string Place, string Thread, IReadOnlyList<string> Locks, string Stack)
 {
     private const int FramesMax = 6;
 
     public IEnumerable<string> Lines() =>
     [
-        $"thread '{Thread}' {Place}, holding {(Locks.Count == 0 ? "no lock" : string.Join(" and ", Locks))}",
+        $"{Thread} {Place}, holding {(Locks.Count == 0 ? "no lock" : string.Join(" and ", Locks))}",
         .. Stack.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(FramesMax),
     ];
 }

@@ -15,7 +15,8 @@ internal sealed record RaceWarning(string Subject, RaceSide First, RaceSide Seco
     public (string, string) Pair =>
         string.CompareOrdinal(First.Place, Second.Place) < 0 ? (First.Place, Second.Place) : (Second.Place, First.Place);
 
-    public bool HasBothStacks => First.Stack.Length > 0 && Second.Stack.Length > 0;
+    /// <summary>False if the earlier access has only its innermost frame.</summary>
+    public bool HasBothStacks { get; init; }
 
     public IEnumerable<string> Lines() => [$"No synchronization orders these accesses to {Subject}:", .. First.Lines(), .. Second.Lines()];
 }

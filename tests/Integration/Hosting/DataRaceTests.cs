@@ -30,6 +30,12 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("Cell.Value", race.Subject, StringComparison.Ordinal);
         Assert.Equal([("read", 0), ("wrote", 1)], sides.Select(static side => (side.Place.Split(' ')[0], side.Locks.Count)));
         Assert.All(sides, static side => Assert.Contains("LockOnOneSide", side.Stack, StringComparison.Ordinal));
+        Assert.Contains("RaceTable.RunAsync", sides[1].Stack, StringComparison.Ordinal);
+        Assert.True(race.HasBothStacks);
+
+        HostedScenario strict = ScenarioOf("Racy.Field", print: null);
+        HostedPlan plan = strict.Plans[0] with { System = strict.Plans[0].System with { ForbidsRaces = true } };
+        Assert.Equal(HostedChecks.DataRace, strict.Run(new ScenarioRequest { Seed = 1 }, plan).Result.Violation?.Name);
     }
 
     [Fact]

@@ -25,6 +25,9 @@ internal sealed class RaceDetector(Func<string> captureStack)
     /// <summary>Called on the thread of the second access, before that access, once for each pair of sites.</summary>
     public Action<DetectedRace>? Found { get; set; }
 
+    /// <summary>Called before each access is recorded. It may let other threads run.</summary>
+    public Action<PendingAccess>? Reaching { get; set; }
+
     /// <summary>The labels of the accesses that record their stacks, which is too slow for all of them.</summary>
     public IReadOnlyList<string> Watched { get; set; } = [];
 
@@ -56,6 +59,7 @@ internal sealed class RaceDetector(Func<string> captureStack)
     public void OnAccess(Actor actor, object? owner, nint offset, MemoryEvent kind, string? site)
     {
         Shadow shadow = _memory.Of(owner);
+        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, shadow.IsExempt ? null : site));
         if (shadow.Count >= ElementsMax && owner is Array && shadow.Find(offset) is null)
         {
             return;

@@ -16,6 +16,8 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     private readonly List<Episode> _episodes = [];
     private readonly Dictionary<Strand, Queue<SourceAccess>> _recent = [];
     private readonly Dictionary<Strand, string> _origins = [];
+    private readonly HashSet<(string, string)> _races = [];
+    private SourceAccess? _latest;
     private int _unlisted;
     private int _stacks;
     private int _calls;
@@ -42,7 +44,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
 
     public void OnAccess(Strand strand, ThreadCall call, object? subject)
     {
-        if (Describe(strand, call, subject) is not { } access)
+        if ((_latest = Describe(strand, call, subject)) is not { } access)
         {
             return;
         }
@@ -56,8 +58,8 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
         {
             if (episode.Strand == strand)
             {
-                episode.Next ??= access;
-                episode.Next.Event ??= access.Event;
+                // Replaces the announcement of the access, which has neither an event nor an address.
+                episode.Next = episode.Next is { Event: not null } made ? made : access;
             }
             else if (!episode.HasResumed && episode.Meanwhile.Count < OverlapsMax)
             {
@@ -72,6 +74,17 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
             recent.Dequeue();
         }
     }
+
+    /// <summary>Sets the address of the latest access, if it has this label. A call on a collection has none.</summary>
+    public void Locate(Strand strand, string? label, object address)
+    {
+        if (_latest?.Strand == strand && (label is null || label == _latest.ToString()))
+        {
+            _latest.Address ??= address;
+        }
+    }
+
+    public void OnRace(string label, string other) => _races.UnionWith([(label, other), (other, label)]);
 
     public void OnInterrupt(Strand strand, TimeSpan stall, ThreadCall? call, object? subject)
     {
@@ -149,10 +162,11 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     {
         SourceAccess? next = episode.Next;
 
-        // A change by another thread matters most, and then one of what the thread is about to use again.
+        // A change by another thread matters most, then a data race, and then one of what the thread is about to use again.
         (SourceAccess? own, SourceAccess? other) = episode.Before.Append(next).OfType<SourceAccess>()
             .SelectMany(one => episode.Meanwhile.Where(one.ConflictsWith).Select(rival => (Own: one, Other: rival)))
-            .OrderBy(pair => (pair.Other.Verb is "read" or "called", pair.Own.Target != next?.Target))
+            .OrderBy(pair => (pair.Other.Verb is "read" or "called", !_races.Contains(($"{pair.Own}", $"{pair.Other}"))))
+            .ThenBy(pair => pair.Own.Target != next?.Target)
             .FirstOrDefault();
         if (own is null || other is null)
         {
@@ -168,7 +182,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
         string name = NameOf(own.Strand);
         return $"{name} {own}, then {NameOf(other.Strand)} {other.Verb} it at {other.Line}"
             + (next is null ? string.Empty
-                : $", before {name} {next.Verb} {(next.Target == own.Target ? "it" : next.Target)} at {next.Line}");
+                : $", before {name} {next.Verb} {(next.SharesTargetWith(own) ? "it" : next.Target)} at {next.Line}");
     }
 
     private string NameOf(Strand strand) => Timeline.NameOf(strand);

@@ -2,6 +2,7 @@
 // the same collection meanwhile, nothing orders the two calls. That is a data race, whether or not this run corrupts anything.
 
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
@@ -16,6 +17,9 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 
     private readonly ServiceSwitches _switches = new(process.Machine, threads);
     private readonly List<Access> _accesses = [];
+    private readonly RaceReversal? _reversal =
+        threads.Scheduling.ReversedRace is [var delayed, var awaited] ? new(process.Machine, threads, delayed, awaited) : null;
+
     private int _points;
 
     public bool ChecksCollections { get; set; }
@@ -29,46 +33,72 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     /// <param name="subject">The collection that the thread is about to call, the label of another access, or null.</param>
     public void Reach(HostedThread self, ThreadCall call, object? subject)
     {
-        if (self.Initializers > 0)
+        // The detector reports a call on an unsynchronized collection next, with its label.
+        if (self.Initializers == 0 && (subject is string or null || subject.GetType().Namespace != "System.Collections.Generic"))
         {
-            return;
+            Pass(self, call, subject, subject as string, collection: null);
         }
+    }
 
-        object? collection = subject is string ? null : subject;
-        bool writes = call == ThreadCall.WriteCollection;
-        if (ChecksCollections && collection is not null && FindConflict(collection, writes) is { } other)
+    /// <summary>Called by the race detector before an access.</summary>
+    public void Reach(PendingAccess access)
+    {
+        HostedThread self = ThreadControl.Self!;
+        bool writes = access.Kind == MemoryEvent.WriteObject;
+        ThreadCall call = writes ? ThreadCall.WriteCollection : ThreadCall.ReadCollection;
+        object? collection = ChecksCollections && MayCorrupt(access) ? access.Owner : null;
+        bool pauses = _reversal?.Reach(self, access) == true;
+        if (collection is not null && FindConflict(collection, writes) is { } other)
         {
-            // Waits for the report, because the call could throw first.
             other.Conflict = Describe(self, writes);
-            Schedule?.Record(self, call, subject);
-            threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
-            return;
+            Schedule?.Record(self, call, collection);
+            AwaitReport(other);
+        }
+        else if (pauses)
+        {
+            Switch(self, collection, writes, Reverse(self, access));
+        }
+        else if (access.IsCall)
+        {
+            Pass(self, call, access.Owner, access.Site is null ? null : access.Label.ToString(), collection);
         }
 
+        Schedule?.Locate(self, access);
+    }
+
+    // Closing a stream is a common way to end its use by other threads.
+    private static bool MayCorrupt(PendingAccess access) => access is { IsCall: true, Site: not null }
+        && !access.Label.Contains(".Dispose", StringComparison.Ordinal) && !access.Label.Contains(".Close`", StringComparison.Ordinal);
+
+    private void Pass(HostedThread self, ThreadCall call, object? subject, string? label, object? collection)
+    {
+        bool writes = call == ThreadCall.WriteCollection;
         if (++_points == PointsPerMillisecond)
         {
             _points = 0;
             threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
         }
-        else if (Schedule is null && _switches.Decide(self, call, subject) is { } pauses)
+        else if (Schedule is null && _switches.Decide(self, call, label ?? subject) is { } pauses)
         {
             Switch(self, collection, writes, Yield(pauses));
-            _switches.Continue(self, subject);
+            _switches.Continue(self, label);
         }
-        else if (Schedule?.Reach(self, call, subject) is { } stall)
+        else if (Schedule?.Reach(self, call, subject, label) is { } stall)
         {
             Switch(self, collection, writes, Interrupt(self, stall, call, subject));
         }
     }
 
-    // A call through an interface may reach a type that synchronizes itself.
-    private static bool IsUnsynchronized(object collection) => collection.GetType().Namespace == "System.Collections.Generic";
+    // The call could throw before the other thread has reported the conflict.
+    private void AwaitReport(Access other) => threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
 
     private static string Describe(HostedThread self, bool writes) =>
         $"{self.Name} {(writes ? "changes" : "reads")} it{Environment.NewLine}{StackText.OfCaller()}";
 
     // The closures are created here, so that a point without a switch allocates nothing.
     private Action Yield(bool pauses) => () => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
+
+    private Action Reverse(HostedThread self, PendingAccess access) => () => _reversal!.Pause(self, access);
 
     private Action Interrupt(HostedThread self, TimeSpan stall, ThreadCall call, object? subject) =>
         () => Schedule!.Interrupt(self, stall, call, subject);
@@ -104,7 +134,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     {
         foreach (Access other in _accesses)
         {
-            if (other.Collection == collection && (writes || other.Writes) && other.Conflict is null && IsUnsynchronized(collection))
+            if (other.Collection == collection && (writes || other.Writes) && other.Conflict is null)
             {
                 return other;
             }

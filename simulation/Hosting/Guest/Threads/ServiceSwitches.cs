@@ -56,15 +56,23 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
         }
     }
 
+    public static void NoteOverlap(Machine machine, (HostedThread Thread, string Label) paused, (HostedThread Thread, string Label) other)
+    {
+        if (machine.World.Trace.IsRecording)
+        {
+            machine.World.Trace.Note(
+                machine, "overlap",
+                $"thread '{paused.Thread.Name}' pauses before it {SourceAccess.ActionOf(paused.Label)}, "
+                    + $"and meanwhile thread '{other.Thread.Name}' {SourceAccess.ActionOf(other.Label)}");
+        }
+    }
+
     private void NoteOverlap(HostedThread self, string label)
     {
         _paused.RemoveAll(paused => paused.Thread == self);
         if (_paused.Find(paused => SourceAccess.Conflict(paused.Label, label)) is ({ } other, { } pending))
         {
-            machine.World.Trace.Note(
-                machine, "overlap",
-                $"thread '{other.Name}' pauses before it {SourceAccess.ActionOf(pending)}, and meanwhile thread '{self.Name}' "
-                    + SourceAccess.ActionOf(label));
+            NoteOverlap(machine, (other, pending), (self, label));
         }
     }
 }

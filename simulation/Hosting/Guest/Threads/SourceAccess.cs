@@ -15,6 +15,9 @@ internal sealed record SourceAccess(Strand Strand, string Verb, string Target, s
     /// <summary>Its event; null until the thread has made the access.</summary>
     public ThreadEvent? Event { get; set; }
 
+    /// <summary>The object and the offset. Null for an access that the race detector does not check, such as a volatile one.</summary>
+    public object? Address { get; set; }
+
     /// <summary>The access in the present tense, as a story has it.</summary>
     public string Action => ActionOf(ToString());
 
@@ -44,8 +47,11 @@ internal sealed record SourceAccess(Strand Strand, string Verb, string Target, s
         .Select(static frame => $"{frame.GetFileName()!.Split('/', '\\')[^1]}:{frame.GetFileLineNumber()}")
         .FirstOrDefault());
 
-    /// <summary>Whether the order of the two accesses can matter. Only names are compared, so the objects may differ.</summary>
-    public bool ConflictsWith(SourceAccess other) => Target == other.Target && (Verb != "read" || other.Verb != "read");
+    /// <summary>Whether the order of the two accesses can matter.</summary>
+    public bool ConflictsWith(SourceAccess other) => SharesTargetWith(other) && (Verb != "read" || other.Verb != "read");
+
+    public bool SharesTargetWith(SourceAccess other) =>
+        Address is null || other.Address is null ? Target == other.Target : Address.Equals(other.Address);
 
     public override string ToString() => $"{Verb} {Target} at {Line}";
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
@@ -11,6 +12,9 @@ namespace SimGraph.Hosting.Guest.Threads;
 /// <summary>Interrupts the threads of a process while a test is running, and records where.</summary>
 internal sealed class TestSchedule
 {
+    private const int SteeredSwitchesMax = 32;
+    private const int SteeredStallsMax = 3;
+
     private readonly HostedProcess _process;
     private readonly ThreadControl _threads;
     private readonly TestRun _run;
@@ -22,6 +26,8 @@ internal sealed class TestSchedule
     private readonly List<Interruption> _occurred = [];
     private readonly List<(string Test, long Step)> _beginnings = [];
     private readonly Strand _root = new(0);
+    private readonly PauseLimit? _steered;
+    private Strand? _delayed;
     private Strand? _lastAccessor;
     private bool _usesThreads;
     private ulong _behavior;
@@ -33,6 +39,7 @@ internal sealed class TestSchedule
         _choices = (TestChoices)World.Options.Choices!;
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
         _draw = _given is null && run.Seed != TestRun.QuietSeed ? new InterruptionDraw(run.Seed) : null;
+        _steered = _given is null && run.Steering is { } steering ? new(steering.Stalls ? SteeredStallsMax : SteeredSwitchesMax) : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
         _choices.SwitchedOut = process.Incarnation.CreateTask("switched out", CancellationToken.None);
         session.Began += BeginTest;
@@ -72,7 +79,7 @@ internal sealed class TestSchedule
     }
 
     /// <summary>Called before an access. Returns the argument for <see cref="Interrupt"/>, or null if the thread continues.</summary>
-    public TimeSpan? Reach(HostedThread self, ThreadCall call, object? subject)
+    public TimeSpan? Reach(HostedThread self, ThreadCall call, object? subject, string? label)
     {
         if (!_session.IsInTest || self.Strand is not { } strand)
         {
@@ -80,6 +87,11 @@ internal sealed class TestSchedule
         }
 
         TimeSpan? stall = Decide(strand, call);
+        if (_steered is not null && _delayed is null && label == _run.Steering!.Place && _steered.TryTake())
+        {
+            (_delayed, stall) = (strand, _run.Steering.Stalls ? InterruptionDraw.StallMax : TimeSpan.Zero);
+        }
+
         if (stall is null)
         {
             Access(strand, call, subject);
@@ -90,6 +102,12 @@ internal sealed class TestSchedule
 
     /// <summary>Adds the second access of a collection race to the explanation.</summary>
     public void Record(HostedThread self, ThreadCall call, object? subject) => _log?.OnAccess(self.Strand!, call, subject);
+
+    /// <summary>Gives the explanation the object of the access that the thread has just reached.</summary>
+    public void Locate(HostedThread self, PendingAccess access) =>
+        _log?.Locate(self.Strand!, access.IsCall ? null : access.Label.ToString(), access.Address);
+
+    public void OnRace(DetectedRace race) => _log?.OnRace(race.First.Label, race.Second.Label);
 
     /// <summary>Adds something that the calling thread does to the timeline of a described run, such as "sets a timer".</summary>
     public void Note(HostedThread self, string action)
@@ -112,6 +130,7 @@ internal sealed class TestSchedule
         self.Task = _choices.SwitchedOut;
         _threads.Suspend(stall);
         self.Task = own;
+        _delayed = _delayed == strand ? null : _delayed;
 
         _log?.OnResume(strand);
         if (call is { } access)

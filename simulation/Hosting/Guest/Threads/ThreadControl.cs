@@ -129,8 +129,8 @@ internal sealed class ThreadControl(World world, int[] processor)
         return holds;
     }
 
-    /// <summary>Ends the step of the current thread, which is ready again after exactly this time.</summary>
-    public void Suspend(TimeSpan time)
+    /// <summary>Ends the step of the current thread, which is ready again after exactly this time, or when a condition holds.</summary>
+    public void Suspend(TimeSpan time, Func<bool>? until = null)
     {
         HostedProcess process = t_self!.Process!;
         bool isOver = time <= TimeSpan.Zero;
@@ -139,7 +139,7 @@ internal sealed class ThreadControl(World world, int[] processor)
             isOver = true;
             process.CheckWaits();
         });
-        Block(() => isOver, Timeout.Infinite, "a processor");
+        Block(() => isOver || until?.Invoke() == true, Timeout.Infinite, "a processor");
     }
 
     /// <summary>Like <see cref="Wait"/>, but <see cref="Thread.Interrupt"/> can end it. System calls are not interruptible.</summary>

@@ -68,6 +68,9 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     /// <summary>Sets <see cref="HostedWorld.FindsRaces"/>.</summary>
     public bool FindsRaces { get; init; }
 
+    /// <summary>Implies <see cref="FindsRaces"/>, and makes every data race a violation at the end of its run.</summary>
+    public bool ForbidsRaces { get; init; }
+
     /// <summary>Added to <see cref="HostedWorld.IgnoredChecks"/>.</summary>
     public IReadOnlyList<string> IgnoredChecks { get; init; } = [];
 

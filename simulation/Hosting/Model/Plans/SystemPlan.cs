@@ -85,7 +85,7 @@ internal static class SystemPlan
             ChecksLeaks = true,
             NotesIdleLeaks = !options.ChecksLeaks,
             ChecksServices = true,
-            FindsRaces = options.FindsRaces || system.FindsRaces,
+            FindsRaces = options.FindsRaces || system.FindsRaces || system.ForbidsRaces,
             IgnoredChecks = [.. options.IgnoredChecks.Union(system.IgnoredChecks)],
             AllowedLeaks = [.. options.AllowedLeaks.Union(system.AllowedLeaks)],
             AllowedCalls = [.. options.AllowedCalls.Union(system.AllowedCalls)],

@@ -63,6 +63,33 @@ public sealed class InterruptionTests
             Assert.Single(log.Explain()));
     }
 
+    [Theory]
+    [InlineData("cart", false, "hits")]
+    [InlineData("other cart", false, "count")]
+    [InlineData("cart", true, "count")]
+    public void An_explanation_distinguishes_objects_and_prefers_a_race(string owner, bool countRaces, string named)
+    {
+        var log = new InterruptionLog();
+        (Strand first, Strand second) = (new(1), new(2));
+        void Access(Strand strand, string label, string address)
+        {
+            log.OnAccess(strand, ThreadCall.Switch, label);
+            log.Locate(strand, label, address);
+        }
+
+        Access(first, "read `count` at Cart.cs:1", "cart.count");
+        Access(first, "wrote `hits` at Cart.cs:2", "cart.hits");
+        log.OnInterrupt(first, TimeSpan.Zero, ThreadCall.Switch, "wrote `name` at Cart.cs:3");
+        Access(second, "wrote `hits` at Cart.cs:2", $"{owner}.hits");
+        Access(second, "wrote `count` at Cart.cs:4", "cart.count");
+        if (countRaces)
+        {
+            log.OnRace("read `count` at Cart.cs:1", "wrote `count` at Cart.cs:4");
+        }
+
+        Assert.Equal(named, Assert.Single(log.Explain()).Split('`')[1]);
+    }
+
     [Fact]
     public void A_stall_is_explained_by_its_line_and_length()
     {

@@ -26,7 +26,10 @@ internal sealed class ReversalTrial : Trial
     protected override TestRun RunAt(long number) => _runs[number];
 
     private IEnumerable<TestRun> RunsOf(bool stalls) => Origin.RacingPairs
-        .SelectMany(seen => new[] { seen.Race.First, seen.Race.Second }
-            .Select(side => seen.Run with { Steering = new(side.Place, stalls) }))
-        .Distinct();
+        .SelectMany(seen => new[]
+        {
+            seen.Run with { Steering = new(seen.Race.First.Place, seen.Race.Second.Place, stalls) },
+            seen.Run with { Steering = new(seen.Race.Second.Place, seen.Race.First.Place, stalls) },
+        })
+        .DistinctBy(static run => (run.Seed, run.Steering!.Place));
 }

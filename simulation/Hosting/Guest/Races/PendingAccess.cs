@@ -1,0 +1,13 @@
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Races;
+
+/// <summary>An access that a thread is about to make. It has no site if its races are declared harmless.</summary>
+internal readonly record struct PendingAccess(object? Owner, (Shadow Object, nint Offset) Address, MemoryEvent Kind, string? Site)
+{
+    /// <summary>Such as "read `count` at Cart.cs:31"; empty without a site.</summary>
+    public ReadOnlySpan<char> Label => Site.AsSpan(0, Site?.IndexOf('\n', StringComparison.Ordinal) ?? 0);
+
+    /// <summary>Whether it is a call on an object that is not thread-safe, other than a property such as <c>Count</c>.</summary>
+    public bool IsCall => Kind >= MemoryEvent.ReadObject;
+}

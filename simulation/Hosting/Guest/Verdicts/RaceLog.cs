@@ -1,0 +1,74 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Verdicts;
+
+/// <summary>Collects the data races of all processes of a run. They are kept outside the trace, and so outside the hash.</summary>
+internal sealed class RaceLog(HostedPlan plan)
+{
+    private const int RacesMax = 1_000;
+
+    private readonly List<(DetectedRace Race, string Machine, TimeSpan At)> _found = [];
+    private readonly IReadOnlyList<string> _watched =
+        plan.Test?.Steering is { } steering ? [steering.Place, steering.Other] : plan.Scheduling.ReversedRace ?? [];
+
+    public void Attach(HostedProcess process)
+    {
+        if (process.Detector is { } detector)
+        {
+            detector.Reaching = process.Races.Reach;
+            detector.Watched = _watched;
+            detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
+        }
+    }
+
+    public RunResult AddTo(RunResult result)
+    {
+        if (_found.Count == 0)
+        {
+            return result;
+        }
+
+        RaceWarning[] races =
+            [.. _found.Select(one => WarningOf(one.Race) with { Machine = one.Machine, At = one.At }).DistinctBy(static race => race.Pair)];
+        if (!plan.System.ForbidsRaces || result is not { Violation: null, Stopped: false })
+        {
+            return result with { Races = races };
+        }
+
+        string statement = $"{races[0].Machine} has a data race on {races[0].Subject}";
+        var violation = new Violation(ViolationClass.Safety, HostedChecks.DataRace, statement, result.Steps, result.VirtualTime)
+        {
+            Machine = races[0].Machine,
+            Detail = races[0].Subject,
+        };
+        return result with { Violation = violation.With(SectionKind.Evidence, races.SelectMany(static race => race.Lines())) };
+    }
+
+    private static RaceSide SideOf(RacingAccess access) =>
+        new(access.Label, access.Thread, [.. access.Locks], string.Join('\n', TestFailureText.UserFrames(access.Stack)));
+
+    // A field has a qualified name. An array or a collection has only a type, so a method that changes it distinguishes it from others.
+    private static string SubjectOf(DetectedRace race)
+    {
+        string? writer = new[] { race.First, race.Second }.Where(static one => one.Writes).Select(static one => one.Method)
+            .Min(StringComparer.Ordinal);
+        return race.Target.Contains('.', StringComparison.Ordinal) ? race.Target : $"{race.Target} in {writer}";
+    }
+
+    private RaceWarning WarningOf(DetectedRace race) =>
+        new(SubjectOf(race), SideOf(race.First), SideOf(race.Second)) { HasBothStacks = _watched.Contains(race.First.Label) };
+
+    private void Add(HostedProcess process, DetectedRace race)
+    {
+        process.Races.Schedule?.OnRace(race);
+        if (_found.Count < RacesMax)
+        {
+            _found.Add((race, process.Machine.Name, process.Machine.World.Now));
+        }
+    }
+}
