@@ -5,8 +5,8 @@ using Microsoft.Coyote.Specifications;
 namespace SimGraph.CoyoteMemory.Tests.Races;
 
 /// <summary>
-/// Pauses a thread just before an access to memory, and lets the others run. If one of them reaches the same memory, and either access is a
-/// write, nothing orders the two: that is a data race, whatever synchronization the code uses.
+/// Pauses a thread just before an access to memory, and lets the others run. If one of them reaches the same memory, and either access is
+/// a write, nothing orders the two: that is a data race, whatever synchronization the code uses.
 /// </summary>
 public sealed class AccessWatch
 {

@@ -48,4 +48,31 @@ public sealed class QueryRaces
 
         await node.StopAsync();
     });
+
+    [Fact]
+    public void WorkQueue_gives_each_item_to_one_taker() => Race.Explore([typeof(WorkQueue)], async () =>
+    {
+        var queue = new WorkQueue(capacity: 1);
+        using var cancellation = new CancellationTokenSource();
+        static PoolWork NewWork() => new(static (_, _) => Task.CompletedTask, CancellationToken.None);
+        int left = 0;
+        int taken = 0;
+        Task adder = Task.Run(async () =>
+        {
+            PoolWork first = NewWork();
+            left += queue.TryAdd(first) ? 1 : 0;
+            Task added = queue.AddAsync(NewWork(), cancellation.Token);
+            cancellation.Cancel();
+            left -= queue.TryRemove(first) ? 1 : 0;
+            left -= queue.Close().Count;
+            left += await Race.CompletesAsync(added) ? 1 : 0;
+        });
+        while (!queue.IsClosed)
+        {
+            taken += await queue.TakeAsync() is null ? 0 : 1;
+        }
+
+        await adder;
+        Assert.Equal(left, taken);
+    });
 }

@@ -44,6 +44,20 @@ internal static class Race
         return work;
     }
 
+    /// <summary>Returns false if the task is cancelled.</summary>
+    internal static async Task<bool> CompletesAsync(Task task)
+    {
+        try
+        {
+            await task;
+            return true;
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
+    }
+
     private static string NameOf(Type[] watched) => $"races in {watched[0].Name.Split('`')[0]}";
 
     private static CoyoteOutcome Watch(Type[] watched, Func<Task> scenario, Func<Func<Task>, CoyoteOutcome> run)

@@ -1,3 +1,4 @@
+using Microsoft.Coyote.Random;
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
@@ -24,7 +25,7 @@ public sealed class RuntimeRaces
             accepted += mailbox.TryPost(1) ? 1 : 0;
             Task<bool> posted = mailbox.PostAsync(2, cancellation.Token);
             cancellation.Cancel();
-            accepted += await CompletesAsync(posted) ? 1 : 0;
+            accepted += await Race.CompletesAsync(posted) ? 1 : 0;
             mailbox.Close();
         });
         Task reader = Task.Run(async () =>
@@ -46,7 +47,7 @@ public sealed class RuntimeRaces
         using var cancellation = new CancellationTokenSource();
         AsyncLock.Holder first = await turns.EnterAsync(None);
         async Task PassAsync(CancellationToken token) => (await turns.EnterAsync(token)).Dispose();
-        Task cancelled = CompletesAsync(PassAsync(cancellation.Token));
+        Task cancelled = Race.CompletesAsync(PassAsync(cancellation.Token));
         await Race.RunTasksAsync(() => Race.RunAsync(first.Dispose, cancellation.Cancel), () => PassAsync(None));
         await cancelled;
         Assert.True(PassAsync(None).IsCompletedSuccessfully);
@@ -98,10 +99,11 @@ public sealed class RuntimeRaces
     {
         var clock = new CoyoteClock();
         var answers = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        string lastBegun = Generator.Create().NextBoolean() ? "up1" : "up2";
         int open = 0;
         async ValueTask<IConnection> ConnectAsync(string host, CancellationToken token)
         {
-            if (host == "up1")
+            if (host == lastBegun)
             {
                 answers.SetResult();
             }
@@ -121,19 +123,6 @@ public sealed class RuntimeRaces
         await Race.RepeatDuringAsync(race, () => clock.FireNext(TimeSpan.FromSeconds(1)));
         Assert.Equal(1, open);
     });
-
-    private static async Task<bool> CompletesAsync(Task task)
-    {
-        try
-        {
-            await task;
-            return true;
-        }
-        catch (OperationCanceledException)
-        {
-            return false;
-        }
-    }
 
     private sealed class FourHosts : INameResolver
     {

@@ -1,9 +1,11 @@
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Storage.Audit;
+using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 using SimGraph.Storage.Lsm.Compaction;
 using SimGraph.Storage.Lsm.Tree;
 using Xunit;
+using static SimGraph.CoyoteMemory.Tests.Races.NodeFixture;
 
 namespace SimGraph.CoyoteMemory.Tests.Races;
 
@@ -54,7 +56,7 @@ public sealed class StorageRaces
 
     [Fact]
     public void TreeCore_is_read_during_a_flush_and_a_compaction() =>
-        Race.Explore([typeof(TreeCore), typeof(CompactionWorker), typeof(ChangeSignal)], async () =>
+        Race.Explore([typeof(TreeCore), typeof(CompactionWorker)], async () =>
         {
             var node = new NodeFixture();
             LsmTree tree = await LsmTree.OpenAsync(node.Platform, node.Scope, new LsmOptions(), None);
@@ -78,4 +80,45 @@ public sealed class StorageRaces
             await tree.StopAsync();
             await node.StopAsync();
         });
+
+    [Fact]
+    public void AppendQueue_ends_each_append() => Race.Explore([typeof(AppendQueue), typeof(LogShape)], async () =>
+    {
+        var queue = new AppendQueue(new WriteAheadLogOptions { QueueLengthMax = 1 }, new LogShape(default, []));
+        using var cancellation = new CancellationTokenSource();
+        Task caller = Task.Run(async () =>
+        {
+            Task<ulong> first = queue.PostAsync(new PendingAppend(Entry(1)), None);
+            Task second = queue.PostAsync(new PendingAppend(Entry(2)), cancellation.Token);
+            cancellation.Cancel();
+            queue.Close();
+            Assert.Equal(1ul, await first);
+            Assert.Equal(await Race.CompletesAsync(second) ? 2ul : 1, queue.Extent.Last);
+        });
+        Task flusher = Task.Run(async () =>
+        {
+            for (List<PendingAppend> taken = []; await queue.TakeAsync(taken, countMax: 1); taken.Clear())
+            {
+                taken[0].Succeed();
+            }
+
+            queue.Poison(new IOException());
+        });
+        await Race.RepeatDuringAsync(flusher, () => Assert.InRange((ulong)queue.Count, 0ul, queue.Extent.Last));
+        await caller;
+    });
+
+    [Fact]
+    public void ChangeSignal_wakes_every_waiter() => Race.Explore([typeof(ChangeSignal)], async () =>
+    {
+        var signal = new ChangeSignal();
+        async Task WaitAsync()
+        {
+            await signal.WaitBeyondAsync(0, None);
+            Assert.NotEqual(0, signal.Count);
+        }
+
+        await Race.RunTasksAsync(WaitAsync, WaitAsync, () => Race.RunAsync(signal.Raise, signal.Raise));
+        Assert.Equal(2, signal.Count);
+    });
 }

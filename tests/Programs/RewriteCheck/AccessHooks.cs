@@ -1,5 +1,5 @@
-// Coyote cannot switch threads inside a property, an async method, the copy of a struct or most collections, so a missing lock there has no
-// visible effect. This pass runs after Coyote's, and reports those accesses to properties/CoyoteMemory/Races/AccessWatch.cs.
+// Coyote cannot switch threads inside a property, an async method, the copy of a struct or most collections, so a missing lock there has
+// no visible effect. This pass runs after Coyote's, and reports those accesses to properties/CoyoteMemory/Races/AccessWatch.cs.
 
 using System.Runtime.InteropServices;
 using Mono.Cecil;
