@@ -58,6 +58,18 @@ internal sealed unsafe class AddressOwners
         return false;
     }
 
+    /// <summary>Keeps no object alive until the returned action is called.</summary>
+    public Action Weaken()
+    {
+        GCHandle[] handles = Array.ConvertAll(_objects, static owner => GCHandle.Alloc(owner, GCHandleType.Weak));
+        Array.Clear(_objects);
+        return () =>
+        {
+            handles.Select(static handle => handle.Target).OfType<object>().ToArray().CopyTo(_objects, 0);
+            Array.ForEach(handles, static handle => handle.Free());
+        };
+    }
+
     public void Clear()
     {
         Array.Clear(_objects);

@@ -93,6 +93,12 @@ internal sealed class RaceDetector(Func<string> captureStack)
         }
 
         location.Add(access);
+
+        // Spin locks and pools take a value with an interlocked operation, and often return it with a plain store.
+        if (access.Writes && !location.Released.IsEmpty)
+        {
+            Order.Release(actor, owner, offset);
+        }
     }
 
     private Access Stamp(Actor actor, MemoryEvent kind, string? site)

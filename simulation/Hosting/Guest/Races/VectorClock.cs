@@ -10,6 +10,8 @@ internal readonly struct VectorClock(int[]? times)
 
     private int[] Times => times ?? [];
 
+    public bool IsEmpty => Times.Length == 0;
+
     public int this[int slot] => slot < Times.Length ? Times[slot] : 0;
 
     public VectorClock With(int slot, int time)

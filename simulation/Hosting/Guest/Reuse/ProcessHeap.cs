@@ -41,7 +41,6 @@ internal sealed class ProcessHeap
             case CollectorCall.Collect:
                 // Drops the completed tasks, which would keep their results alive.
                 _ = Caller.Unsimulated(Caller.Process!.Activity.Suspended);
-                Caller.Threads.ForgetAddresses();
                 return Caller.Unsimulated(Collect);
             case CollectorCall.WaitForFinalizers:
                 WaitForFinalizers();
@@ -70,7 +69,9 @@ internal sealed class ProcessHeap
 
         // An object that a real collection has queued would keep others alive.
         FinalizerQueue.TakeAll(static (target, _) => GC.ReRegisterForFinalize(target));
+        List<Action> restorations = Caller.Threads.WeakenAddresses();
         GC.Collect();
+        restorations.ForEach(static restore => restore());
         FinalizerQueue.TakeAll(Schedule);
         _targets.AddRange(handles.Select(static handle => handle.Target).OfType<object>());
         handles.ForEach(static handle => handle.Free());

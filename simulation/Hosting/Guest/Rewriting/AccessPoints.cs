@@ -27,7 +27,8 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
 
     public IEnumerable<Insertion> Plan(MethodDefinition method)
     {
-        if (UsagePoints.IsGenerated(method.DeclaringType) || method.Name is ".cctor" or CollectorStubs.Finalizer)
+        if (UsagePoints.IsGenerated(method.DeclaringType) || IsOfRegex(method.DeclaringType)
+            || method.Name is ".cctor" or CollectorStubs.Finalizer)
         {
             yield break;
         }
@@ -66,6 +67,10 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
 
         return $"{type.FullName.Replace('/', '.')}.{(name.StartsWith('<') ? name.TrimStart('<', '>').Split('>')[0] : name)}";
     }
+
+    // The framework passes the state of a generated regular expression between threads, in code without order points.
+    private static bool IsOfRegex(TypeDefinition type) =>
+        type.FullName.StartsWith("System.Text.RegularExpressions.Generated.", StringComparison.Ordinal);
 
     private static bool IsStateMachine(TypeDefinition type) => type.Name.Contains(">d", StringComparison.Ordinal);
 
@@ -112,6 +117,10 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
             { OpCode.Code: Code.Ldfld or Code.Ldsfld } => isReference ? MemoryEvent.ReadReference : MemoryEvent.Read,
             { OpCode.Code: Code.Stfld or Code.Stsfld } => isReference ? MemoryEvent.WriteReference : MemoryEvent.Write,
             { Next.OpCode.Code: Code.Initobj } => MemoryEvent.Write,
+
+            // OrderPoints skips the structs of the namespace System, but a program changes the fields of a tuple in place.
+            _ when !owner.IsValueType && field.FieldType.Name.StartsWith(nameof(ValueTuple), StringComparison.Ordinal) =>
+                MemoryEvent.TakeAddress,
 
             // A call on an immutable value, such as HasValue.
             { Next.Operand: MethodReference { HasThis: true, HasParameters: false, DeclaringType.Namespace: "System" } } =>

@@ -200,8 +200,8 @@ internal sealed class ThreadControl(World world, int[] processor)
         PassToScheduler();
     }
 
-    /// <summary>Drops the references that the race detector holds, before a program collects garbage.</summary>
-    public void ForgetAddresses() => _all.ForEach(static known => known.Hosted.Addresses.Clear());
+    /// <summary>Calls <see cref="Races.AddressOwners.Weaken"/> for each thread.</summary>
+    public List<Action> WeakenAddresses() => _all.ConvertAll(static known => known.Hosted.Addresses.Weaken());
 
     public void Add(HostedThread hosted, Thread thread) => _all.Add((hosted, thread));
 

@@ -5,7 +5,7 @@ using static SimGraph.HostedPrograms.Races.RaceTable;
 namespace SimGraph.HostedPrograms.Races;
 
 /// <summary>Correctly synchronized programs.</summary>
-internal static class Ordered
+internal static partial class Ordered
 {
     public static Task DifferentFields(Cell cell) => Both(() => cell.Value++, () => cell.Other++);
 

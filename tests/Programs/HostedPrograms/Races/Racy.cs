@@ -5,7 +5,7 @@ using static SimGraph.HostedPrograms.Races.RaceTable;
 namespace SimGraph.HostedPrograms.Races;
 
 /// <summary>Programs with a data race that fails no check. Most of them signal before they write, instead of afterwards.</summary>
-internal static class Racy
+internal static partial class Racy
 {
     public static Task Field(Cell cell) => Twice(() => cell.Value++);
 
