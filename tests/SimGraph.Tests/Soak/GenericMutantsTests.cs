@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using SimGraph.Properties;
+using SimGraph.Soak.Tools.Mutants.Compilation;
 using SimGraph.Soak.Tools.Mutants.Generic;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -57,13 +58,27 @@ public sealed class GenericMutantsTests
         Mutation[] closed = [.. All.Where(
             static mutation => !MethodsOf(Assembly.Load(mutation.Area.Assembly), mutation).Any(
                 static method => method.ContainsGenericParameters))];
-        Mutation[] some = [.. MutationCatalogue.Sample(closed, 63)];
+        Mutation[] locks = [.. closed.Where(static mutation => mutation.ChangesLock)];
+        Mutation[] some = [.. MutationCatalogue.Sample(closed, 55), .. MutationCatalogue.Sample(locks, 8)];
         Assert.Equal(63, some.Length);
         foreach (Mutation mutation in some)
         {
             Catalogue.Write(mutation, folder.Path);
             Assert.True(Compile(Path.Combine(folder.Path, $"{mutation.Area.Assembly}.dll"), mutation) > 0, mutation.Id);
         }
+    }
+
+    [Fact]
+    public void A_program_with_the_original_in_place_of_a_changed_assembly_is_refused()
+    {
+        using var folder = new TemporaryFolder();
+        Mutation mutation = All[0];
+        string program = Directory.CreateDirectory(PatchBuild.ProgramIn(folder.Path)).FullName;
+        Catalogue.Write(mutation, Directory.CreateDirectory(Path.Combine(folder.Path, "compiled")).FullName);
+        Catalogue.Write(mutation, program);
+        Assert.Null(PatchBuild.Verify(folder.Path));
+        Catalogue.WriteUnchanged(mutation.Area.Assembly, program);
+        Assert.EndsWith("does not contain the patch", PatchBuild.Verify(folder.Path), StringComparison.Ordinal);
     }
 
     private static string[] NamespacesIn(string folder) =>
