@@ -39,7 +39,6 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             report.Accepted.Select(group => EntryOf(group.First)).Concat(report.Races.Select(static seen => EntryOfRace(seen.Race))),
             terminal.Out);
         report = report with { Races = [.. report.Races.Where(seen => !files.Baseline.Accepts(EntryOfRace(seen.Race)))] };
-        RaceView.Write(report, IsVerbose, terminal);
 
         // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.
         if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
@@ -50,6 +49,7 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
 
         IReadOnlyList<ResultRow.Failure> failures =
             new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }.Write(report);
+        RaceView.Write(report, IsVerbose, terminal);
         _rows.Add(RowOf(report, failures));
         _elapsed += report.WallTime;
         files.Write(_rows, _elapsed);

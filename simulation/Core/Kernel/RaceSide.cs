@@ -9,9 +9,11 @@ internal sealed record RaceSide(string Place, string Thread, IReadOnlyList<strin
 {
     private const int FramesMax = 6;
 
+    public static string Holding(IReadOnlyList<string> locks) => $"holding {(locks.Count == 0 ? "no lock" : string.Join(" and ", locks))}";
+
     public IEnumerable<string> Lines() =>
     [
-        $"{Thread} {Place}, holding {(Locks.Count == 0 ? "no lock" : string.Join(" and ", Locks))}",
+        $"{Thread} {Place}, {Holding(Locks)}",
         .. Stack.Split('\n', StringSplitOptions.RemoveEmptyEntries).Take(FramesMax),
     ];
 }

@@ -32,6 +32,7 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
         Assert.All(sides, static side => Assert.Contains("LockOnOneSide", side.Stack, StringComparison.Ordinal));
         Assert.Contains("RaceTable.RunAsync", sides[1].Stack, StringComparison.Ordinal);
         Assert.True(race.HasBothStacks);
+        Assert.Contains("changes it, holding no lock", reports["Corrupting.List"].Violations[0].First.Message, StringComparison.Ordinal);
 
         HostedScenario strict = ScenarioOf("Racy.Field", print: null);
         HostedPlan plan = strict.Plans[0] with { System = strict.Plans[0].System with { ForbidsRaces = true } };

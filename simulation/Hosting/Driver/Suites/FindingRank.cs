@@ -6,7 +6,7 @@ internal enum FindingRank
     /// <summary>The test fails under a schedule that any machine may produce.</summary>
     Error,
 
-    /// <summary>The test has a leak or a data race, or fails only if a thread stalls, memory is low, or the zone or culture differs.</summary>
+    /// <summary>The test leaks, has a data race, or fails only with a stall, low memory, or another zone or culture.</summary>
     Warning,
 
     /// <summary>The test fails under every seed, so it is not flaky, or the simulator differs from what it needs.</summary>

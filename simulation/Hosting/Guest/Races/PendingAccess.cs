@@ -5,6 +5,8 @@ namespace SimGraph.Hosting.Guest.Races;
 /// <summary>An access that a thread is about to make. It has no site if its races are declared harmless.</summary>
 internal readonly record struct PendingAccess(object? Owner, (Shadow Object, nint Offset) Address, MemoryEvent Kind, string? Site)
 {
+    public string[] Locks { get; init; } = [];
+
     /// <summary>Such as "read `count` at Cart.cs:31"; empty without a site.</summary>
     public ReadOnlySpan<char> Label => Site.AsSpan(0, Site?.IndexOf('\n', StringComparison.Ordinal) ?? 0);
 

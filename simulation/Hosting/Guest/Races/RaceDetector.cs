@@ -59,7 +59,7 @@ internal sealed class RaceDetector(Func<string> captureStack)
     public void OnAccess(Actor actor, object? owner, nint offset, MemoryEvent kind, string? site)
     {
         Shadow shadow = _memory.Of(owner);
-        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, shadow.IsExempt ? null : site));
+        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, shadow.IsExempt ? null : site) { Locks = actor.Locks });
         if (shadow.Count >= ElementsMax && owner is Array && shadow.Find(offset) is null)
         {
             return;

@@ -36,7 +36,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         // The detector reports a call on an unsynchronized collection next, with its label.
         if (self.Initializers == 0 && (subject is string or null || subject.GetType().Namespace != "System.Collections.Generic"))
         {
-            Pass(self, call, subject, subject as string, collection: null);
+            Pass(self, call, subject, subject as string, use: null);
         }
     }
 
@@ -46,21 +46,21 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         HostedThread self = ThreadControl.Self!;
         bool writes = access.Kind == MemoryEvent.WriteObject;
         ThreadCall call = writes ? ThreadCall.WriteCollection : ThreadCall.ReadCollection;
-        object? collection = ChecksCollections && MayCorrupt(access) ? access.Owner : null;
+        Access? use = ChecksCollections && MayCorrupt(access) ? new(self, access.Owner!, writes, access.Locks) : null;
         bool pauses = _reversal?.Reach(self, access) == true;
-        if (collection is not null && FindConflict(collection, writes) is { } other)
+        if (use is not null && FindConflict(use.Collection, writes) is { } other)
         {
-            other.Conflict = Describe(self, writes);
-            Schedule?.Record(self, call, collection);
+            other.Conflict = use.Describe();
+            Schedule?.Record(self, call, use.Collection);
             AwaitReport(other);
         }
         else if (pauses)
         {
-            Switch(self, collection, writes, Reverse(self, access));
+            Switch(use, Reverse(self, access));
         }
         else if (access.IsCall)
         {
-            Pass(self, call, access.Owner, access.Site is null ? null : access.Label.ToString(), collection);
+            Pass(self, call, access.Owner, access.Site is null ? null : access.Label.ToString(), use);
         }
 
         Schedule?.Locate(self, access);
@@ -70,9 +70,8 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private static bool MayCorrupt(PendingAccess access) => access is { IsCall: true, Site: not null }
         && !access.Label.Contains(".Dispose", StringComparison.Ordinal) && !access.Label.Contains(".Close`", StringComparison.Ordinal);
 
-    private void Pass(HostedThread self, ThreadCall call, object? subject, string? label, object? collection)
+    private void Pass(HostedThread self, ThreadCall call, object? subject, string? label, Access? use)
     {
-        bool writes = call == ThreadCall.WriteCollection;
         if (++_points == PointsPerMillisecond)
         {
             _points = 0;
@@ -80,20 +79,17 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         }
         else if (Schedule is null && _switches.Decide(self, call, label ?? subject) is { } pauses)
         {
-            Switch(self, collection, writes, Yield(pauses));
+            Switch(use, Yield(pauses));
             _switches.Continue(self, label);
         }
         else if (Schedule?.Reach(self, call, subject, label) is { } stall)
         {
-            Switch(self, collection, writes, Interrupt(self, stall, call, subject));
+            Switch(use, Interrupt(self, stall, call, subject));
         }
     }
 
     // The call could throw before the other thread has reported the conflict.
     private void AwaitReport(Access other) => threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
-
-    private static string Describe(HostedThread self, bool writes) =>
-        $"{self.Name} {(writes ? "changes" : "reads")} it{Environment.NewLine}{StackText.OfCaller()}";
 
     // The closures are created here, so that a point without a switch allocates nothing.
     private Action Yield(bool pauses) => () => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
@@ -103,15 +99,14 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private Action Interrupt(HostedThread self, TimeSpan stall, ThreadCall call, object? subject) =>
         () => Schedule!.Interrupt(self, stall, call, subject);
 
-    private void Switch(HostedThread self, object? collection, bool writes, Action wait)
+    private void Switch(Access? access, Action wait)
     {
-        if (collection is null)
+        if (access is null)
         {
             wait();
             return;
         }
 
-        var access = new Access(self, collection, writes);
         _accesses.Add(access);
         wait();
         _accesses.Remove(access);
@@ -120,7 +115,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         if (access.Conflict is { } conflict)
         {
             string machine = process.Machine.Name;
-            string stacks = $"{Describe(access.Thread, access.Writes)}\n{conflict}";
+            string stacks = $"{access.Describe()}\n{conflict}";
             string statement = $"two threads of {machine} use a {access.Collection.GetType().Name.Split('`')[0]} without synchronization";
             process.Machine.World.Fail(new Violation(ViolationClass.Safety, HostedChecks.CollectionRace, statement)
             {
@@ -143,15 +138,16 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         return null;
     }
 
-    private sealed class Access(HostedThread thread, object collection, bool writes)
+    private sealed class Access(HostedThread thread, object collection, bool writes, string[] locks)
     {
-        public HostedThread Thread => thread;
-
         public object Collection => collection;
 
         public bool Writes => writes;
 
         /// <summary>Describes the other thread's access, if there was one.</summary>
         public string? Conflict { get; set; }
+
+        /// <summary>Only its own thread may call this.</summary>
+        public string Describe() => $"{thread.Name} {(writes ? "changes" : "reads")} it, {RaceSide.Holding(locks)}\n{StackText.OfCaller()}";
     }
 }
