@@ -172,9 +172,9 @@ internal sealed class HostedArguments(TextWriter notes)
 
         if (parsed.GetValue(_shipped))
         {
-            return plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
+            return plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, HistoryModel: null }
                 && machines is [] && plan.Calendar == new RunCalendar() && plan.Scheduling.Strategy is null
-                ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit))
+                ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit), plan.FindsRaces)
                 : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
         }
 

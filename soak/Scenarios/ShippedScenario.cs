@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Description;
@@ -17,7 +18,7 @@ internal static class ShippedScenario
     private static readonly TimeSpan DefaultRunTimeout = TimeSpan.FromMinutes(10);
 
     /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
-    public static HostedScenario Create(Action<string>? print, WarmPool? warm = null, TimeSpan? runLimit = null)
+    public static HostedScenario Create(Action<string>? print, WarmPool? warm = null, TimeSpan? runLimit = null, bool findsRaces = false)
     {
         TimeSpan runTimeout = runLimit ?? DefaultRunTimeout;
         Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
@@ -28,11 +29,13 @@ internal static class ShippedScenario
         try
         {
             var cluster = new ShippedCluster(checkout.Root, "Release");
-            return new HostedScenario([.. cluster.DescribeAll().Select(system => SystemPlan.Of(system, options))])
+            IReadOnlyList<HostedSystem> systems = findsRaces ? [cluster.DescribeRaces()] : cluster.DescribeAll();
+            string arguments = findsRaces ? "--shipped --races" : "--shipped";
+            return new HostedScenario([.. systems.Select(system => SystemPlan.Of(system, options))])
             {
                 Label = ShippedName,
-                Arguments = runTimeout == DefaultRunTimeout ? "--shipped"
-                    : string.Create(CultureInfo.InvariantCulture, $"--shipped --run-limit {runTimeout.TotalSeconds:0}s"),
+                Arguments = runTimeout == DefaultRunTimeout ? arguments
+                    : string.Create(CultureInfo.InvariantCulture, $"{arguments} --run-limit {runTimeout.TotalSeconds:0}s"),
                 Protocols = DatabaseProtocols.All,
                 Print = print,
                 Warm = warm,

@@ -68,6 +68,13 @@ internal sealed class ServerCommand
         DefaultValueFactory = _ => 5000,
     };
 
+    private readonly Option<int> _flushEntries = new("--flush-entries")
+    {
+        Description = "Log entries between two flushes of the state. With fewer, a restart is faster, but a lagging member needs a "
+            + "snapshot sooner.",
+        DefaultValueFactory = _ => 10_000,
+    };
+
     private readonly DiscoveryArguments _discovery = new();
     private readonly FanoutArguments _fanout = new();
     private readonly HttpArguments _http = new();
@@ -78,7 +85,7 @@ internal sealed class ServerCommand
     {
         Root = new RootCommand(
             "A node of a SimGraph cluster.") { _id, _data, _listen, _members, _advertise, _dial, _cluster, _heartbeatMs,
-            _electionTimeoutMs, _leaseDriftBound };
+            _electionTimeoutMs, _leaseDriftBound, _flushEntries };
         _discovery.AddTo(Root);
         _fanout.AddTo(Root);
         _http.AddTo(Root);
@@ -163,6 +170,7 @@ internal sealed class ServerCommand
             ListenAddress = listen,
             AdvertisedAddress = advertised,
             LeaseDriftBound = parsed.GetValue(_leaseDriftBound),
+            FlushEntries = parsed.GetValue(_flushEntries),
             ClusterId = parsed.GetValue(_cluster)!,
             HeartbeatInterval = TimeSpan.FromMilliseconds(parsed.GetValue(_heartbeatMs)),
             ElectionTimeout = TimeSpan.FromMilliseconds(parsed.GetValue(_electionTimeoutMs)),

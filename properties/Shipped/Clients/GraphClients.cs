@@ -30,7 +30,8 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     /// <param name="servers">Host names.</param>
     /// <param name="members">The servers that are certain to be members at the end.</param>
     /// <param name="replica">A read replica, which must catch up.</param>
-    public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica)
+    /// <param name="usesAllRoutes">Whether a <see cref="RouteLoad"/> runs too.</param>
+    public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica, bool usesAllRoutes)
     {
         using var handler = new SocketsHttpHandler { ConnectTimeout = RequestTimeout, SslOptions = TlsOptions(certificates) };
         using var http = new HttpClient(handler) { Timeout = RequestTimeout };
@@ -42,7 +43,9 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             await EventuallyAsync("no node can be created", () => clients.CreateNodeAsync(i));
         }
 
+        Task routes = usesAllRoutes ? new RouteLoad(http).RunAsync([.. servers, replica], clients._nodes[0], end.Task) : Task.CompletedTask;
         await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end.Task)));
+        await routes;
         await clients.CheckRecoveryAsync(members, replica);
 
         // A connection attempt outlives its request and even the client's disposal, and its end cannot be observed. The program runs in the
@@ -63,7 +66,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         },
     };
 
-    private static async Task EventuallyAsync(string failure, Func<Task<bool>> attempt)
+    public static async Task EventuallyAsync(string failure, Func<Task<bool>> attempt)
     {
         using var limit = new CancellationTokenSource(RecoveryTimeout);
         while (!await attempt())
@@ -80,7 +83,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     private static void Record(int process, string type, string function, int node, int? value) =>
         Console.WriteLine(JsonSerializer.Serialize(new { process, type, f = function, key = $"n{node}.k", value }));
 
-    private string NextServer() => servers[_turn++ % servers.Length];
+    private string NextServer() => servers[(Interlocked.Increment(ref _turn) - 1) % servers.Length];
 
     private async Task<bool> CreateNodeAsync(int node)
     {
@@ -129,7 +132,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
 
     private async Task<bool> SetAsync(int client, string server, int node)
     {
-        int value = ++_value;
+        int value = Interlocked.Increment(ref _value);
         Record(client, "invoke", "write", node, value);
         try
         {

@@ -55,10 +55,20 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         _ => throw new ArgumentOutOfRangeException(nameof(incident), incident, "not an incident"),
     };
 
+    /// <summary>The first node compacts its log alone, sends snapshots to the others, and stops as the leader under load.</summary>
+    public HostedScript[] Growth() =>
+    [
+        Incident(
+        [
+            Wait(SettleSeconds / 2), .. Ids.Skip(1).Select(Add), Job("backup --folder /backup"), Wait(SettleSeconds / 2),
+            Stop(_names[0]), Wait(SettleSeconds / 2), Inject(DeadAddress, _last), Start(_names[0]), Wait(2), Heal(_last),
+        ]),
+    ];
+
     private HostedScript[] Membership() =>
     [
         Jobs(
-            Job($"member add --id {nodes} --address {_last}:{NodePort} --promote"),
+            Add(nodes),
             Job("backup --folder /backup"),
 
             // These cannot be repeated: the node may be gone after a timeout, and the log may no longer reach back to the backup.
@@ -196,6 +206,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         IEnumerable<string> sources = (port == NodePort ? _names[..1] : _names).Select(name => $"--from {name}:{port}");
         return new(StepAction.Run, Operator) { Program = programs.TlsServer($"{arguments} {string.Join(' ', sources)}"), Repeats = true };
     }
+
+    private HostedStep Add(int id) => Job($"member add --id {id} --address {NameOf(id)}:{NodePort} --promote");
 
     private HostedStep ReplaceLast() => Job($"member replace --id {nodes} --address {_last}:{NodePort}");
 

@@ -19,6 +19,7 @@ public sealed class ShippedCluster(string checkout, string configuration)
     public const int NodesMax = 5;
 
     private const string Clients = "clients";
+    private const int DiscoveryPort = 9301;
 
     // The seeds in properties/planted/reverted/index.txt depend on this list.
     private static readonly MachineFaultKind[] Kinds =
@@ -56,6 +57,37 @@ public sealed class ShippedCluster(string checkout, string configuration)
         };
     }
 
+    /// <summary>
+    /// Returns the system for the race detector. It uses as much of the server as possible in one run: discovery, the audit log, every kind
+    /// of request, compaction, snapshots, a backup, a read replica, a stop under load and an election.
+    /// </summary>
+    public HostedSystem DescribeRaces()
+    {
+        var scripts = new IncidentScripts(_programs, NodesMin);
+        IEnumerable<int> ids = Enumerable.Range(1, NodesMin);
+        return Describe(NodesMin, IncidentKind.Membership) with
+        {
+            Name = "races",
+            Services =
+            [
+                .. ids.Select(id => Supervised(NameOf(id), _programs.Node(id, founders: 1, options: Options(id)), usesNetMq: id == 1)),
+                Supervised(Replica, _programs.ReadReplica(NameOf(1)), usesNetMq: true),
+                Workload("graph-routes", ids, ids),
+                .. scripts.Services,
+            ],
+            Scripts = scripts.Growth(),
+            FaultTime = TimeSpan.FromSeconds(5),
+            FindsRaces = true,
+
+            // The detector's code is hot, and must be optimized.
+            Environment = _programs.TlsVariables,
+        };
+
+        // The certificates name no IP addresses, so the seed from DNS is refused, and only the other one answers.
+        static string Options(int id) => $"--audit --flush-entries 16 {Leases} --discovery-listen {NameOf(id)}:{DiscoveryPort} "
+            + $"--seed {NameOf(1)}:{DiscoveryPort} --discover-dns {NameOf(1)}:{DiscoveryPort}";
+    }
+
     private static string Hosts(IEnumerable<int> ids) => string.Join(',', ids.Select(NameOf));
 
     // Programs that publish or subscribe use NetMQ, whose internal sockets are still open when the server exits.
@@ -77,12 +109,15 @@ public sealed class ShippedCluster(string checkout, string configuration)
         return
         [
             .. ids.Select(id => Supervised(
-                NameOf(id), _programs.Node(id, founders, hasLeases: incident == IncidentKind.Suspension), usesNetMq: id == 1)),
+                NameOf(id), _programs.Node(id, founders, options: incident == IncidentKind.Suspension ? Leases : ""), usesNetMq: id == 1)),
             Supervised(Replica, _programs.ReadReplica(sources), usesNetMq: true),
-            new(Clients, _programs.Client("graph-clients", _programs.Folder, Hosts(ids), Hosts(remaining), Replica))
-            {
-                StopTimeout = RecoveryTimeout,
-            },
+            Workload("graph-clients", ids, remaining),
         ];
     }
+
+    private HostedService Workload(string program, IEnumerable<int> servers, IEnumerable<int> remaining) =>
+        new(Clients, _programs.Client(program, _programs.Folder, Hosts(servers), Hosts(remaining), Replica))
+        {
+            StopTimeout = RecoveryTimeout,
+        };
 }

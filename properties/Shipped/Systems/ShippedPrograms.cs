@@ -8,6 +8,7 @@ internal sealed class ShippedPrograms
     public const string Replica = "replica";
     public const int NodePort = 9101;
     public const int PublishPort = 9200;
+    public const string Leases = "--lease-drift-bound 0.05";
     public const string Timing = "--heartbeat-ms 200 --election-timeout-ms 1000";
 
     /// <summary>The exit code of a server or command that gives up in an orderly way.</summary>
@@ -42,14 +43,17 @@ internal sealed class ShippedPrograms
     /// <summary>A configuration file that makes a server log each request.</summary>
     public string RequestLog => Path.Join(Folder, RequestLogFile);
 
-    public IReadOnlyDictionary<string, string> Variables => new Dictionary<string, string>
+    public IReadOnlyDictionary<string, string> TlsVariables => new Dictionary<string, string>
     {
         ["OPENSSL_CONF"] = Path.Join(Folder, "openssl.cnf"),
 
         // Otherwise each process repeatedly parses all root certificates of the real machine.
         ["SSL_CERT_FILE"] = Path.Join(Folder, "ca.pem"),
         ["SSL_CERT_DIR"] = Path.Join(Folder, "none"),
+    };
 
+    public IReadOnlyDictionary<string, string> Variables => new Dictionary<string, string>(TlsVariables)
+    {
         // Optimizing hot methods costs more than it saves, because each process has its own copies.
         ["DOTNET_TC_CallCountingDelayMs"] = "FFFFFF",
         ["DOTNET_TC_CallCountThreshold"] = "FFFF",
@@ -58,13 +62,12 @@ internal sealed class ShippedPrograms
     public static string NameOf(int id) => $"n{id}";
 
     /// <summary>A node with an id above <paramref name="founders"/> waits to be added. The first publishes to the read replica.</summary>
-    public HostedProgram Node(int id, int founders, int port = NodePort, bool hasLeases = false)
+    public HostedProgram Node(int id, int founders, int port = NodePort, string options = "")
     {
         string membership = id > founders ? $"--advertise n{id}:{port}"
             : string.Join(' ', Enumerable.Range(1, founders).Select(member => $"--member {member}=n{member}:{port}"));
         string publishing = id == 1 ? $" --publish 0.0.0.0:{PublishPort}" : string.Empty;
-        string leases = hasLeases ? " --lease-drift-bound 0.05" : string.Empty;
-        return TlsServer($"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing}{leases}");
+        return TlsServer($"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing} {options}".TrimEnd());
     }
 
     public HostedProgram ReadReplica(params string[] sources)
