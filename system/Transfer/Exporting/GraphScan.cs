@@ -20,7 +20,9 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
     {
         long nodes = await ScanNodesAsync(writer.Survey, cancellationToken);
         long edges = await ScanEdgesAsync(writer.Survey, cancellationToken);
-        GraphContent content = new(nodes, edges, store.Indexes);
+        IReadOnlyList<IndexStatus> indexes = await store.ListIndexesAsync(at, cancellationToken);
+        GraphContent content =
+            new(nodes, edges, [.. indexes.Where(static one => one.BuiltTo is null).Select(static one => one.Definition)]);
         writer.Begin(content);
         await ScanNodesAsync(writer.Write, cancellationToken);
         await ScanEdgesAsync(writer.Write, cancellationToken);

@@ -2,6 +2,8 @@ using SimGraph.Replication.Client;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Storage.Graph;
+using SimGraph.Transfer;
+using SimGraph.Transfer.Exporting;
 using SimGraph.Transfer.Importing;
 using Xunit;
 
@@ -38,6 +40,19 @@ public sealed class ImportedIndexTests
         await Assert.ThrowsAsync<RequestRefusedException>(() => TransferFiles.ImportAsync(store, Definition));
 
         Assert.Empty(await ListIndexesAsync(store));
+    }
+
+    [Fact]
+    public async Task An_export_has_the_indexes_of_its_snapshot()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        using LsmSnapshot before = store.Tree.TakeSnapshot();
+        await TransferFiles.ImportAsync(store, Definition);
+        using var file = new MemoryStream();
+
+        var scan = new GraphScan(store.Store, before);
+
+        Assert.Empty((await scan.WriteAsync(GraphFileWriter.Of(FileFormat.JsonLines, [file]), CancellationToken.None)).Indexes);
     }
 
     private static async Task<StoreUnderTest> OpenAsync(string lastValue)
