@@ -77,7 +77,7 @@ public sealed class ShippedCluster(string checkout, string configuration)
             ],
             Scripts = scripts.Growth(),
             FaultTime = TimeSpan.FromSeconds(5),
-            FindsRaces = true,
+            ForbidsRaces = true,
 
             // The detector's code is hot, and must be optimized.
             Environment = _programs.TlsVariables,

@@ -21,7 +21,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     private readonly ShippedCluster _cluster = new(RepositoryFiles.Find(), BuiltPrograms.Configuration);
 
     [Fact]
-    public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
+    public void The_cluster_stays_linearizable_and_free_of_races_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         HostedSystem system = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.Membership);
         HostedScript wrongStarts = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Scripts[0];
@@ -33,7 +33,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
             Fault(MachineFaultKind.ResetConnections, 3, "replica"),
         ];
         HostedPlan plan = SystemPlan.Of(
-            system with { Scripts = [wrongStarts, .. system.Scripts, .. faults] },
+            system with { Scripts = [wrongStarts, .. system.Scripts, .. faults], ForbidsRaces = true },
             new HostedPlan { RunTimeout = RealTime.NoTimeout, Network = NetworkFaultOptions.Lite, ChecksLeaks = true });
         var history = new List<string>();
         var request = new ScenarioRequest { Seed = Seed, HistoryListener = history.Add, Abort = TestContext.Current.CancellationToken };
