@@ -52,7 +52,8 @@ internal static class HostedPrograms
         {
             HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
             bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
-            return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: recorded.Plans[0].System.ForbidsRaces) : recorded, cancellation);
+            bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
+            return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: findsRaces) : recorded, cancellation);
         }
         catch (FormatException exception)
         {

@@ -4,6 +4,7 @@
 // Concurrency: all transitions go through the lease count, by compare-and-exchange. A lease holder may use the reader. Only an idle table
 // (count 0) can be closed, and the caller that swaps out the 0 closes it. The number of referring versions is guarded by the tree's lock.
 
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Storage.Lsm.Versions;
@@ -17,6 +18,8 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     private int _leasesAtEnd;
     private TableReader? _reader;
     private RangeTombstoneSet _tombstones = RangeTombstoneSet.Empty;
+
+    [BenignRace("It only selects which idle table is closed. After a lost update, a table is closed early or late.")]
     private bool _used;
 
     /// <summary>The table's number: part of its name and its content, and never reused.</summary>
@@ -24,7 +27,8 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
 
     public TableSummary Summary { get; } = summary;
 
-    /// <summary>Number of versions that refer to the table. Guarded by the tree's lock.</summary>
+    /// <summary>Number of versions that refer to the table. Changed under the tree's lock.</summary>
+    [BenignRace("The last reader checks for 0 after its interlocked Return. If it misses the 0, the later TryEnd sees no lease.")]
     public int Versions { get; set; }
 
     /// <summary>The range tombstones; available once the table has been opened.</summary>
