@@ -9,6 +9,11 @@ import os
 import sys
 import urllib.error
 import urllib.request
+from collections.abc import Iterable
+from http.client import HTTPResponse
+from typing import Any
+
+Json = Any
 
 NODE, REPLICA = sys.argv[1:]
 WRITER, READER = os.environ["WRITE_TOKEN"], os.environ["READ_TOKEN"]
@@ -21,28 +26,28 @@ Aeneid,epic,15,2,"{""vector"":[0.4,1]}"
 SUGGESTIONS = "from,to\nEmma,Ulysses\nUlysses,Odyssey\nAeneid,Odyssey\n"
 
 
-def send(url, body=None, token=READER, content_type="application/json"):
+def send(url: str, body: Json = None, token: str = READER, content_type: str = "application/json") -> HTTPResponse:
     headers = {"Authorization": f"Bearer {token}", "Content-Type": content_type, "Prefer": "large-integers=strings"}
     text = json.dumps(body) if isinstance(body, dict) else body
-    return urllib.request.urlopen(urllib.request.Request(url, text and text.encode(), headers), timeout=90)
+    return urllib.request.urlopen(urllib.request.Request(url, text.encode() if text else None, headers), timeout=90)
 
 
-def ask(url, body=None, **options):
+def ask(url: str, body: Json = None, **options: str) -> Json:
     with send(url, body, **options) as answer:
         return json.load(answer)
 
 
-def change(operation, token=WRITER):
+def change(operation: Json, token: str = WRITER) -> Json:
     return ask(f"{NODE}/commands", {"operations": [operation]}, token=token)["results"][0]
 
 
-def import_csv(**files):
+def import_csv(**files: str) -> Json:
     """The name of each file is the label of its nodes, or the type of its edges."""
     parts = "".join(f'--part\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{text}\r\n' for name, text in files.items())
     return ask(f"{NODE}/import?format=csv", f"{parts}--part--\r\n", token=WRITER, content_type="multipart/form-data; boundary=part")
 
 
-def query(index, **members):
+def query(index: int, **members: Json) -> list[Json]:
     """Asks the read replica, which waits until it has applied the log up to the index."""
     with send(f"{REPLICA}/query?at-least={index}", members) as answer:
         *results, last = map(json.loads, answer)
@@ -51,11 +56,12 @@ def query(index, **members):
     return results
 
 
-def titles(nodes):
+def titles(nodes: Iterable[Json]) -> str:
     return ", ".join(node["properties"]["title"]["text"] for node in nodes)
 
 
-def load_catalog():
+def load_catalog() -> int:
+    summary: Json = {}
     for _ in range(2):  # A repeated import changes nothing, so it is safe after any failure.
         summary = import_csv(book=BOOKS, suggests=SUGGESTIONS)
         print("import: {nodes} nodes, {edges} edges, repeated: {repeated}".format(**summary))
@@ -65,7 +71,7 @@ def load_catalog():
     return summary["index"]
 
 
-def explore(index):
+def explore(index: int) -> None:
     books = {"label": "book"}
     follow = {"type": "suggests", "depth": 3, "to": {"where": {"title": "Odyssey"}}}
     [shortest] = query(index, nodes={"where": {"title": "Emma"}}, follow=follow, paths="shortest")
@@ -76,7 +82,7 @@ def explore(index):
     print("highest rank:", titles(query(index, nodes=books, algorithm={"name": "page-rank"}, sort={"desc": "rank"}, limit=1)))
 
 
-def register_customer():
+def register_customer() -> None:
     change({"define-index": {"of": "nodes", "key": "email"}})
     customer = {"upsert-node": {"label": "person", "key": "email", "value": "a@b", "properties": {"card": {"int64": str(2**53 + 1)}}}}
     try:
@@ -88,7 +94,7 @@ def register_customer():
     print("card:", repr(ask(f"{NODE}/nodes/{person}")["properties"]["card"]["int64"]))
 
 
-def export(index):
+def export(index: int) -> None:
     with send(f"{REPLICA}/export?format=csv&of=nodes&at-least={index}") as answer:
         rows = csv.DictReader(io.StringIO(answer.read().decode("utf-8-sig")))
     print("export:", ", ".join(row["title:string"] for row in rows if row[":LABEL"] == "book"))
