@@ -15,15 +15,18 @@ namespace SimGraph.TestRunner;
 /// <summary>Runs in place of the test assembly's own <c>Main</c>.</summary>
 internal static class EntryPoint
 {
+    private static readonly string[] SerialXunit = ["xUnit.ParallelizeTestCollections=false", "xUnit.MaxParallelThreads=1"];
+
     // Each engine is created in a method of its own, so the runtime loads no types of the other frameworks.
-    private static readonly (string Library, Func<Assembly, Session, ITestEngine> Create)[] Engines =
+    private static readonly Framework[] Frameworks =
     [
-        ("xunit.v3.core", static (assembly, session) => new XunitV3Engine(assembly, session)),
-        ("xunit.core", static (assembly, session) => new XunitV2Engine(assembly, session)),
-        ("nunit.framework", static (assembly, session) => new NUnitEngine(assembly, session)),
-        ("MSTest.TestFramework", static (assembly, session) => new MSTestEngine(assembly, session)),
-        ("Microsoft.VisualStudio.TestPlatform.TestFramework", static (assembly, session) => new MSTestEngine(assembly, session)),
-        ("TUnit.Core", static (_, session) => new TUnitEngine(session)),
+        new("xunit.v3", "xunit.v3.core", new(2, 0), static (tests, session) => new XunitV3Engine(tests, session), SerialXunit),
+        new("xunit", "xunit.core", new(2, 4), static (tests, session) => new XunitV2Engine(tests, session), SerialXunit),
+        new("NUnit", "nunit.framework", new(3, 13), static (tests, session) => new NUnitEngine(tests, session),
+            "NUnit.NumberOfTestWorkers=0", "NUnit.NumberOfTestWorkers=1"),
+        MSTestIn("MSTest.TestFramework"),
+        MSTestIn("Microsoft.VisualStudio.TestPlatform.TestFramework"),
+        new("TUnit", "TUnit.Core", new(1, 87), static (_, session) => new TUnitEngine(session)),
     ];
 
     /// <param name="assembly">The test assembly.</param>
@@ -33,33 +36,56 @@ internal static class EntryPoint
     public static void Run(Assembly assembly, string[][] tests, bool isParallel, Action<string, string?[]> report)
     {
         var session = new Session(report);
-        if (FindEngine(assembly) is not { } create)
+        if (FrameworkOf(assembly) is not { } framework)
         {
             session.Refuse($"{assembly.GetName().Name} uses none of xunit, NUnit, MSTest and TUnit");
             return;
         }
 
         RuntimeHelpers.RunModuleConstructor(assembly.ManifestModule.ModuleHandle);
-        ITestEngine engine = create(assembly, session);
-        if (tests is [])
+        try
         {
-            foreach (TestMethod test in engine.List())
+            ITestEngine engine = framework.Create(assembly, session);
+            if (tests is not [])
             {
-                session.Found(test);
+                engine.Run(Array.ConvertAll(tests, static test => new TestMethod(test[0], test[1]) { Key = test[2] }), isParallel);
+            }
+            else if (List(engine, framework, session) == 0 && framework.AgeProblem(assembly) is { } problem)
+            {
+                session.Refuse(problem);
             }
         }
-        else
+        catch (Exception exception) when (framework.AgeProblem(assembly) is { } problem)
         {
-            engine.Run(Array.ConvertAll(tests, static test => new TestMethod(test[0], test[1]) { Key = test[2] }), isParallel);
+            session.Refuse($"{problem}\n  {exception.Message}");
         }
     }
 
+    private static int List(ITestEngine engine, Framework framework, Session session)
+    {
+        bool isSerial = EngineSettings.HasAny(["RunConfiguration.DisableParallelization=true", .. framework.Serial]);
+        ILookup<string, TestMethod> methods = engine.List().ToLookup(static row => row.Name);
+        foreach (IGrouping<string, TestMethod> rows in methods)
+        {
+            session.Found(rows.First() with
+            {
+                ParallelGroup = isSerial ? null : rows.First().ParallelGroup,
+                Traits = TestTraits.Join(rows.Select(static row => row.Traits)),
+            });
+        }
+
+        return methods.Count;
+    }
+
+    private static Framework MSTestIn(string library) =>
+        new("MSTest", library, new(3, 6), static (tests, session) => new MSTestEngine(tests, session), "MSTest.Parallelize.Workers=1");
+
     // An assembly whose tests are all inherited does not reference its framework itself.
-    private static Func<Assembly, Session, ITestEngine>? FindEngine(Assembly assembly)
+    private static Framework? FrameworkOf(Assembly assembly)
     {
         AssemblyName[] references = assembly.GetReferencedAssemblies();
         string available = $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}";
-        return Array.Find(Engines, engine => Array.Exists(references, name => name.Name == engine.Library)).Create
-            ?? Array.Find(Engines, engine => available.Contains($"/{engine.Library}.dll", StringComparison.Ordinal)).Create;
+        return Array.Find(Frameworks, one => Array.Exists(references, name => name.Name == one.Library))
+            ?? Array.Find(Frameworks, one => available.Contains($"/{one.Library}.dll", StringComparison.Ordinal));
     }
 }

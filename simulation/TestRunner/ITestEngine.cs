@@ -5,7 +5,7 @@ namespace SimGraph.TestRunner;
 /// <summary>Drives the engine of one test framework. An instance serves one run.</summary>
 internal interface ITestEngine
 {
-    /// <summary>Finds all test methods of the assembly. A method may occur more than once.</summary>
+    /// <summary>Finds all test methods of the assembly. A method may occur once for each of its rows.</summary>
     IEnumerable<TestMethod> List();
 
     /// <summary>

@@ -6,7 +6,7 @@ namespace SimGraph.TestRunner;
 internal sealed class Session(Action<string, string?[]> report)
 {
     public void Found(TestMethod test) =>
-        report(nameof(Found), [test.Class, test.Method, test.Key, test.ParallelGroup, test.IsOrdered ? "ordered" : null]);
+        report(nameof(Found), [test.Class, test.Method, test.Key, test.ParallelGroup, test.IsOrdered ? "ordered" : null, test.Traits]);
 
     /// <summary>Call on the thread that runs the test, before its first row or before each row.</summary>
     public void Began(TestMethod test) => report(nameof(Began), [test.Name]);

@@ -26,10 +26,17 @@ internal sealed class ResultArguments(string shardHelp)
 
     /// <param name="parsed">The command line.</param>
     /// <param name="otherOutput">The path of another file that the command writes.</param>
+    /// <param name="logged">The files that <c>--logger</c> asks for.</param>
     /// <exception cref="UsageException">A file cannot be read or written, or the baseline is malformed.</exception>
-    public ResultFiles Open(ParseResult parsed, string? otherOutput = null)
+    public ResultFiles Open(ParseResult parsed, string? otherOutput = null, (string? JUnit, string? Trx) logged = default)
     {
         (string? baseline, string? junit, string? trx) = (parsed.GetValue(_baseline), parsed.GetValue(_junit), parsed.GetValue(_trx));
+        if ((junit, logged.JUnit) is (not null, not null) || (trx, logged.Trx) is (not null, not null))
+        {
+            throw new UsageException("--logger asks for the same format as --junit or --trx; pass only one of them");
+        }
+
+        (junit, trx) = (junit ?? logged.JUnit, trx ?? logged.Trx);
         string[] given = [.. new[] { baseline, junit, trx, otherOutput is "" ? null : otherOutput }.OfType<string>()];
         if (given.Contains(string.Empty) || given.DistinctBy(Path.GetFullPath).Count() < given.Length)
         {

@@ -1,6 +1,9 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;
 
@@ -11,15 +14,27 @@ internal sealed class TestArguments
 
     private readonly Argument<string[]> _paths = new("PATH")
     {
-        Description = "Test projects, solutions, folders or built test assemblies. Default: this folder.",
+        Description = "Test projects, solutions, folders or built test assemblies. Default: this folder. Run settings may follow --.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
     private readonly Option<string[]> _filters = new("--filter")
     {
-        Description = "Only tests with this text in their full name. Repeat it for more. With --seed, each names one test, in order.",
+        Description = "Only tests with this text in their full name, or that match an expression of dotnet test, such as "
+            + "\"Category!=Slow&Name~Cart\". Repeat it for more. With --seed, each names one test, in order.",
         HelpName = "TEXT",
     };
+
+    private readonly Option<string?> _settings = new("--settings", "-s")
+    {
+        Description = "The .runsettings file. Default: the RunSettingsFilePath of each project.",
+        HelpName = "FILE",
+    };
+
+    // With Microsoft.Testing.Platform, "dotnet test" takes its paths as options.
+    private readonly Option<string[]> _projects = new("--project", "--solution") { Hidden = true };
+    private readonly Option<bool> _list = new("--list-tests", "-t") { Description = "Only print the names of the selected tests." };
+    private readonly TestBuildArguments _build = new();
 
     private readonly Option<TimeSpan?> _time = Parsing.DurationOption(
         "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 1m, or no limit with --seeds. Every test runs at least once.");
@@ -64,29 +79,39 @@ internal sealed class TestArguments
     private readonly Option<string?> _trace = TraceFile.CreateOption();
     private readonly RegionArguments _region = new();
 
+    private IEnumerable<Option> SetupOptions => [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _projects];
+
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
         Option[] all = [_filters, _compose, _faults, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
-        foreach (Option option in all.Concat([_region.TimeZone, _region.Culture]))
+        foreach (Option option in all.Concat(SetupOptions).Append(_list))
         {
             command.Options.Add(option);
         }
     }
 
-    public string[] PathsOf(ParseResult parsed) => parsed.GetValue(_paths) switch
+    public string[] PathsOf(ParseResult parsed) => (parsed.GetValue(_paths) ?? []).Except(SettingsIn(parsed))
+        .Concat(parsed.GetValue(_projects) ?? []).ToArray() switch
     {
-        null or [] => ["."],
+        [] => ["."],
         var paths when Array.Find(paths, static path => path.StartsWith('-')) is { } option =>
             throw new UsageException($"unrecognized option '{option}' (see simgraph test --help)"),
         var paths => paths,
     };
 
-    /// <exception cref="UsageException">The time zone or the culture is invalid.</exception>
-    public RunCalendar RegionOf(ParseResult parsed) =>
-        TestSuites.BuiltSuites.Checked(() => _region.ApplyTo(new RunCalendar(), parsed), CancellationToken.None);
+    /// <exception cref="UsageException">The time zone, the culture or a property is invalid.</exception>
+    public SuiteSetup SetupOf(ParseResult parsed) => new()
+    {
+        Build = _build.OptionsOf(parsed),
+        Filters = parsed.GetValue(_filters) ?? [],
+        Compose = parsed.GetValue(_compose) ?? [],
+        Region = BuiltSuites.Checked(() => _region.ApplyTo(new RunCalendar(), parsed), CancellationToken.None),
+        SettingsFile = parsed.GetValue(_settings),
+        Settings = SettingsIn(parsed),
+    };
 
-    public string[] ComposeOf(ParseResult parsed) => parsed.GetValue(_compose) ?? [];
+    public bool ListsTests(ParseResult parsed) => parsed.GetValue(_list);
 
     /// <summary>Returns null unless a single run is requested.</summary>
     /// <exception cref="UsageException">The options contradict each other.</exception>
@@ -101,7 +126,7 @@ internal sealed class TestArguments
         }
 
         Parsing.RequireWritable((_picture.Name, parsed.GetValue(_picture)), (_trace.Name, parsed.GetValue(_trace)));
-        Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace, _region.TimeZone, _region.Culture];
+        Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace, .. SetupOptions];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {
@@ -118,15 +143,13 @@ internal sealed class TestArguments
 
     public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
     {
-        string[] filters = parsed.GetValue(_filters) ?? [];
-        if (parsed.GetValue(_faults) && ComposeOf(parsed) is [])
+        if (parsed.GetValue(_faults) && parsed.GetValue(_compose) is null or [])
         {
             throw new UsageException("--faults needs --compose FILE with the services that the tests call");
         }
 
         return new SuiteOptions
         {
-            Selects = test => filters.Length == 0 || filters.Any(text => test.Name.Contains(text, StringComparison.OrdinalIgnoreCase)),
             Seeds = parsed.GetValue(_seeds),
             Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null && parsed.GetValue(_cpuTime) is null ? defaultTime : null),
             CpuTime = parsed.GetValue(_cpuTime),
@@ -134,11 +157,17 @@ internal sealed class TestArguments
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
-            Comparisons = TestSuites.TestPages.PagesMax,
+            Comparisons = TestPages.PagesMax,
         };
     }
 
     public string DescribeNoTests(ParseResult parsed) => parsed.GetValue(_filters) is [_, ..] filters
-        ? $"--filter: no test has '{string.Join("' or '", filters)}' in its name; pass a part of Namespace.Class.Method"
+        ? $"--filter: {TestFilter.DescribeNoMatch(filters)}"
         : $"there are no tests in {string.Join(", ", PathsOf(parsed).Select(Path.GetFullPath))}";
+
+    private static string[] SettingsIn(ParseResult parsed) =>
+    [
+        .. parsed.Tokens.SkipWhile(static token => token.Type != TokenType.DoubleDash).Select(static token => token.Value)
+            .Where(static word => word.Contains('=', StringComparison.Ordinal) && !Path.Exists(word)),
+    ];
 }

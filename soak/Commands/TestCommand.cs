@@ -1,6 +1,5 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -30,6 +29,7 @@ internal static class TestCommand
         new("simgraph test", "the project or solution in this folder, for about a minute"),
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
+        new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
         new("simgraph test --compose compose.yaml --faults", "tests that need servers, with a fault at each call"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
         new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
@@ -44,8 +44,8 @@ internal static class TestCommand
         outputs.Options.ToList().ForEach(command.Add);
         command.SetAction(parsed =>
         {
-            RunCalendar region = arguments.RegionOf(parsed);
-            BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, arguments.ComposeOf(parsed)).In(region);
+            SuiteSetup setup = arguments.SetupOf(parsed);
+            BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, setup);
             terminal.RequireHosting();
             if (arguments.ReplayOf(parsed) is { } replay)
             {
@@ -54,14 +54,21 @@ internal static class TestCommand
 
             SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime);
             Shard shard = outputs.ShardOf(parsed);
+            if (arguments.ListsTests(parsed))
+            {
+                List<TestMethod> tests = [.. Build().List(terminal)];
+                tests.FindAll(shard.Includes).ForEach(test => terminal.Out.WriteLine(TestText.Line(test.Name)));
+                return tests is [] ? throw new UsageException(arguments.DescribeNoTests(parsed)) : ExitCodes.Held;
+            }
+
             Func<SuiteReport, SuiteReport> publish = outputs.Open(parsed, terminal.Out);
 
             // A shard may be empty, but a filter that matches no test of any shard is a mistake.
             bool hasMatch = false;
             bool Selects(TestMethod test)
             {
-                hasMatch |= options.Selects(test);
-                return options.Selects(test) && shard.Includes(test);
+                hasMatch = true;
+                return shard.Includes(test);
             }
 
             var early = new EarlyRecordings(outputs.FolderOf(parsed));

@@ -9,9 +9,10 @@ namespace SimGraph.Soak.Commands;
 internal sealed class TestOutputs
 {
     private readonly ResultArguments _results = new("run only its part of the test classes");
+    private readonly LoggerArguments _loggers = new();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, and pages of the first errors.");
 
-    public IEnumerable<Option> Options => [.. _results.Options, _artifacts];
+    public IEnumerable<Option> Options => [.. _results.Options, .. _loggers.Options, _artifacts];
 
     /// <exception cref="UsageException">The value is malformed.</exception>
     public Shard ShardOf(ParseResult parsed) => _results.ShardOf(parsed);
@@ -23,7 +24,7 @@ internal sealed class TestOutputs
     /// <exception cref="UsageException">A file cannot be read or written, or the baseline is malformed.</exception>
     public Func<SuiteReport, SuiteReport> Open(ParseResult parsed, TextWriter output)
     {
-        ResultFiles files = _results.Open(parsed);
+        ResultFiles files = _results.Open(parsed, logged: _loggers.FilesOf(parsed));
         TestFinding Marked(TestFinding finding) => finding with { IsAccepted = files.Baseline.Accepts(TestOutcome.EntryOf(finding)) };
         return report =>
         {

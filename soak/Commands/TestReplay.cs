@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
@@ -27,7 +28,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
             }
         }
 
-        throw new UsageException(options.Names is [var only] ? $"--filter: no test has '{only}' in its name"
+        throw new UsageException(options.Names is [_] ? $"--filter: {TestFilter.DescribeNoMatch(options.Names)}"
             : $"--filter: no test assembly has all of '{string.Join("', '", options.Names)}'");
     }
 
@@ -75,7 +76,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         [
             test => test.Name == name,
             test => test.Name.EndsWith($".{name}", StringComparison.Ordinal),
-            test => test.Name.Contains(name, StringComparison.OrdinalIgnoreCase),
+            new TestFilter(name).Select(tests).ToHashSet().Contains,
         ];
         return rules.Select(rule => tests.Where(rule).DistinctBy(static test => test.Name).ToArray())
             .FirstOrDefault(static found => found.Length > 0) switch
@@ -83,7 +84,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
             null => null,
             [var only] => only,
             var several => throw new UsageException(
-                $"--filter: with --seed, '{name}' must name one test, but {several.Length} have it in their name:"
+                $"--filter: with --seed, '{name}' must name one test, but {several.Length} match it:"
                 + string.Concat(several.Take(NamesShown).Select(static test => $"\n  {TestText.Line(test.Name)}"))),
         };
     }

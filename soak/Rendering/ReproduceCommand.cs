@@ -60,7 +60,7 @@ internal static class ReproduceCommand
 
     private static string QuotePath(string path) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(path) : Quote(path);
 
-    private static string Quote(string word) =>
+    public static string Quote(string word) =>
         word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')
             ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 

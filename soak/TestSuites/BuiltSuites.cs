@@ -1,30 +1,30 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
 /// <summary>The test assemblies of a command, built and ready to run.</summary>
-internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)> built, PrivateRuntime runtime, string[] compose)
+internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntime runtime, SuiteSetup setup)
 {
-    private RunCalendar _region = new();
-
     public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
 
     private IReadOnlyList<SkippedProject> Skipped { get; init; } = [];
 
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
-    public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, params string[] compose) => Checked(
+    public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, SuiteSetup? setup = null) => Checked(
         () =>
         {
-            var projects = new TestProjects(terminal.Error.WriteLine);
+            // Malformed settings are reported before the build.
+            setup ??= new SuiteSetup();
+            _ = setup.SettingsOf(tests: null);
+            var projects = new TestProjects(setup.Build, terminal.Error.WriteLine);
             return new BuiltSuites(
-                projects.Build(paths, terminal.Interrupted), PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), compose)
+                projects.Build(paths, terminal.Interrupted), PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), setup)
             {
                 Skipped = projects.Skipped,
             };
@@ -46,24 +46,35 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
         }
     }
 
-    /// <summary>Sets the time zone and the culture that the user has chosen.</summary>
-    public BuiltSuites In(RunCalendar region)
-    {
-        _region = region;
-        return this;
-    }
-
     /// <summary>One instance for each assembly.</summary>
     public IEnumerable<BuiltSuites> Split() =>
-        built.Select(suite => new BuiltSuites([suite], runtime, compose) { Skipped = Skipped }.In(_region));
+        built.Select(suite => new BuiltSuites([suite], runtime, setup) { Skipped = Skipped });
 
-    /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
-    public string CommandOf(string assembly, TestRun run) =>
-        ReproduceCommand.ForTests(built.First(suite => suite.Assembly == assembly).Source, run, compose)
-        + string.Concat(_region.Options().Select(static option => $" {option}"));
+    /// <summary>The command that repeats a run.</summary>
+    public string CommandOf(string assembly, TestRun run) => setup.CommandOf(built.First(suite => suite.Assembly == assembly), run);
 
-    public TestAssembly Open(string path, CancellationToken cancellation) =>
-        Checked(() => new TestAssembly(path, runtime, cancellation, compose).In(_region), cancellation);
+    public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
+        () =>
+        {
+            RunSettings settings = setup.SettingsOf(built.First(suite => suite.Assembly == path));
+            return new TestAssembly(path, runtime, cancellation, settings, setup.Compose) { Filters = setup.Filters }.In(setup.Region);
+        },
+        cancellation);
+
+    /// <summary>Lists the selected tests. One of several assemblies that cannot be listed is only reported.</summary>
+    public IEnumerable<TestMethod> List(Terminal terminal) => Assemblies.SelectMany(path =>
+    {
+        try
+        {
+            using TestAssembly assembly = Open(path, terminal.Interrupted);
+            return Checked(() => SuiteCampaign.List(assembly, terminal.Interrupted), terminal.Interrupted);
+        }
+        catch (UsageException exception) when (built.Count > 1)
+        {
+            terminal.Error.WriteLine($"Skipped: {exception.Message}");
+            return [];
+        }
+    });
 
     /// <summary>
     /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has

@@ -20,6 +20,7 @@ internal sealed class MSTestEngine(Assembly assembly, Session session) : ITestEn
             Key = TestCaseKey.Write([.. rows]),
             ParallelGroup = GroupOf(rows.Key, rows.First()),
             IsOrdered = rows.First().GetProperties().Any(static pair => pair.Key.Id.Contains("Depend", StringComparison.Ordinal)),
+            Traits = TestTraits.Join(rows.Select(TraitsOf)),
         });
     }
 
@@ -30,19 +31,32 @@ internal sealed class MSTestEngine(Assembly assembly, Session session) : ITestEn
         Create<ITestExecutor>("MSTestExecutor")?.RunTests(cases, host, host);
     }
 
+    private static string TraitsOf(TestCase row) => TestTraits.OfRow(
+    [
+        ("Name", row.DisplayName),
+        ("DisplayName", row.DisplayName),
+        .. row.Traits.Select(static trait => (trait.Name, trait.Value)),
+        .. row.GetProperties().Where(static pair => pair.Key.Label is "TestCategory" or "Priority")
+            .SelectMany(static pair => pair.Value as string[] ?? [$"{pair.Value}"], static (pair, value) => (pair.Key.Label, value)),
+    ]);
+
     private string? GroupOf(TestMethod test, TestCase row)
     {
         IList<CustomAttributeData> attributes = assembly.GetCustomAttributesData();
         CustomAttributeData? parallelize = attributes.FirstOrDefault(static one => one.AttributeType.Name == "ParallelizeAttribute");
-        if (parallelize is null || attributes.Any(static one => one.AttributeType.Name == "DoNotParallelizeAttribute")
+        Dictionary<string, string> settings = EngineSettings.Section("MSTest.Parallelize");
+        if ((parallelize is null && settings.Count == 0)
+            || attributes.Any(static one => one.AttributeType.Name == "DoNotParallelizeAttribute")
             || row.GetProperties().Any(static pair => pair is { Key.Id: "MSTestDiscoverer.DoNotParallelize", Value: true }))
         {
             return null;
         }
 
         // ExecutionScope.MethodLevel is 1.
-        return parallelize.NamedArguments.Any(static argument => argument is { MemberName: "Scope", TypedValue.Value: 1 })
-            ? test.Name : test.Class;
+        bool isPerMethod = settings.TryGetValue("Scope", out string? scope)
+            ? scope.Equals("MethodLevel", StringComparison.OrdinalIgnoreCase)
+            : parallelize?.NamedArguments.Any(static argument => argument is { MemberName: "Scope", TypedValue.Value: 1 }) == true;
+        return isPerMethod ? test.Name : test.Class;
     }
 
     // Version 4 has renamed the adapter's assembly.

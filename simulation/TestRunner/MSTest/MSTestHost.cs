@@ -1,3 +1,4 @@
+using System.Security;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Adapter;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Logging;
@@ -13,7 +14,9 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
     public List<TestCase> Discovered { get; } = [];
 
     public string SettingsXml => "<RunSettings><RunConfiguration><CollectSourceInformation>false</CollectSourceInformation>"
-        + $"<DisableParallelization>{(isParallel ? "false" : "true")}</DisableParallelization></RunConfiguration></RunSettings>";
+        + $"<DisableParallelization>{(isParallel ? "false" : "true")}</DisableParallelization></RunConfiguration>"
+        + $"<TestRunParameters>{string.Concat(EngineSettings.Parameters.Select(ParameterXml))}</TestRunParameters>"
+        + $"{SectionXml("MSTest")}{SectionXml("MSTestV2")}</RunSettings>";
 
     public IRunSettings RunSettings => this;
 
@@ -34,7 +37,10 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
     public static TestMethod MethodOf(TestCase testCase)
     {
         string name = testCase.FullyQualifiedName;
-        int dot = name.LastIndexOf('.');
+
+        // The name of a method in F# can contain dots.
+        object? type = testCase.GetProperties().FirstOrDefault(static pair => pair.Key.Id == "MSTestDiscoverer.TestClassName").Value;
+        int dot = type is string known && name.StartsWith($"{known}.", StringComparison.Ordinal) ? known.Length : name.LastIndexOf('.');
         return new TestMethod(name[..dot], name[(dot + 1)..]);
     }
 
@@ -92,4 +98,17 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
     public int LaunchProcessWithDebuggerAttached(
         string filePath, string? workingDirectory, string? arguments, IDictionary<string, string?>? environmentVariables) =>
         throw new NotSupportedException();
+
+    private static string ParameterXml(KeyValuePair<string, string> parameter) =>
+        $"""<Parameter name="{SecurityElement.Escape(parameter.Key)}" value="{SecurityElement.Escape(parameter.Value)}" />""";
+
+    private static string SectionXml(string path)
+    {
+        Dictionary<string, string> values = EngineSettings.Section(path);
+        IEnumerable<string> children = values.Keys.Select(static key => key.Split('.')[0]).Distinct().Select(child =>
+            values.TryGetValue(child, out string? value) ? $"<{child}>{SecurityElement.Escape(value)}</{child}>"
+                : SectionXml($"{path}.{child}"));
+        string name = path.Split('.')[^1];
+        return values.Count == 0 ? string.Empty : $"<{name}>{string.Concat(children)}</{name}>";
+    }
 }

@@ -1,8 +1,10 @@
+using System.Globalization;
 using System.Reflection;
 using NUnit.Framework;
 using NUnit.Framework.Api;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
+using SimGraph.Hosting.Model.Suites;
 using TestMethod = SimGraph.Hosting.Model.Suites.TestMethod;
 
 namespace SimGraph.TestRunner.NUnit;
@@ -10,21 +12,36 @@ namespace SimGraph.TestRunner.NUnit;
 /// <summary>Runs tests through the runner inside nunit.framework, of version 3 or 4.</summary>
 internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEngine
 {
-    public IEnumerable<TestMethod> List() => Load([])?.LoadedTest is { } root ? Leaves(root).Select(Describe) : [];
+    public IEnumerable<TestMethod> List()
+    {
+        ITest root = Load([]).LoadedTest;
+        if (root.RunState == RunState.NotRunnable)
+        {
+            session.Refuse($"NUnit cannot run {assembly.GetName().Name}: {root.Properties.Get("_SKIPREASON")}");
+        }
+
+        return Leaves(root).Select(Describe);
+    }
 
     public void Run(IReadOnlyList<TestMethod> tests, bool isParallel)
     {
-        NUnitTestAssemblyRunner? runner = Load(new()
+        List<string> names = [.. tests.Select(static test => test.Name)];
+        var settings = new Dictionary<string, object>
         {
-            ["LOAD"] = tests.Select(static test => test.Name).ToList(),
             ["SynchronousEvents"] = true,
             ["NumberOfTestWorkers"] = isParallel ? Math.Max(2, Math.Min(tests.Count, Environment.ProcessorCount)) : 0,
-        });
-        if (runner?.LoadedTest is { } root)
+        };
+        NUnitTestAssemblyRunner? LoadOnly(List<string> filter)
         {
-            Arrange(root, [.. tests.Select(static test => test.Name)]);
-            runner.Run(new NUnitListener(session), TestFilter.FromXml("<filter/>"));
+            NUnitTestAssemblyRunner part = Load(new(settings) { ["LOAD"] = filter });
+            return names.Except(Leaves(part.LoadedTest).Select(static test => MethodOf(test).Name)).Any() ? null : part;
         }
+
+        // NUnit misreads names with dots or parentheses, and its old versions can load only whole classes.
+        NUnitTestAssemblyRunner runner =
+            LoadOnly(names) ?? LoadOnly([.. tests.Select(static test => test.Class).Distinct()]) ?? Load(settings);
+        Arrange(runner.LoadedTest, names);
+        runner.Run(new NUnitListener(session), TestFilter.FromXml("<filter/>"));
     }
 
     /// <summary>Returns the method of a test case. All instances of a generic or parameterized fixture count as its rows.</summary>
@@ -35,17 +52,17 @@ internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEng
         return new TestMethod(type?.FullName ?? string.Empty, test.MethodName ?? test.Name);
     }
 
-    private NUnitTestAssemblyRunner? Load(Dictionary<string, object> settings)
+    private NUnitTestAssemblyRunner Load(Dictionary<string, object> settings)
     {
-        var runner = new NUnitTestAssemblyRunner(new DefaultTestAssemblyBuilder());
-        ITest root = runner.Load(assembly, settings);
-        if (root.RunState != RunState.NotRunnable)
+        settings["TestParametersDictionary"] = EngineSettings.Parameters;
+        if (int.TryParse(EngineSettings.Section("NUnit").GetValueOrDefault("DefaultTimeout"), CultureInfo.InvariantCulture, out int limit))
         {
-            return runner;
+            settings["DefaultTimeout"] = limit;
         }
 
-        session.Refuse($"NUnit cannot run {assembly.GetName().Name}: {root.Properties.Get("_SKIPREASON")}");
-        return null;
+        var runner = new NUnitTestAssemblyRunner(new DefaultTestAssemblyBuilder());
+        runner.Load(assembly, settings);
+        return runner;
     }
 
     // NUnit runs the children of a suite in the order of their list, unless they have the attribute Order.
@@ -79,8 +96,14 @@ internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEng
         {
             ParallelGroup = isAlone ? null : isParallel ? method.Name : isFixtureParallel ? method.Class : null,
             IsOrdered = fixture.Tests.Any(static sibling => sibling.Properties.ContainsKey("Order")),
+            Traits = TestTraits.OfRow(
+                [("FullyQualifiedName", test.FullName), ("Name", test.Name), .. Ancestors(test).SelectMany(TraitsOf)]),
         };
     }
+
+    // NUnit's internal properties begin with an underscore.
+    private static IEnumerable<(string, string)> TraitsOf(ITest test) => test.Properties.Keys.Where(static key => !key.StartsWith('_'))
+        .SelectMany(key => test.Properties[key].Cast<object>(), static (key, value) => (key, $"{value}"));
 
     private static ParallelScope ScopeOf(ITest test) => test.Properties.Get("ParallelScope") as ParallelScope? ?? 0;
 

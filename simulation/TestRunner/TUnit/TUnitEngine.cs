@@ -38,6 +38,7 @@ internal sealed class TUnitEngine(Session session) : ITestEngine
                 _ => null,
             },
             IsOrdered = IsOrdered(method.First()),
+            Traits = TestTraits.Join(method.Select(TraitsOf)),
         });
     }
 
@@ -69,6 +70,13 @@ internal sealed class TUnitEngine(Session session) : ITestEngine
         Type type = row.Metadata.TestDetails.ClassType;
         return new TestMethod((type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!, row.Metadata.TestDetails.MethodName);
     }
+
+    private static string TraitsOf(TestContext row) => TestTraits.OfRow(
+    [
+        ("DisplayName", row.Metadata.DisplayName),
+        .. row.Metadata.TestDetails.Categories.Select(static category => ("Category", category)),
+        .. row.Metadata.TestDetails.CustomProperties.SelectMany(static trait => trait.Value, static (trait, value) => (trait.Key, value)),
+    ]);
 
     private static NotInParallelConstraint? ConstraintOf(TestContext row) =>
         row.Parallelism.Constraints.OfType<NotInParallelConstraint>().LastOrDefault();

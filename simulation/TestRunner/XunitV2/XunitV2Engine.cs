@@ -40,6 +40,9 @@ internal sealed class XunitV2Engine : ITestEngine
             {
                 ParallelGroup = settings.GroupOf(testClass.TestCollection.DisplayName, definition),
                 IsOrdered = settings.IsOrdered((testClass.Class as IReflectionTypeInfo)?.Type, definition),
+                Traits = TestTraits.OfRow((found.Traits ?? [])
+                    .SelectMany(static trait => trait.Value, static (trait, value) => (trait.Key, value))
+                    .Append(("DisplayName", found.DisplayName))),
             };
         }
     }

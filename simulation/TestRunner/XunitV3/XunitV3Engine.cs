@@ -51,6 +51,9 @@ internal sealed class XunitV3Engine : ITestEngine
             {
                 ParallelGroup = settings.GroupOf(((ITestCollectionMetadata)found.TestCollection).TestCollectionDisplayName, definition),
                 IsOrdered = settings.IsOrdered(Members.Get(found.TestClass!, "Class") as Type, definition),
+                Traits = TestTraits.OfRow(((ITestCaseMetadata)found).Traits
+                    .SelectMany(static trait => trait.Value, static (trait, value) => (trait.Key, value))
+                    .Append(("DisplayName", ((ITestCaseMetadata)found).TestCaseDisplayName))),
             };
         }
     }

@@ -24,6 +24,10 @@ public sealed class TestCommandTests
     [InlineData("--filter A --seed 1 --seeds 5", "cannot be combined with --seeds")]
     [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
     [InlineData("--faults", "--faults needs --compose")]
+    [InlineData("-p:X", "'X' is not NAME=VALUE")]
+    [InlineData("--logger html", "there are: trx, junit, console")]
+    [InlineData("--settings missing.runsettings", "'missing.runsettings' cannot be read")]
+    [InlineData("-- Timeout=1", "'Timeout=1' is no run setting")]
     [InlineData("--sedes 5", "unrecognized option '--sedes'")]
     [InlineData("Missing.csproj", "there is no file or folder 'Missing.csproj'")]
     public void Wrong_usage_is_explained(string arguments, string problem) =>
@@ -40,7 +44,7 @@ public sealed class TestCommandTests
         File.WriteAllText(Path.Join(folder.Path, "a/obj/Generated.csproj"), string.Empty);
         File.WriteAllText(Path.Join(folder.Path, file), text);
 
-        Assert.Equal([Path.Join(folder.Path, "a/A.csproj")], TestProjects.ProjectsIn(folder.Path));
+        Assert.Equal([Path.Join(folder.Path, "a/A.csproj")], Solutions.ProjectsIn(folder.Path));
     }
 
     [Fact]
@@ -89,7 +93,7 @@ public sealed class TestCommandTests
     [Fact]
     public void A_skipped_project_has_a_row_with_its_cause_and_prevents_a_pass()
     {
-        string reason = TestProjects.ReasonIn("possibly because:\nRequested SDK version: 9.0.100\nglobal.json file: /a/global.json\n")!;
+        string reason = ProjectBuild.ReasonIn("possibly because:\nRequested SDK version: 9.0.100\nglobal.json file: /a/global.json\n");
         SuiteReport report =
             new ScriptedSuite([Adds], static _ => new()).Explore(new() { Seeds = 1 }) with { Skipped = [new("Pinned", reason)] };
         Assert.Equal(7, TestCommand.ExitCodeOf(report));
@@ -145,6 +149,6 @@ public sealed class TestCommandTests
         int? Replay(params string[] names) => new TestReplay(new TestReplayOptions(names, 7, false, false), terminal).Run(suite);
 
         Assert.Equal([0, 2, null], [Replay("Cart.Adds", "twice"), Replay("twice", "Cart.Adds"), Replay("Prices")]);
-        Assert.Contains("2 have it", Assert.Throws<UsageException>(() => Replay("Cart")).Message, StringComparison.Ordinal);
+        Assert.Contains("2 match it", Assert.Throws<UsageException>(() => Replay("Cart")).Message, StringComparison.Ordinal);
     }
 }

@@ -1,53 +1,72 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
-/// <summary>Builds a project file or a single C# file with the .NET SDK, in the configuration in which programs are shipped.</summary>
-internal static class ProjectBuild
+/// <summary>Evaluates or builds a project file or a single C# file with the .NET SDK.</summary>
+internal static partial class ProjectBuild
 {
     public static bool IsProject(string path) => Path.GetExtension(path) is ".csproj" or ".fsproj" or ".vbproj";
 
     public static bool IsSourceFile(string path) => Path.GetExtension(path) == ".cs";
 
-    /// <summary>Returns the path of the built assembly.</summary>
+    /// <summary>Builds a program as it is shipped, and returns the path of its assembly.</summary>
     /// <exception cref="FormatException">The project does not build.</exception>
-    public static string Run(string project, CancellationToken cancellation, string? framework = null)
+    public static string Run(string project, CancellationToken cancellation)
     {
-        string[] arguments =
-        [
-            "build", project, "--configuration", "Release", "--disable-build-servers", "-target:Build",
-            "-getProperty:TargetPath", "-getProperty:TargetFrameworks", .. framework is null ? [] : (string[])["--framework", framework],
-        ];
-        (int code, string output, string error) =
-            ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
-        JsonNode? properties = JsonIn(output)?["Properties"];
-        if (framework is null && (string?)properties?["TargetFrameworks"] is [_, ..] frameworks && Newest(frameworks) is { } newest)
+        (ProjectFacts? facts, string? errors) = Invoke(project, new BuildOptions(), cancellation);
+        if (facts is { NeedsFramework: true } && TargetFrameworks.Runnable(facts.Frameworks) is [var newest, ..])
         {
-            return Run(project, cancellation, newest);
+            (facts, errors) = Invoke(project, new BuildOptions { Framework = newest }, cancellation);
         }
 
-        return code == 0 && (string?)properties?["TargetPath"] is [_, ..] assembly ? assembly
-            : throw new FormatException(string.Join(
-                "\n  ", ToolProcess.ErrorsIn(properties is null ? $"{error}\n{output}" : error).Prepend($"{project} does not build:")));
+        return errors is null && facts?.Assembly is { } assembly ? assembly
+            : throw new FormatException($"{project} does not build:\n  {errors ?? $"none of {facts?.Frameworks} can run here"}");
     }
 
-    /// <summary>The newest of the target frameworks that this runtime can run; null if there is none.</summary>
-    public static string? Newest(string frameworks) => frameworks
-        .Split(';', StringSplitOptions.TrimEntries)
-        .Where(static name => VersionOf(name)?.Major <= Environment.Version.Major)
-        .MaxBy(VersionOf);
+    /// <summary>With <see cref="BuildOptions.SkipsBuild"/>, it only evaluates the project, which needs no restore.</summary>
+    /// <exception cref="FormatException">The project cannot be loaded, or does not build.</exception>
+    public static ProjectFacts Run(string project, BuildOptions options, CancellationToken cancellation) =>
+        Invoke(project, options, cancellation) switch
+        {
+            ({ } facts, null) => facts,
+            var (_, errors) =>
+                throw new FormatException($"{project} {(options.SkipsBuild ? "cannot be loaded" : "does not build")}:\n  {errors}"),
+        };
 
-    private static Version? VersionOf(string framework) =>
-        framework is ['n', 'e', 't', .. var number] && Version.TryParse(number, out Version? version) ? version : null;
+    /// <summary>Finds the cause in the output of the SDK, which mentions a missing version only after general advice.</summary>
+    internal static string ReasonIn(string output) => MissingSdk().Match(output) is { Success: true, Groups: var parts }
+        ? $"{parts[2].Value.Trim()} requires the .NET SDK {parts[1]}, which is not installed"
+        : string.Join("\n  ", ToolProcess.ErrorsIn(output));
 
-    /// <summary>The result of an MSBuild query; null if the output has none.</summary>
-    public static JsonNode? JsonIn(string output)
+    [GeneratedRegex(@"Requested SDK version: (\S+)\s+global\.json file: (.+)")]
+    private static partial Regex MissingSdk();
+
+    private static (ProjectFacts? Facts, string? Errors) Invoke(string project, BuildOptions options, CancellationToken cancellation)
+    {
+        List<string> arguments = options.SkipsBuild ? ["msbuild", project, "-nodeReuse:false"]
+            : ["build", project, "--disable-build-servers", "-target:Build", .. options.SkipsRestore ? ["--no-restore"] : (string[])[]];
+        arguments.AddRange([$"-property:Configuration={options.Configuration ?? BuildOptions.Release}", .. ProjectFacts.Query]);
+        arguments.AddRange(options.Properties.Select(static property => $"-property:{property}"));
+        if (options.Framework is { } framework)
+        {
+            arguments.Add(options.SkipsBuild ? $"-property:TargetFramework={framework}" : $"--framework={framework}");
+        }
+
+        (int code, string output, string error) =
+            ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
+        return JsonIn(output) is { } result ? (new ProjectFacts(result), code == 0 ? null : ReasonIn(error))
+            : (null, ReasonIn($"{error}\n{output}"));
+    }
+
+    // The result begins a line. Warnings of the restore can precede it.
+    private static JsonNode? JsonIn(string output)
     {
         try
         {
-            int start = output.IndexOf('{', StringComparison.Ordinal);
+            int start = $"\n{output}".LastIndexOf("\n{", StringComparison.Ordinal);
             return start >= 0 ? JsonNode.Parse(output[start..]) : null;
         }
         catch (JsonException)

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
@@ -13,16 +14,21 @@ namespace SimGraph.Hosting.Driver.Suites;
 internal sealed class TestAssembly : ITestAssembly, IDisposable
 {
     private readonly HostedScenario _scenario;
+    private readonly RunSettings _settings;
 
     /// <param name="path">The test assembly, in the folder of its build.</param>
     /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
     /// <param name="cancellation">Cancels the preparation.</param>
+    /// <param name="settings">The run settings, if any.</param>
     /// <param name="compose">The Compose files of the services that the tests use.</param>
     /// <exception cref="FormatException">The assembly does not exist, its settings are malformed, or a service cannot run.</exception>
-    public TestAssembly(string path, PrivateRuntime runtime, CancellationToken cancellation, params IReadOnlyList<string> compose)
+    public TestAssembly(
+        string path, PrivateRuntime runtime, CancellationToken cancellation, RunSettings? settings = null,
+        params IReadOnlyList<string> compose)
     {
         Path = System.IO.Path.GetFullPath(path);
-        HostedService tests = TestPlan.ServiceOf(Path);
+        _settings = settings ?? new RunSettings(null, []);
+        HostedService tests = _settings.ApplyTo(TestPlan.ServiceOf(Path));
         HostedPlan plan = TestPlan.Of(
             compose.Count == 0 ? new([tests], tests.Name) : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests));
         foreach (string note in plan.System.Notes)
@@ -44,6 +50,9 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     public HostedPlan Plan { get; private set; }
 
+    /// <summary>A listing has only the tests that one of these filters selects, and the run settings too.</summary>
+    public IReadOnlyList<string> Filters { get; init; } = [];
+
     /// <summary>Gives all runs the time zone and the culture of these options, as far as they have them.</summary>
     public TestAssembly In(RunCalendar options)
     {
@@ -63,10 +72,11 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     public void Dispose() => _scenario.Warm!.Dispose();
 
-    private static TestRunResult ResultOf(ScenarioOutcome outcome, CancellationToken cancellation)
+    private TestRunResult ResultOf(ScenarioOutcome outcome, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        return TestResults.Of(outcome.Result)!;
+        TestRunResult result = TestResults.Of(outcome.Result)!;
+        return result with { Found = TestFilter.Apply(_settings.Filters, TestFilter.Apply(Filters, result.Found)) };
     }
 
     private HostedPlan PlanOf(TestRun run) => (HostedPlan)TestPlan.CaseOf(Plan, run).Plan;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting.Model.Suites;
 
 /// <summary>A test method of an assembly, with all rows of its data.</summary>
@@ -13,6 +15,10 @@ internal sealed record TestMethod(string Class, string Method)
 
     /// <summary>Whether the author has fixed the order of the tests in this class.</summary>
     public bool IsOrdered { get; init; }
+
+    /// <summary>What filters can select, encoded by <see cref="TestTraits"/>. A run does not need it.</summary>
+    [JsonIgnore]
+    public string? Traits { get; init; }
 
     public string Name => $"{Class}.{Method}";
 }

@@ -1,0 +1,30 @@
+using System.Text.Json.Nodes;
+
+namespace SimGraph.Hosting.Driver.Builds;
+
+/// <summary>What MSBuild reports about a project.</summary>
+internal sealed class ProjectFacts(JsonNode result)
+{
+    public static IEnumerable<string> Query =>
+    [
+        "-getItem:PackageReference",
+        "-getProperty:TargetPath,TargetFramework,TargetFrameworks,IsTestProject,UsingMSTestSdk,RunSettingsFilePath,VSTestSetting",
+    ];
+
+    /// <summary>Null if the project has several frameworks, and none was chosen.</summary>
+    public string? Assembly => Property("TargetPath");
+
+    public bool NeedsFramework => Property("TargetFramework") is null;
+
+    public string Frameworks => Property("TargetFramework") ?? Property("TargetFrameworks") ?? ".NET Framework";
+
+    public string? SettingsFile => (Property("VSTestSetting") ?? Property("RunSettingsFilePath"))?.Replace('\\', '/');
+
+    /// <summary>Null if only its packages can show that.</summary>
+    public bool? IsTestProject => bool.TryParse(Property("IsTestProject") ?? Property("UsingMSTestSdk"), out bool value) ? value : null;
+
+    public IEnumerable<string> Packages =>
+        (result["Items"]?["PackageReference"] as JsonArray ?? []).Select(static package => $"{package?["Identity"]}");
+
+    private string? Property(string name) => ((string?)result["Properties"]?[name])?.Trim() is [_, ..] value ? value : null;
+}

@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>The options that decide which tests exist, and what surrounds them in every run.</summary>
+internal sealed record SuiteSetup
+{
+    public BuildOptions Build { get; init; } = new();
+
+    public string[] Filters { get; init; } = [];
+
+    public string[] Compose { get; init; } = [];
+
+    /// <summary>The time zone and the culture that the user has chosen.</summary>
+    public RunCalendar Region { get; init; } = new();
+
+    /// <summary>Replaces the <c>.runsettings</c> file of each project.</summary>
+    public string? SettingsFile { get; init; }
+
+    /// <summary>The run settings after <c>--</c>.</summary>
+    public string[] Settings { get; init; } = [];
+
+    /// <exception cref="FormatException">The settings are malformed.</exception>
+    public RunSettings SettingsOf(BuiltTests? tests) => new(SettingsFile ?? tests?.SettingsFile, Settings);
+
+    /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
+    public string CommandOf(BuiltTests tests, TestRun run) => string.Join(' ', (string[])
+    [
+        ReproduceCommand.ForTests(tests.Source, run, Compose),
+        .. Region.Options(),
+        .. tests.Options.Arguments().Select(ReproduceCommand.Quote),
+        .. SettingsFile is null ? [] : (string[])["--settings", ReproduceCommand.Quote(SettingsFile)],
+        .. Settings is [] ? [] : Settings.Select(ReproduceCommand.Quote).Prepend("--"),
+    ]);
+}
