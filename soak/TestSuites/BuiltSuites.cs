@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
@@ -23,8 +24,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             setup ??= new SuiteSetup();
             _ = setup.SettingsOf(tests: null);
             var projects = new TestProjects(setup.Build, terminal.Error.WriteLine);
-            return new BuiltSuites(
-                projects.Build(paths, terminal.Interrupted), PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), setup)
+            IReadOnlyList<BuiltTests> built = projects.Build(paths, terminal.Interrupted);
+            string[] own = [.. built.SelectMany(static one => OwnAssemblies.Of(one.Assembly)).Distinct().Order(StringComparer.Ordinal)];
+            terminal.Error.WriteLine(
+                $"Your code: {(own is [] ? "none" : TestText.Line(string.Join(", ", own)))}. Other assemblies count as packages.");
+            return new BuiltSuites(built, PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), setup)
             {
                 Skipped = projects.Skipped,
             };
