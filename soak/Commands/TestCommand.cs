@@ -19,7 +19,7 @@ internal static class TestCommand
         (docs/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
         seeds, and tests that may share state run in other orders and in parallel.
         Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed or a project was skipped.
-        Warnings do not change the code.
+        Warnings change the code only with --fail-on.
         """;
 
     private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
@@ -40,7 +40,9 @@ internal static class TestCommand
         var arguments = new TestArguments();
         var command = new Command(Name, Description);
         var outputs = new TestOutputs();
+        var failOn = new FailOnArgument();
         arguments.AddTo(command);
+        command.Add(failOn.Option);
         outputs.Options.ToList().ForEach(command.Add);
         command.SetAction(parsed =>
         {
@@ -52,7 +54,7 @@ internal static class TestCommand
                 return new TestReplay(replay, terminal).Run(Build());
             }
 
-            SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime);
+            SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime) with { FailOn = failOn.PolicyOf(parsed) };
             Shard shard = outputs.ShardOf(parsed);
             if (arguments.ListsTests(parsed))
             {
@@ -73,7 +75,7 @@ internal static class TestCommand
 
             var early = new EarlyRecordings(outputs.FolderOf(parsed));
             SuiteReport report = Explore(Build(), options with { Selects = Selects, Found = early.Save }, terminal);
-            if (!hasMatch && !terminal.Interrupted.IsCancellationRequested)
+            if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
             {
                 throw new UsageException(arguments.DescribeNoTests(parsed));
             }
@@ -88,13 +90,17 @@ internal static class TestCommand
 
     internal static int ExitCodeOf(SuiteReport report)
     {
-        IEnumerable<ViolationClass> errors = report.Findings.Where(static one => one is { Rank: FindingRank.Error, IsAccepted: false })
+        IEnumerable<ViolationClass> errors = report.Findings.Where(static one => one.FailsCommand)
             .Select(static one => one.Result.Verdict == TestVerdict.NotRepeatable ? ViolationClass.Nondeterminism : ViolationClass.Safety);
 
         // The findings of an interrupted campaign may lack their final rank.
         return CommandExit.CodeOf(report.IsInterrupted ? [] : errors, report.IsInterrupted, isInconclusive: report.Shortcoming is not null);
     }
 
-    private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal) =>
-        SuiteProgressView.Watch(terminal, progress => suites.Explore(options, progress, terminal.Interrupted));
+    private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal)
+    {
+        // A number of seeds promises the same findings whatever ran before.
+        options = options with { StopsSlowRuns = true, Memory = options.Seeds is null ? SuiteMemory.OfUser() : null };
+        return SuiteProgressView.Watch(terminal, progress => suites.Explore(options, progress, terminal.Interrupted));
+    }
 }

@@ -81,31 +81,37 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     });
 
     /// <summary>
-    /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has
+    /// Explores one assembly after the other, each for a part of the time that is left. After a cancellation, the report has
     /// what was found until then.
     /// </summary>
     /// <exception cref="UsageException">No assembly has tests that can be listed.</exception>
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
-        foreach ((int index, string path) in Assemblies.Index())
+        SuiteDeadline? deadline = options is { StopsSlowRuns: true, Time: { } time } ? new(time, TimeProvider.System) : null;
+
+        // An assembly that earlier commands have not reached comes first.
+        string[] paths = [.. Assemblies.OrderBy(path => SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? []))];
+        foreach ((int index, string path) in paths.Index())
         {
-            TimeSpan? left = (options.Time - all.Elapsed) / (built.Count - index), least = options.Time / built.Count;
             string name = Path.GetFileNameWithoutExtension(path);
+            if (deadline?.Listing == TimeSpan.Zero)
+            {
+                all = all with { Skipped = [.. all.Skipped, SkippedProject.Late(name)] };
+                continue;
+            }
+
             try
             {
                 cancellation.ThrowIfCancellationRequested();
-                using TestAssembly assembly = Open(path, cancellation);
-                SuiteOptions part = options with { Time = left > least ? left : least, CpuTime = options.CpuTime / built.Count };
+                using TestAssembly assembly = deadline?.Open(() => Open(path, cancellation)) ?? Open(path, cancellation);
+                deadline?.Share = ShareOfFirst(paths[index..]);
+                SuiteOptions part =
+                    options with { Deadline = deadline, Time = options.Time / paths.Length, CpuTime = options.CpuTime / paths.Length };
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
                 TestFinding[] findings = [.. one.Findings.Select(found => found with { Command = CommandOf(path, found.Run) })];
-                all = new SuiteReport([.. all.Tests, .. one.Tests], [.. all.Findings, .. findings], all.Elapsed + one.Elapsed)
-                {
-                    CombinedRuns = all.CombinedRuns + one.CombinedRuns,
-                    Counters = Premises.Sum(all.Counters.Concat(one.Counters)),
-                    Skipped = all.Skipped,
-                };
+                all = all.Plus(one with { Findings = findings });
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
@@ -119,6 +125,13 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             }
         }
 
-        return all with { Findings = [.. all.Findings.OrderBy(static finding => finding.Rank)] };
+        return all;
+    }
+
+    // Half of the time is divided equally, and half by size, which estimates the number of tests before they are listed.
+    private static double ShareOfFirst(string[] paths)
+    {
+        double[] sizes = [.. paths.Select(static path => new FileInfo(path) is { Exists: true } file ? file.Length + 1.0 : 1)];
+        return ((1.0 / sizes.Length) + (sizes[0] / sizes.Sum())) / 2;
     }
 }

@@ -53,6 +53,11 @@ internal static class FindingText
             yield return string.Create(CultureInfo.InvariantCulture, $"fails if a thread is {margin.TotalMilliseconds:0.###} ms late");
         }
 
+        foreach (string difference in finding.Differences)
+        {
+            yield return $"possibly because in the simulator, {difference}";
+        }
+
         if (finding.Repeats == false)
         {
             yield return "a new process did not repeat this failure, so the test may depend on something outside the simulation";

@@ -8,11 +8,14 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a few lines.</summary>
 internal static class SuiteProgressView
 {
+    private const int SlowLinesMax = 10;
+
     public static SuiteReport Watch(Terminal terminal, Func<Action<string, SuiteProgress>, SuiteReport> explore)
     {
         var clock = Stopwatch.StartNew();
         string Status(string assembly, SuiteProgress progress) =>
-            $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}";
+            $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}"
+            + (progress.Slow is [] ? null : $"; slow: {TestText.Line(FindingText.List(progress.Slow))}");
         if (terminal.IsInteractive)
         {
             return terminal.Console.Status().Start(
@@ -20,9 +23,11 @@ internal static class SuiteProgressView
         }
 
         var schedule = new ProgressSchedule(isVerbose: false);
+        HashSet<string> named = [];
         return explore((assembly, progress) =>
         {
-            if (schedule.TryTake(clock.Elapsed))
+            bool hasNewName = named.Count < SlowLinesMax && progress.Slow.Any(named.Add);
+            if (schedule.TryTake(clock.Elapsed) || hasNewName)
             {
                 terminal.Out.WriteLine(Status(assembly, progress));
                 terminal.Out.Flush();

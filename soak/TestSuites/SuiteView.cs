@@ -13,14 +13,14 @@ internal static class SuiteView
 
     public static void Write(SuiteReport report, Terminal terminal)
     {
-        ILookup<FindingRank, TestFinding> ranks = WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted))
+        ILookup<FindingRank, TestFinding> ranks = WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor))
             .ToLookup(static one => one.Rank);
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
             string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
                 : $"in {Quantity.Count(finding.Failures)} of "
                     + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")
-                    + (finding.Run.Faults.Count > 0 ? " under faults" : null);
+                    + (finding.Run.Faults.Count > 0 ? " under faults" : null) + MarginOf(finding);
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
             if (finding.OtherTests.Count > 0)
             {
@@ -63,6 +63,8 @@ internal static class SuiteView
             (report.Skipped.Count, report.Skipped.Count == 1 ? "project skipped" : "projects skipped"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Excused), "ended by a scripted fault"),
             (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
+            (report.Unfinished.Count(static test => test.IsSlow), "set aside"),
+            (report.Unfinished.Count(static test => !test.IsSlow), "not reached"),
         ];
         string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
         long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
@@ -70,10 +72,37 @@ internal static class SuiteView
         terminal.Out.WriteLine();
         Array.ForEach(ExerciseText.Sentences(report.Counters), terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
+        WriteNotes(report, terminal.Out);
         terminal.Out.WriteLine(
             $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
             + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
+    }
+
+    private static string? MarginOf(TestFinding finding) => finding.Margin is not { } margin ? null
+        : $", with a margin of {(finding.Smallest is null ? "at most " : null)}{Quantity.Count((long)margin.TotalMilliseconds)} ms";
+
+    private static void WriteNotes(SuiteReport report, TextWriter output)
+    {
+        IEnumerable<string> Found(Func<TestFinding, bool> has) => report.Findings.Where(one => !one.IsAccepted && has(one)).Select(NameOf);
+        IEnumerable<string> Ran(Func<TestTotals, bool> has) => report.Tests.Where(has).Select(static one => one.Test.Name);
+        ILookup<bool, string> unfinished = report.Unfinished.ToLookup(static one => one.IsSlow, static one => one.Test.Name);
+        (string Label, IEnumerable<string> Tests)[] notes =
+        [
+            ("Leaks that touch nothing shared, which --fail-on leak shows", Found(static one => one.IsMinor)),
+            ("Set aside as slow", unfinished[true].Concat(Ran(static one => one.IsSetAside))),
+            ("Not reached in time", unfinished[false]),
+            ("No time for a second seed", Ran(static one => one.LacksSeeds)),
+            ("No time to shrink and explain", Found(static one => one.IsUnreviewed)),
+            ("Failed because of --fail-on", Found(static one => one.IsForbidden)),
+        ];
+        foreach ((string label, IEnumerable<string> tests) in notes)
+        {
+            if (tests.Distinct().ToArray() is [_, ..] names)
+            {
+                output.WriteLine($"{label} ({Quantity.Count(names.Length, "test")}): {TestText.Line(FindingText.List(names))}");
+            }
+        }
     }
 
     private static void WriteSkipped(SuiteReport report, TextWriter output)
@@ -142,8 +171,9 @@ internal static class SuiteView
     /// <summary>Tests with the same reason are listed together, since one missing service can affect hundreds.</summary>
     private static void WriteApart(string heading, IEnumerable<TestFinding> findings, TextWriter output)
     {
-        IGrouping<string, TestFinding>[] reasons =
-            [.. findings.GroupBy(static finding => TestText.Lines(finding.Result.Message, 1).FirstOrDefault("No reason is known."))];
+        static string ReasonOf(TestFinding finding) => TestText.Lines(finding.Result.Message, 1).FirstOrDefault("No reason is known.")
+            + string.Concat(finding.Differences.Select(static difference => $"\n    Possible cause: in the simulator, {difference}."));
+        IGrouping<string, TestFinding>[] reasons = [.. findings.GroupBy(ReasonOf)];
         if (reasons.Length > 0)
         {
             output.WriteLine();

@@ -9,7 +9,7 @@ namespace SimGraph.Soak.TestSuites;
 internal static class TestOutcome
 {
     /// <summary>Whether a finding makes the command fail.</summary>
-    public static bool Fails(TestFinding finding) => finding is { Rank: FindingRank.Error, IsAccepted: false };
+    public static bool Fails(TestFinding finding) => finding.FailsCommand;
 
     /// <summary>The name of the test that a finding is about.</summary>
     public static string TestOf(TestFinding finding) => finding.Result.Test ?? (finding.Run.Tests is [.., { } last] ? last.Name : "-");
@@ -30,6 +30,10 @@ internal static class TestOutcome
         [
             .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
             .. unlisted,
+            .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
+            {
+                SkipReason = one.IsSlow ? "set aside as slow" : "not reached",
+            }),
             .. report.Skipped.Select(static one => new ResultRow(one.Name, one.Name, "all tests", default) { SkipReason = one.Reason }),
         ];
         var campaign = new ResultRow(ResultRow.Simulation, "campaign", "conclusive", TimeSpan.Zero);

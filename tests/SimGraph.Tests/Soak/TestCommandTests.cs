@@ -23,6 +23,8 @@ public sealed class TestCommandTests
     [InlineData("--picture run.html", "need --seed")]
     [InlineData("--filter A --seed 1 --seeds 5", "cannot be combined with --seeds")]
     [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
+    [InlineData("--fail-on races", "there is no 'races'")]
+    [InlineData("--fail-on margin=5", "'5' is not a margin")]
     [InlineData("--faults", "--faults needs --compose")]
     [InlineData("-p:X", "'X' is not NAME=VALUE")]
     [InlineData("--logger html", "there are: trx, junit, console")]

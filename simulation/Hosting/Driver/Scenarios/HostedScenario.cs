@@ -119,6 +119,12 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         {
             _presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
         }
+
+        // The first run would do this, but the time limit of tests could stop it there every time.
+        if (plans[0].Test is not null && Warm is not null)
+        {
+            launcher.Precompile(cancellation);
+        }
     }
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan) => Run(request, plan, Warm, Print);

@@ -16,6 +16,8 @@ internal sealed class SuiteCampaign(
     private readonly SuiteOptions _options = options.Validated();
     private BuildIdentity? _build;
 
+    private string Name => Path.GetFileNameWithoutExtension(assembly.Path);
+
     /// <summary>Lists the tests of an assembly, in the order of its framework.</summary>
     /// <exception cref="FormatException">The tests cannot be listed.</exception>
     public static IReadOnlyList<TestMethod> List(ITestAssembly assembly, CancellationToken cancellation)
@@ -36,10 +38,23 @@ internal sealed class SuiteCampaign(
         }
 
         long start = clock.GetTimestamp();
-        string name = Path.GetFileNameWithoutExtension(assembly.Path);
-        SoloTrial[] tests = [.. List(assembly, cancellation).Where(_options.Selects).Select(test => new SoloTrial(test, _options))];
-        var source =
-            new TrialSource(assembly, tests, _options, clock) { Progressed = progress, Failed = Keep, Cancellation = cancellation };
+        IReadOnlyList<TestMethod>? listed = null;
+        Within(_options.Deadline?.Listing, token => listed = List(assembly, token), cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        if (listed is null)
+        {
+            return new SuiteReport([], [], clock.GetElapsedTime(start)) { Skipped = [SkippedProject.Late(Name)] };
+        }
+
+        Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
+        SoloTrial[] tests =
+            [.. listed.Where(_options.Selects).Select(test => new SoloTrial(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
+        var source = new TrialSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
+        {
+            Progressed = progress,
+            Failed = Keep,
+            Cancellation = cancellation,
+        };
 
         // The source divides the time among its stages, and a hosted run limits its own CPU time.
         var campaign = new ExplorerOptions
@@ -50,25 +65,55 @@ internal sealed class SuiteCampaign(
             RunTimeMax = TimeSpan.MaxValue,
             RunTwicePercent = _options.RunTwicePercent,
         };
-        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source).Run(cancellation);
-        Array.ForEach(source.Reversals, static reversal => reversal.Origin.Include(reversal));
-        TestFinding[] findings = Review(SuiteFindings.Of(name, tests, source.Further, source.Fields), source, cancellation);
-        var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
-        TestTotals[] totals =
-        [
-            .. tests.Where(static test => test.Quiet is not null).Select(one =>
-                new TestTotals(name, one.Test, one.Quiet!.Verdict, one.Runs, one.Elapsed) { Faults = faults.GetValueOrDefault(one.Test) }),
-        ];
-        return new SuiteReport(totals, [.. findings.OrderBy(static finding => finding.Rank)], clock.GetElapsedTime(start))
+        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
+        source.IncludeVariants();
+        Remember(listed, tests, known);
+        TestFinding[] findings = Review(SuiteFindings.Of(Name, tests, source.Further, source.Fields), source, cancellation);
+        return new SuiteReport(TotalsOf(tests, source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
             CombinedRuns = source.Further.Where(static trial => trial is not FaultTrial).Sum(static trial => (long)trial.Runs),
             Counters = explored.CountersAndFaults(),
+            Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };
+    }
+
+    private TestTotals[] TotalsOf(SoloTrial[] tests, TrialSource source)
+    {
+        var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
+        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.Verdict, one.Runs, one.Elapsed)
+        {
+            Faults = faults.GetValueOrDefault(one.Test),
+            IsSetAside = one.IsSlow,
+            LacksSeeds = one is { Runs: 1, HasMore: true },
+        };
+        return [.. tests.Where(static test => test.Quiet is not null).Select(Of)];
+    }
+
+    private void Remember(IReadOnlyList<TestMethod> listed, SoloTrial[] tests, Dictionary<string, TestMemory> known)
+    {
+        long campaign = SuiteMemory.CampaignsOf(known) + 1;
+        Array.ForEach(tests, test => known[test.Test.Name] = test.MemoryAfter(campaign));
+        IEnumerable<string> existing = listed.Select(static test => test.Name);
+        _options.Memory?.Write(assembly.Path, known.IntersectBy(existing, static test => test.Key).ToDictionary());
+    }
+
+    private void Within(TimeSpan? time, Action<CancellationToken> work, CancellationToken cancellation)
+    {
+        using var late = new CancellationTokenSource(time ?? Timeout.InfiniteTimeSpan, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
+        try
+        {
+            work(either.Token);
+        }
+        catch (OperationCanceledException) when (either.IsCancellationRequested)
+        {
+            // The caller continues with what the work has stored so far.
+        }
     }
 
     private void Keep(TestRun run, TestRunResult result)
     {
-        var finding = new TestFinding(FindingRank.Error, Path.GetFileNameWithoutExtension(assembly.Path), run, result);
+        var finding = new TestFinding(FindingRank.Error, Name, run, result);
         _options.Found?.Invoke(finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) });
     }
 
@@ -76,18 +121,17 @@ internal sealed class SuiteCampaign(
     {
         var review = new FindingReview(assembly, _options, clock);
         TestFinding? unrepeatable = null;
-        try
+        void Refine(CancellationToken token)
         {
-            progress?.Invoke(source.Progress with { IsExplaining = true });
-            review.Refine(findings, cancellation);
-            unrepeatable = source.Unrepeated is { } run ? review.CompareNewProcesses(run, cancellation) : null;
-        }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-        {
-            // The findings keep what is known about them.
+            review.Refine(findings, token);
+            unrepeatable = source.Unrepeated is { } run ? review.CompareNewProcesses(run, token) : null;
         }
 
+        progress?.Invoke(source.Progress with { IsExplaining = true });
+        Within(_options.Deadline?.Review, Refine, cancellation);
         review.Record(findings);
+        KnownDifferences.AddTo(findings, assembly.Path);
+        findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];
         return unrepeatable is null ? findings : [.. findings, unrepeatable];
     }
 }

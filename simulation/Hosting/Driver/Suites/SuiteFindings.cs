@@ -17,7 +17,7 @@ internal static class SuiteFindings
         return
         [
             .. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).Concat(Races(assembly, tests, combined))
-                .OrderBy(static finding => finding.Rank),
+                .OrderBy(static finding => finding.Order),
         ];
     }
 
@@ -68,7 +68,8 @@ internal static class SuiteFindings
         }
 
         TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };
-        return prerequisites is null ? [always with { Rank = FindingRank.AlwaysFails }]
+        string[] differences = test.PassesAbroad ? [KnownDifferences.Region] : [];
+        return prerequisites is null ? [always with { Rank = FindingRank.AlwaysFails, Differences = differences }]
             : test.Test.IsOrdered ? []
             : [always with { Rank = FindingRank.Error, Prerequisites = [.. prerequisites.Select(static other => other.Name)] }];
     }
@@ -120,5 +121,6 @@ internal static class SuiteFindings
         {
             Failures = failure.Count,
             Runs = runs,
+            Margin = failure.Result.Verdict == TestVerdict.Leak ? null : failure.Stall,
         };
 }

@@ -11,7 +11,7 @@ internal sealed record SuiteOptions
     /// <summary>The most seeds for each test, and the most combined runs for each class or static field.</summary>
     public long? Seeds { get; init; }
 
-    /// <summary>For how long runs are started. The quiet runs always complete, and the others get at least half of this time.</summary>
+    /// <summary>For how long runs are started. Without a <see cref="Deadline"/>, all quiet runs complete, and others get half.</summary>
     public TimeSpan? Time { get; init; }
 
     /// <summary>Like <see cref="Time"/>, for the CPU time of all processes.</summary>
@@ -19,6 +19,17 @@ internal sealed record SuiteOptions
 
     /// <summary>About how long runs are started; null if only the seeds limit that.</summary>
     public TimeSpan? Limit => Time ?? CpuTime / Jobs;
+
+    /// <summary>Ends every stage on time, even if tests have not run by then.</summary>
+    public SuiteDeadline? Deadline { get; init; }
+
+    /// <summary>Whether a run is stopped if it is slow, or outlasts its stage. This needs a <see cref="Limit"/>.</summary>
+    public bool StopsSlowRuns { get; init; }
+
+    /// <summary>Null if the campaign must not depend on earlier ones.</summary>
+    public SuiteMemory? Memory { get; init; }
+
+    public FailPolicy FailOn { get; init; } = new();
 
     /// <summary>Whether the tests that call services also run under faults.</summary>
     public bool InjectsFaults { get; init; }

@@ -5,4 +5,8 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <param name="Runs">The number of completed runs. The first <paramref name="Tests"/> runs are the quiet ones.</param>
 /// <param name="Failing">The number of tests that have failed in some run.</param>
 /// <param name="IsExplaining">Whether the exploration has ended, and the findings are being shrunk and confirmed.</param>
-internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsExplaining);
+internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsExplaining)
+{
+    /// <summary>The tests whose current run is slow.</summary>
+    public IReadOnlyList<string> Slow { get; init; } = [];
+}

@@ -21,11 +21,23 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>Whether it is one of several shards, which may have no tests, only skipped ones, or none that call a service.</summary>
     public bool IsShard { get; init; }
 
+    public IReadOnlyList<UnfinishedTest> Unfinished { get; init; } = [];
+
     public bool IsInterrupted { get; init; }
 
     /// <summary>Why the absence of errors proves too little; null if it does not, or if there are errors.</summary>
-    public string? Shortcoming => IsInterrupted || Findings.Any(static one => one is { Rank: FindingRank.Error, IsAccepted: false }) ? null
+    public string? Shortcoming => IsInterrupted || Findings.Any(static one => one.FailsCommand) ? null
         : Premises.ShortcomingOf(CountersWithPremises());
+
+    /// <summary>Adds the report of another assembly.</summary>
+    public SuiteReport Plus(SuiteReport next) => new(
+        [.. Tests, .. next.Tests], [.. Findings.Concat(next.Findings).OrderBy(static finding => finding.Order)], Elapsed + next.Elapsed)
+    {
+        CombinedRuns = CombinedRuns + next.CombinedRuns,
+        Counters = Premises.Sum(Counters.Concat(next.Counters)),
+        Skipped = [.. Skipped, .. next.Skipped],
+        Unfinished = [.. Unfinished, .. next.Unfinished],
+    };
 
     public IEnumerable<KeyValuePair<string, long>> CountersWithPremises()
     {
@@ -37,8 +49,9 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         [
             .. Counters.Where(counter => !IsShard || !Premises.Includes(counter.Key)),
             Premises.Of(
-                executed > neverPassed || (IsShard && executed == 0),
-                "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
+                executed > neverPassed || (IsShard && executed == 0 && Unfinished is []),
+                Unfinished is not [] || Skipped.Any(static project => project.IsLate) ? "no test passed in time. Allow more with --time"
+                    : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
         ];
     }

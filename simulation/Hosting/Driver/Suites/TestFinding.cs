@@ -49,4 +49,22 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>Whether the baseline lists it.</summary>
     public bool IsAccepted { get; init; }
+
+    /// <summary>Whether the <see cref="FailPolicy"/> treats it like an error.</summary>
+    public bool IsForbidden { get; init; }
+
+    /// <summary>Whether the time has ended before it was shrunk.</summary>
+    public bool IsUnreviewed { get; init; }
+
+    /// <summary>For a test that always fails: the differences between the simulator and a real machine that it meets.</summary>
+    public IReadOnlyList<string> Differences { get; init; } = [];
+
+    public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
+
+    /// <summary>Whether the report only counts it.</summary>
+    public bool IsMinor => Result.IsHarmless && !IsForbidden;
+
+    /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
+    public (FindingRank, bool, bool, TimeSpan) Order =>
+        (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
 }

@@ -12,4 +12,10 @@ internal sealed record TestTotals(string Assembly, TestMethod Test, TestVerdict 
 {
     /// <summary>Its runs under faults, which <see cref="Runs"/> does not count.</summary>
     public FaultTotals Faults { get; init; }
+
+    /// <summary>Whether it got no more seeds after one of its runs was stopped as slow.</summary>
+    public bool IsSetAside { get; init; }
+
+    /// <summary>Whether it can vary, but the time has sufficed only for its quiet run.</summary>
+    public bool LacksSeeds { get; init; }
 }

@@ -27,6 +27,7 @@ internal sealed class TestSchedule
     private readonly List<(string Test, long Step)> _beginnings = [];
     private readonly Strand _root = new(0);
     private readonly PauseLimit? _steered;
+    private readonly TimedPoints? _timed;
     private Strand? _delayed;
     private Strand? _lastAccessor;
     private bool _usesThreads;
@@ -40,6 +41,7 @@ internal sealed class TestSchedule
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
         _draw = _given is null && run.Seed != TestRun.QuietSeed ? new InterruptionDraw(run.Seed) : null;
         _steered = _given is null && run.Steering is { } steering ? new(steering.Stalls ? SteeredStallsMax : SteeredSwitchesMax) : null;
+        _timed = run is { Seed: TestRun.QuietSeed, Tests: [_], NeedsRecording: false } ? new TimedPoints() : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
         _choices.SwitchedOut = process.Incarnation.CreateTask("switched out", CancellationToken.None);
         session.Began += BeginTest;
@@ -75,6 +77,17 @@ internal sealed class TestSchedule
             {
                 Interrupt(self, stall, call: null, subject: null);
             }
+
+            _timed?.OnContinue(strand);
+        }
+    }
+
+    /// <summary>Called when a thread reads a clock, sets a timer, sleeps, or waits with a timeout.</summary>
+    public void OnUseOfTime()
+    {
+        if (_session.IsInTest)
+        {
+            _timed?.OnUseOfTime();
         }
     }
 
@@ -87,6 +100,7 @@ internal sealed class TestSchedule
         }
 
         TimeSpan? stall = Decide(strand, call);
+        _timed?.OnAccess(strand, label);
         if (_steered is not null && _delayed is null && label == _run.Steering!.Place && _steered.TryTake())
         {
             (_delayed, stall) = (strand, _run.Steering.Stalls ? InterruptionDraw.StallMax : TimeSpan.Zero);
@@ -143,6 +157,7 @@ internal sealed class TestSchedule
     {
         Interruptions = _occurred,
         Behavior = _behavior,
+        TimedPoints = _timed?.Choose() ?? [],
 
         // Any interruption or order in the failing test may be the deciding one, so a debugger stops before that test.
         Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step

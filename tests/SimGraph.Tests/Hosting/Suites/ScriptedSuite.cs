@@ -11,12 +11,18 @@ namespace SimGraph.Tests.Hosting.Suites;
 internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunResult> script) : TimeProvider, ITestAssembly
 {
     private long _ticks;
+    private CancellationToken _spinning;
 
     public static TestRunResult Passed { get; } = new() { Usage = TestUsage.Threads };
 
     public string Path => "/suite/Shop.Tests.dll";
 
-    public IPlannedScenario Scenario => new ScriptedScenario(Execute);
+    public IPlannedScenario Scenario => new ScriptedScenario(Execute) { Spin = Spin };
+
+    /// <summary>A test whose runs end only when they are stopped.</summary>
+    public TestMethod? Endless { get; init; }
+
+    public List<string> NamedAsSlow { get; } = [];
 
     public HostedPlan Plan { get; } = new();
 
@@ -35,15 +41,35 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
 
     public override long GetTimestamp() => Interlocked.Read(ref _ticks);
 
+    /// <summary>No timer fires, so that the speed of the machine decides nothing.</summary>
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+        base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, period);
+
     public int RunsOf(TestMethod test) => Runs.Count(run => run.Tests is [var only] && only == test);
 
     public SuiteReport Explore(SuiteOptions options) =>
-        new SuiteCampaign(this, options with { ShrinkTime = TimeSpan.MaxValue }, this).Run(CancellationToken.None);
+        new SuiteCampaign(this, options with { ShrinkTime = TimeSpan.MaxValue }, this, OnProgress).Run(CancellationToken.None);
 
     public TestRunResult Run(TestRun run, CancellationToken cancellation) => TestResults.Of(ScriptedScenario.WorldOf(run, Execute(run)))!;
 
     public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
         TestResults.Of(ScriptedScenario.WorldOf(run, (InNewProcess ?? script)(run)))!;
+
+    private bool Spin(TestRun run, CancellationToken abort)
+    {
+        _spinning = run.Tests.Contains(Endless) ? abort : default;
+        return run.Tests.Contains(Endless) && abort.WaitHandle.WaitOne();
+    }
+
+    // During an endless run, two seconds pass each time that the campaign looks at it.
+    private void OnProgress(SuiteProgress progress)
+    {
+        NamedAsSlow.AddRange(progress.Slow);
+        if (_spinning is { CanBeCanceled: true, IsCancellationRequested: false })
+        {
+            Interlocked.Add(ref _ticks, 2 * TimeSpan.TicksPerSecond);
+        }
+    }
 
     private TestRunResult Execute(TestRun run)
     {

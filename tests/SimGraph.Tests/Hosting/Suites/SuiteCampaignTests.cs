@@ -24,7 +24,7 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
-    public void Every_test_runs_once_however_short_the_time_is()
+    public void Without_a_deadline_every_test_runs_once_however_short_the_time_is()
     {
         var suite = new ScriptedSuite([A, B, C], static _ => Passed);
 

@@ -4,13 +4,14 @@ using SimGraph.Hosting.Model.Suites;
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
 /// <summary>Runs one test alone: first with the quiet seed, and then with others if the test can vary.</summary>
-internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
+internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemory memory)
     : Trial(Math.Min(options.Seeds ?? int.MaxValue, int.MaxValue - 1) + 1)
 {
     /// <summary>This many failures estimate a rate to within a third.</summary>
     private const int FailuresEnough = 10;
 
     private const int RunsForEstimate = 32;
+    private const int YieldWeight = 8;
     private const int BehaviorsMax = 4096;
 
     private readonly HashSet<ulong> _behaviors = [];
@@ -27,6 +28,14 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
 
     public bool AlwaysFails { get; private set; } = true;
 
+    /// <summary>Whether it has passed in the time zone or culture of a seed.</summary>
+    public bool PassesAbroad { get; private set; }
+
+    public TestMemory Memory => memory;
+
+    /// <summary>How much more time it gets because it has been flaky in earlier campaigns.</summary>
+    public double Suspicion => 1 + (YieldWeight * memory.Yield);
+
     protected override bool IsDecided => Quiet is not null
         && (Quiet is { Usage: TestUsage.None } or { Verdict: TestVerdict.Skipped or TestVerdict.NotSimulated }
             || (AlwaysFails ? Runs >= RunsForEstimate
@@ -34,7 +43,20 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
 
     // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
     // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
-    protected override double Promise => !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) : Runs < RunsForEstimate ? 16 : 0.2;
+    protected override double Promise =>
+        !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
+
+    public TestMemory MemoryAfter(long campaign)
+    {
+        if (Quiet is null)
+        {
+            return IsSlow ? memory with { IsSlow = true, Cost = Cost > memory.Cost ? Cost : memory.Cost, Campaign = campaign } : memory;
+        }
+
+        bool isFlaky = !AlwaysFails && Failures.Any(static failure => failure.Result.Verdict != TestVerdict.Leak);
+        bool isStillSlow = memory.IsSlow && Cost > memory.Cost / 2;
+        return new TestMemory { Cost = Cost, IsSlow = isStillSlow, Yield = isFlaky ? 1 : memory.Yield / 2, Campaign = campaign };
+    }
 
     protected override TestRun RunAt(long number) =>
         new([test], number == 0 ? TestRun.QuietSeed : unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
@@ -51,6 +73,7 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
         // A test that passes only in a certain zone or culture is not flaky.
         AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated)
             || TestEnvironment.Of(run).IsAbroad;
+        PassesAbroad |= result.Verdict == TestVerdict.Passed && TestEnvironment.Of(run).IsAbroad;
         bool isNew = _behaviors.Count < BehaviorsMax ? _behaviors.Add(result.Behavior) : !_behaviors.Contains(result.Behavior);
         _novelty += ((isNew ? 1 : 0) - _novelty) / Math.Min(Runs, 16);
     }

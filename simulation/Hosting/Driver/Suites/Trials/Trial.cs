@@ -16,6 +16,7 @@ internal abstract class Trial(long runsMax)
     private readonly List<(RaceWarning Race, TestRun Run)> _pairs = [];
     private readonly Dictionary<long, (TestRun Run, TestRunResult Result, TimeSpan Elapsed)> _early = [];
     private readonly List<FailureTally> _failures = [];
+    private readonly Queue<long> _stopped = [];
     private long _started;
     private TimeSpan _slowest;
 
@@ -31,7 +32,16 @@ internal abstract class Trial(long runsMax)
     /// <summary>The first races with distinct places, each with the first run that had it.</summary>
     public IReadOnlyList<(RaceWarning Race, TestRun Run)> RacingPairs => _pairs;
 
-    public bool HasMore => _started < RunsMax && !IsDecided;
+    /// <summary>Whether it is set aside, because one of its runs has taken too long.</summary>
+    public bool IsSlow { get; set; }
+
+    /// <summary>The time of its fastest run. Until one completes, the longest time after which one was stopped.</summary>
+    public TimeSpan Cost { get; private set; }
+
+    public bool HasMore => _started < RunsMax && !IsDecided && !IsSlow;
+
+    /// <summary>Whether a result is missing, which may lead to more runs.</summary>
+    public bool IsWaiting => Runs < _started && !IsDecided && !IsSlow;
 
     /// <summary>The trial with the highest priority runs next, so each gets time in proportion to its promise.</summary>
     public double Priority
@@ -52,13 +62,27 @@ internal abstract class Trial(long runsMax)
     /// <summary>Whether further runs would not change the report.</summary>
     protected virtual bool IsDecided => false;
 
-    public (long Number, TestRun Run) Start() => (_started, RunAt(_started++));
+    public (long Number, TestRun Run) Start()
+    {
+        long number = _stopped.TryDequeue(out long again) ? again : _started;
+        _started++;
+        return (number, RunAt(number));
+    }
+
+    /// <summary>Takes back a run that was stopped. It is the next to start.</summary>
+    public void Withdraw(long number, TimeSpan elapsed)
+    {
+        _stopped.Enqueue(number);
+        _started--;
+        Cost = Runs == 0 && elapsed > Cost ? elapsed : Cost;
+    }
 
     public void Complete(long number, TestRun run, TestRunResult result, TimeSpan elapsed)
     {
         _early[number] = (run, result, elapsed);
         while (!IsDecided && _early.Remove(Runs, out (TestRun Run, TestRunResult Result, TimeSpan Elapsed) next))
         {
+            Cost = Runs == 0 || next.Elapsed < Cost ? next.Elapsed : Cost;
             Runs++;
             Elapsed += next.Elapsed;
             _slowest = next.Elapsed > _slowest ? next.Elapsed : _slowest;

@@ -10,10 +10,12 @@ internal sealed class TrialShare(double share, IEnumerable<Trial> trials)
     /// <summary>The kind with the lowest value runs next.</summary>
     public double Load => Elapsed.TotalSeconds / share;
 
+    public void Add(Trial trial) => _open.Add(trial);
+
     /// <summary>Returns null if no trial has runs left.</summary>
     public Trial? Next()
     {
-        _open.RemoveAll(static trial => !trial.HasMore);
-        return _open.MaxBy(static trial => trial.Priority);
+        _open.RemoveAll(static trial => !trial.HasMore && !trial.IsWaiting);
+        return _open.Where(static trial => trial.HasMore).MaxBy(static trial => trial.Priority);
     }
 }

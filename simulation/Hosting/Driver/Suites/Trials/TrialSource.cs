@@ -8,22 +8,29 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
 /// <summary>Supplies the runs of trials to a campaign, in stages. A stage is planned after all runs of the previous one.</summary>
-internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, SuiteOptions options, TimeProvider clock) : ICaseSource
+internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, SuiteOptions options, TimeProvider clock, TimeSpan startUp)
+    : ICaseSource
 {
     private const double SoloShare = 0.6;
     private const double OrderShare = 0.08;
     private const double PairShare = 0.32;
     private const double FaultShare = 3;
     private const double SuspectShare = 0.1;
+    private const double MarginShare = 0.5;
+    private const double RetryPart = 0.3;
 
-    private readonly long _start = clock.GetTimestamp();
-    private readonly CpuClock? _cpu = options.CpuTime is null ? null : new CpuClock(countsChildren: true);
+    private readonly StageClock _time = new(options, clock);
+    private readonly RunPatience _patience = new(options, startUp);
+    private readonly FirstRuns _first = new(tests, RunPatience.LeastOf(options));
+    private readonly ILookup<TestMethod, SoloTrial> _solos = tests.ToLookup(static test => test.Test);
+    private readonly TrialShare _seeds = new(SoloShare, []);
+    private readonly TrialShare _margins = new(MarginShare, []);
+    private readonly List<(Trial Origin, Trial Variant)> _variants = [];
+    private readonly List<TrialRun> _running = [];
     private readonly HashSet<string?> _failing = [];
     private readonly HashSet<(string? Test, string Signature)> _reported = [];
     private Stage _stage;
     private TrialShare[] _shares = [];
-    private (TimeSpan? Time, TimeSpan? Cpu) _budget;
-    private (TimeSpan? Time, TimeSpan? Cpu) _stageEnd;
     private long _started;
     private long _runs;
 
@@ -34,7 +41,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         Suspects,
     }
 
-    /// <summary>Is called after each run.</summary>
+    /// <summary>Is called after each run, and at short intervals.</summary>
     public Action<SuiteProgress>? Progressed { get; init; }
 
     /// <summary>Is called for the first run in which a test fails in each way.</summary>
@@ -49,26 +56,37 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     /// <summary>The trials of several tests, and those with faults.</summary>
     public Trial[] Further { get; private set; } = [];
 
-    public ReversalTrial[] Reversals { get; private set; } = [];
-
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
     /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
     public TestRun? Unrepeated { get; private set; }
 
-    public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false);
+    public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
+    {
+        Slow =
+        [
+            .. _running.Where(run => run.Tests.Tests is [_] && run.Age >= RunPatience.Slow + startUp)
+                .Select(static run => run.Tests.Tests[0].Name).Distinct(),
+        ],
+    };
 
-    private TimeSpan Elapsed => clock.GetElapsedTime(_start);
+    /// <summary>Stops the runs that take too long. The campaign calls it at short intervals.</summary>
+    public void Watch()
+    {
+        bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
+        _running.FindAll(run => isOverdue || run.Age >= run.Patience).ForEach(static run => run.Stop());
+        Progressed?.Invoke(Progress);
+    }
+
+    /// <summary>After the campaign: adds the runs for margins and reversed races to the trials that they have varied.</summary>
+    public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
 
     public RunCase? Next()
     {
-        if (_started < tests.Length)
-        {
-            return Start(tests[_started], share: null);
-        }
-
+        // The campaign does not pass a run without a result to Observe.
+        _running.FindAll(static run => run.HasStopped).ForEach(Withdraw);
         RunCase? next = NextOfStage();
-        while (next is null && _runs == _started && _stage != Stage.Suspects)
+        while (next is null && _running is [] && _stage != Stage.Suspects)
         {
             BeginStage(_stage + 1);
             next = NextOfStage();
@@ -84,15 +102,26 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
             return [];
         }
 
+        TrialRun tried = ((TrialCase)run.Case).Tried;
+        if (run.Exception is OperationCanceledException && tried.IsStopRequested)
+        {
+            Withdraw(tried);
+            return [];
+        }
+
         if (run.Exception is { } exception)
         {
             ExceptionDispatchInfo.Throw(exception);
         }
 
-        var tried = (TrialCase)run.Case;
         TestRunResult result = TestResults.Of(run.Result)!;
-        tried.Trial.Complete(tried.Number, tried.Tests, result, tried.Elapsed);
-        tried.Share?.Elapsed += tried.Elapsed;
+        End(tried);
+        tried.Trial.Complete(tried.Number, tried.Tests, result, tried.Elapsed!.Value);
+        if (tried is { Trial: SoloTrial test, Number: 0 })
+        {
+            Admit(test);
+        }
+
         if (result.IsFailure)
         {
             _failing.Add(result.Test);
@@ -111,40 +140,70 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         return [];
     }
 
-    // The later stages get at least half of a limit.
-    private static TimeSpan? Left(TimeSpan? limit, TimeSpan? used) => used > limit / 2 ? limit / 2 : limit - used;
-
-    private TrialCase? NextOfStage()
+    private void End(TrialRun run)
     {
-        if (Elapsed >= _stageEnd.Time || _cpu?.HasReached(_stageEnd.Cpu) == true)
-        {
-            return null;
-        }
-
-        return _shares.OrderBy(static share => share.Load).Select(share => share.Next() is { } trial ? Start(trial, share) : null)
-            .FirstOrDefault(static next => next is not null);
+        _running.Remove(run);
+        run.Share?.Elapsed += run.Elapsed ?? run.Age;
+        run.Dispose();
     }
+
+    private void Withdraw(TrialRun run)
+    {
+        End(run);
+        _patience.OnStopped();
+        run.Trial.Withdraw(run.Number, run.Age);
+        run.Trial.IsSlow |= run.Age >= (run.Patience ?? RunPatience.Slow);
+        if (_stage == Stage.Quiet && run.Trial is SoloTrial test)
+        {
+            _first.SetAside(test);
+        }
+    }
+
+    private void Admit(SoloTrial test)
+    {
+        test.IsSlow = false;
+        _seeds.Add(test);
+        if (test.Quiet is { Verdict: TestVerdict.Passed or TestVerdict.Leak, TimedPoints.Count: > 0 })
+        {
+            var margin = new MarginTrial(test, options);
+            _margins.Add(margin);
+            _variants.Add((test, margin));
+        }
+    }
+
+    private TrialCase? NextOfStage() => _stage switch
+    {
+        _ when _time.IsOver => null,
+        Stage.Quiet => Start(_first.Next()),
+        Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
+        Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
+        _ => NextOfShares(),
+    };
+
+    // Near the end, one worker gives the tests that were set aside a second chance.
+    private bool IsRetryDue() => _running.TrueForAll(static run => run.Share is not null) && _time.HasAtMost(RetryPart);
+
+    private TrialCase? NextOfShares() => _shares.OrderBy(static share => share.Load).Select(share => Start(share.Next(), share))
+        .FirstOrDefault(static next => next is not null);
 
     private void BeginStage(Stage stage)
     {
         _stage = stage;
         _shares = stage == Stage.Exploring ? PlanExploration() : PlanSuspects();
-        double part = stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare;
-        _stageEnd = (Elapsed + (_budget.Time * part), _cpu?.Elapsed + (_budget.Cpu * part));
+        _time.Begin(stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare);
     }
 
     private TrialShare[] PlanExploration()
     {
-        _budget = (Left(options.Time, Elapsed), Left(options.CpuTime, _cpu?.Elapsed));
         var combinations = new Combinations(tests, options);
         Trial[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
         Trial[] faults =
         [
-            .. tests.Where(test => options.InjectsFaults && test.Quiet!.Verdict is TestVerdict.Passed or TestVerdict.Leak)
+            .. tests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
                 .Select(test => new FaultTrial(test.Test, assembly, options)),
         ];
         (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
-        return [new(FaultShare, faults), new(SoloShare, tests), new(OrderShare, orders), new(PairShare, pairs)];
+        return [new(FaultShare, faults), _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
     }
 
     // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
@@ -152,35 +211,43 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private TrialShare[] PlanSuspects()
     {
         var victims = Further.SelectMany(static trial => trial.Failures).Select(static failure => failure.Result.Test).ToHashSet();
-        Reversals =
+        ReversalTrial[] reversals =
         [
             .. tests.Where(static test => !test.AlwaysFails).Concat<Trial>(Further.OfType<CombinedTrial>())
                 .Where(static trial => trial.RacingPairs.Count > 0 && !trial.Failures.Any(static failure => failure.IsError))
                 .Select(static trial => new ReversalTrial(trial)),
         ];
-        return [new(1, Reversals), new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
+        _variants.AddRange(reversals.Select(static reversal => (reversal.Origin, (Trial)reversal)));
+        return [new(1, reversals), new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
     }
 
-    private TrialCase Start(Trial trial, TrialShare? share)
+    private TrialCase? Start(Trial? trial, TrialShare? share = null)
     {
-        (long number, TestRun run) = trial.Start();
-        return new TrialCase(++_started, trial, number, run, share, clock) { Plan = TestPlan.CaseOf(assembly.Plan, run).Plan };
+        if (trial is null)
+        {
+            return null;
+        }
+
+        var run = new TrialRun(trial, share, clock);
+        _running.Add(run);
+        run.Patience = PatienceOf(run);
+        return new TrialCase(++_started, run) { Plan = TestPlan.CaseOf(assembly.Plan, run.Tests).Plan };
+    }
+
+    private TimeSpan? PatienceOf(TrialRun run)
+    {
+        if (run.Share is null)
+        {
+            return _stage == Stage.Quiet && tests.Length > 1 ? _patience.TakeForFirstRun() : null;
+        }
+
+        return _patience.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
     }
 
     // All tests have the same seeds, so the campaign samples the runs that it repeats by their position instead.
-    private sealed record TrialCase(long Position, Trial Trial, long Number, TestRun Tests, TrialShare? Share, TimeProvider Clock)
-        : RunCase((ulong)Position)
+    private sealed record TrialCase(long Position, TrialRun Tried) : RunCase((ulong)Position)
     {
-        /// <summary>The time of the first run. A trial is not charged for a repetition.</summary>
-        public TimeSpan Elapsed { get; private init; }
-
-        public override (ScenarioOutcome Outcome, RunCase Repeatable) RunFirst(IScenario scenario, ScenarioRequest request, bool mayRepeat)
-        {
-            long start = Clock.GetTimestamp();
-            return (Run(scenario, request), this with { Elapsed = Clock.GetElapsedTime(start) });
-        }
-
         public override ScenarioOutcome Run(IScenario scenario, ScenarioRequest request) =>
-            ((IPlannedScenario)scenario).Run(request with { Seed = Tests.Seed }, Plan!);
+            Tried.Execute((IPlannedScenario)scenario, request, Plan!);
     }
 }

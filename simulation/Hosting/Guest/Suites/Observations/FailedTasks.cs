@@ -82,7 +82,7 @@ internal sealed class FailedTasks(OwnCode own)
     private bool IsFailureOfOwnCode(Exception exception)
     {
         MethodBase?[] methods = [.. new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod())];
-        return exception.GetBaseException() is not OperationCanceledException && exception is not OperationCanceledException
+        return !Cancellations.Includes(exception)
             && methods is [.., { Name: "MoveNext" } or { DeclaringType.Namespace: "System.Threading.Tasks" }]
             && Array.Exists(methods, own.Contains);
     }

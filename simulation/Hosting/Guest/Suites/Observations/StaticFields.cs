@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Suites.Observations;
 
@@ -11,6 +12,22 @@ internal sealed class StaticFields
     private readonly List<(object Value, Use Use)> _collections = [];
     private string? _latestName;
     private Use? _latest;
+
+    public void OnCall(ThreadCall call, object? subject)
+    {
+        switch (call)
+        {
+            case ThreadCall.ReadStatic or ThreadCall.WriteStatic:
+                OnAccess((string)subject!, call == ThreadCall.WriteStatic);
+                break;
+            case ThreadCall.StaticObject:
+                OnValue(subject);
+                break;
+            case ThreadCall.WriteCollection:
+                OnChanged(subject);
+                break;
+        }
+    }
 
     public void OnAccess(string name, bool writes)
     {

@@ -68,7 +68,9 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     public void Collect() => _open = [.. session.Process.Descriptors.Describe()];
 
     /// <summary>Returns null if nothing is left. In a run of several tests, a leak has no certain owner.</summary>
-    public TestRunResult? Judge(TestRunResult result)
+    /// <param name="result">The result of the passing test.</param>
+    /// <param name="changedFields">The static fields that have changed after its end.</param>
+    public TestRunResult? Judge(TestRunResult result, IReadOnlyList<string> changedFields)
     {
         Leak[] leaks = session.Run.Tests.Count != 1 ? [] : [.. Resources(), .. Tasks(), .. BlockedWorkers()];
         if (leaks is [])
@@ -77,11 +79,13 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         }
 
         IEnumerable<string> lines = leaks.GroupBy(static leak => leak.Signature, StringComparer.Ordinal).Take(ReportedMax)
-            .SelectMany(static same => LinesOf(same.First(), same.Count()));
+            .SelectMany(static same => LinesOf(same.First(), same.Count()))
+            .Concat(changedFields.Take(ReportedMax).Select(static field => $"- The static field {field} has changed since."));
         return result with
         {
             Verdict = TestVerdict.Leak,
             Test = session.Run.Tests[0].Name,
+            IsHarmless = changedFields is [] && !Array.Exists(leaks, static leak => leak.IsShared),
             Signature = $"leak {leaks.Select(static leak => leak.Signature).Min(StringComparer.Ordinal)}",
             Message = string.Join('\n', lines.Prepend("One second after the test has ended:")),
         };
@@ -106,7 +110,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         where creator is not null
         select new Leak(
             $"{state.Value.Kind} {CallSites.NameOf(creator)}", $"{state.Value.Text}. It was created by {CallSites.NameOf(creator)}.",
-            session.Run.IsDescribed ? FramesOf(created.Stack) : []);
+            session.Run.IsDescribed ? FramesOf(created.Stack) : [], IsShared: created.Resource is nint);
 
     /// <summary>Returns null for a resource that has ended.</summary>
     private (string Kind, string Text)? StateOf(object resource) => resource switch
@@ -145,7 +149,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         let name = CallSites.NameOf(action.Method)
         select new Leak(
             $"task {name}", $"The task of {name} still blocks a thread of the pool.",
-            session.Run.IsDescribed ? TestFailureText.UserFrames(threads.Describe(worker)) : []);
+            session.Run.IsDescribed ? TestFailureText.UserFrames(threads.Describe(worker)) : [], IsShared: true);
 
     private bool IsOfSingleton(object task)
     {
@@ -158,5 +162,6 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         return isMarked;
     }
 
-    private sealed record Leak(string Signature, string Text, string[] Frames);
+    // Ports, files and the threads of the pool are shared with other tests.
+    private sealed record Leak(string Signature, string Text, string[] Frames, bool IsShared = false);
 }

@@ -21,6 +21,7 @@ internal sealed class TestObserver
 
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
     private readonly AsyncLocal<object?> _singleton = new();
+    private StaticFields? _fieldsAfterEnd;
     private TestUsage _usage;
     private bool _hasBegun;
 
@@ -42,6 +43,7 @@ internal sealed class TestObserver
             if (_hasBegun)
             {
                 hangs.Restart();
+                _fieldsAfterEnd = new StaticFields();
                 threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
                 _leaks.NoteReadyMethods();
                 threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");
@@ -57,8 +59,19 @@ internal sealed class TestObserver
     private bool IsWorkOfTest => _session.IsInTest && ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
 
     /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
-    public void OnCall(HostedThread self, ThreadCall call, object? subject)
+    public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
+        if (self.Initializers == 0)
+        {
+            _fields.OnCall(call, subject);
+            _fieldsAfterEnd?.OnCall(call, subject);
+        }
+
+        if (self.Initializers == 0 && UsesTime(call, milliseconds))
+        {
+            _session.Process.Races.Schedule!.OnUseOfTime();
+        }
+
         if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
         {
             _session.Process.Races.Schedule!.Note(self, action);
@@ -74,15 +87,6 @@ internal sealed class TestObserver
                 break;
             case ThreadCall.UseHashOrder:
                 _usage |= TestUsage.HashOrder;
-                break;
-            case ThreadCall.ReadStatic or ThreadCall.WriteStatic when self.Initializers == 0:
-                _fields.OnAccess((string)subject!, call == ThreadCall.WriteStatic);
-                break;
-            case ThreadCall.StaticObject when self.Initializers == 0:
-                _fields.OnValue(subject);
-                break;
-            case ThreadCall.WriteCollection when self.Initializers == 0:
-                _fields.OnChanged(subject);
                 break;
             case ThreadCall.BeginInitializer when self.Initializers == 0:
                 _singleton.Value ??= self;
@@ -115,6 +119,14 @@ internal sealed class TestObserver
             _leaks.OnCreated(resource);
         }
     }
+
+    private static bool UsesTime(ThreadCall call, int milliseconds) => call switch
+    {
+        ThreadCall.UseClock or ThreadCall.ChangeTimer => true,
+        ThreadCall.Sleep or ThreadCall.Join or ThreadCall.EnterLock or ThreadCall.WaitForPulse
+            or ThreadCall.WaitOne or ThreadCall.WaitAny or ThreadCall.WaitAll => milliseconds > 0,
+        _ => false,
+    };
 
     private static string? ActionOf(ThreadCall call, object? subject) => call switch
     {
@@ -152,7 +164,7 @@ internal sealed class TestObserver
     {
         if (result.Verdict == TestVerdict.Passed && _hasBegun)
         {
-            result = _failures.Judge(result) ?? _leaks.Judge(result) ?? result;
+            result = _failures.Judge(result) ?? _leaks.Judge(result, _fieldsAfterEnd?.Written() ?? []) ?? result;
         }
 
         return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with

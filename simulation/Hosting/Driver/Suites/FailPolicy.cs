@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Suites;
+
+/// <summary>Which findings fail the command, besides errors.</summary>
+internal sealed record FailPolicy
+{
+    /// <summary>All warnings, except harmless leaks.</summary>
+    public bool Warnings { get; init; }
+
+    public bool Races { get; init; }
+
+    public bool Leaks { get; init; }
+
+    public bool AlwaysFailing { get; init; }
+
+    /// <summary>The largest margin that fails; null if none does.</summary>
+    public TimeSpan? Margin { get; init; }
+
+    public bool Forbids(TestFinding finding) => finding switch
+    {
+        { Rank: FindingRank.AlwaysFails } => AlwaysFailing,
+        { Rank: not FindingRank.Warning } => false,
+        { Result.Verdict: TestVerdict.Leak } => Leaks || (Warnings && !finding.Result.IsHarmless),
+        { Result.Verdict: TestVerdict.DataRace } => Warnings || Races,
+        { Result.Verdict: TestVerdict.CollectionRace } when Races => true,
+        _ => Warnings || finding.Margin <= Margin,
+    };
+}

@@ -1,0 +1,55 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Suites.Trials;
+
+/// <summary>The next run of a trial. A worker executes it, and the campaign's own thread can stop it.</summary>
+internal sealed class TrialRun(Trial trial, TrialShare? share, TimeProvider clock) : IDisposable
+{
+    private readonly (long Number, TestRun Tests) _run = trial.Start();
+    private readonly long _start = clock.GetTimestamp();
+    private readonly CancellationTokenSource _stop = new();
+    private volatile bool _hasStopped;
+
+    public Trial Trial => trial;
+
+    public TrialShare? Share => share;
+
+    public long Number => _run.Number;
+
+    public TestRun Tests => _run.Tests;
+
+    /// <summary>The age at which it is set aside; null for none.</summary>
+    public TimeSpan? Patience { get; set; }
+
+    public TimeSpan Age => clock.GetElapsedTime(_start);
+
+    /// <summary>The time of the first execution. A trial is not charged for a repetition.</summary>
+    public TimeSpan? Elapsed { get; private set; }
+
+    /// <summary>Whether it has ended without a result.</summary>
+    public bool HasStopped => _hasStopped;
+
+    public bool IsStopRequested => _stop.IsCancellationRequested;
+
+    public void Stop() => _stop.Cancel();
+
+    public ScenarioOutcome Execute(IPlannedScenario scenario, ScenarioRequest request, object plan)
+    {
+        ScenarioOutcome outcome;
+        using (request.Abort.Register(Stop))
+        {
+            outcome = scenario.Run(request with { Seed = Tests.Seed, Abort = _stop.Token }, plan);
+        }
+
+        if (Elapsed is null)
+        {
+            Elapsed = Age;
+            _hasStopped = outcome.Result.Stopped;
+        }
+
+        return outcome;
+    }
+
+    public void Dispose() => _stop.Dispose();
+}

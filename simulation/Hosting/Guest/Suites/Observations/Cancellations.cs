@@ -1,0 +1,29 @@
+using System.Net.Sockets;
+
+namespace SimGraph.Hosting.Guest.Suites.Observations;
+
+/// <summary>Recognizes the exceptions with which .NET ends an operation that the program has cancelled, also by closing.</summary>
+internal static class Cancellations
+{
+    private const int OperationAborted = 995;
+
+    // Disposing these is the usual way to end a loop that waits on them. The use of any other disposed object is lost work.
+    private static readonly string[] Closable =
+        ["System.Net.Sockets.", "SafeSocketHandle", "HttpListener", "'listener'", "WebSocket", "SslStream", "CancellationTokenSource"];
+
+    public static bool Includes(Exception exception) => exception switch
+    {
+        OperationCanceledException => true,
+        AggregateException all => all.InnerExceptions.Count > 0 && all.InnerExceptions.All(Includes),
+        SocketException socket => socket.SocketErrorCode is SocketError.OperationAborted or SocketError.Interrupted,
+        System.ComponentModel.Win32Exception native => native.NativeErrorCode == OperationAborted,
+        ObjectDisposedException => Array.Exists(Closable, name => exception.Message.Contains(name, StringComparison.Ordinal)),
+        { InnerException: { } inner } => Includes(inner),
+        ThreadInterruptedException => true,
+
+        // The loop has begun its next round after the listener was stopped, or the channel completed.
+        InvalidOperationException => exception.GetType().Name == "ChannelClosedException"
+            || exception.TargetSite?.DeclaringType?.FullName is "System.Net.Sockets.TcpListener" or "System.Net.HttpListener",
+        _ => false,
+    };
+}
