@@ -10,12 +10,11 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     private const double FirstPassPart = 0.2;
     private const double ExplorationPart = 0.25;
 
-    private static readonly TimeSpan OvertimeMin = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan Overtime = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan OpeningMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan TimerMax = TimeSpan.FromDays(30);
 
     private readonly long _start = clock.GetTimestamp();
-    private readonly TimeSpan _overtime = Max(OvertimeMin, limit / 10);
     private TimeSpan _excluded;
 
     /// <summary>The part of the remaining time that belongs to the current assembly.</summary>
@@ -27,7 +26,7 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     /// <summary>A first run matters more than further seeds, so it can use time of the later assemblies.</summary>
     public TimeSpan FirstPass => Max(Left(FirstPassPart), Listing / 2) * Math.Min(2 * Share, WithHalfOfOthers);
 
-    public TimeSpan Review => Min(TimerMax, Min(_overtime, Left(1) * WithHalfOfOthers));
+    public TimeSpan Review => Min(Min(TimerMax, Max(Overtime, limit / 10)), Left(1) * WithHalfOfOthers);
 
     private double WithHalfOfOthers => (1 + Share) / 2;
 
@@ -35,7 +34,7 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     public TimeSpan Exploration(TimeSpan firstPass)
     {
         TimeSpan own = ((Left(0) + firstPass) * Share) - firstPass;
-        return Max(own, Min(Min(limit, _overtime) / 2, Listing) * Share);
+        return Max(own, Min(Min(limit, Overtime) / 2, Listing) * Share);
     }
 
     /// <summary>Opening an assembly is slow only when it fills a cache of this machine once, which counts as part of the build.</summary>
@@ -52,5 +51,5 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
 
     private TimeSpan Left(double partOfOvertime) =>
-        Max(TimeSpan.Zero, limit + (_overtime * partOfOvertime) + _excluded - clock.GetElapsedTime(_start));
+        Max(TimeSpan.Zero, limit + (Overtime * partOfOvertime) + _excluded - clock.GetElapsedTime(_start));
 }
