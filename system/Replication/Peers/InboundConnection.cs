@@ -10,6 +10,7 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     private readonly long _accepted = clock.GetTimestamp();
     private long _lastActivity = clock.GetTimestamp();
     private volatile bool _holdsState;
+    private volatile ClientLink? _client;
 
     public IConnection Connection => connection;
 
@@ -19,8 +20,12 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     /// <summary>The peer at the other end, once known.</summary>
     public NodeId? Peer { get; set; }
 
-    /// <summary>The client at the other end, once known to be one.</summary>
-    public ClientLink? Client { get; set; }
+    /// <summary>The client at the other end, once known to be one. Other tasks read it outside the registry's lock.</summary>
+    public ClientLink? Client
+    {
+        get => _client;
+        set => _client = value;
+    }
 
     /// <summary>Whether a state is frozen for the other end, which shortens the idle timeout.</summary>
     public bool HoldsState
