@@ -125,7 +125,8 @@ public sealed class ElectionScenarios
                     Promise.Keep<LeaderIsElected>();
                 }
 
-                return Commits >= Members;
+                // The whole election can happen between the two readings, and its promise must still be kept.
+                return elected && Commits >= Members;
             });
             Promise.Keep<EntryIsCommitted>();
         }
