@@ -155,9 +155,23 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>Retries a blocked write, because the window may have opened.</summary>
     public void GrantCredit() => _sender.ContinueWrite();
 
-    protected internal override void Fire()
+    /// <summary>Within a machine, delivers what is in transit now, as Linux does during the sender's system call.</summary>
+    public void DeliverLocally()
     {
-        while (_flights.Count > 0 && _flights.First.Arrival <= _scheduler.NowTicks)
+        if (_link.From == _link.To && IsScheduled && (_receiver.Socket is not null || _flights.First.Kind == FlightKind.Established))
+        {
+            long cause = _scheduler.CurrentCause;
+            _scheduler.Cancel(this);
+            DeliverUntil(long.MaxValue);
+            _scheduler.CurrentCause = cause;
+        }
+    }
+
+    protected internal override void Fire() => DeliverUntil(_scheduler.NowTicks);
+
+    private void DeliverUntil(long ticks)
+    {
+        while (_flights.Count > 0 && _flights.First.Arrival <= ticks)
         {
             if (IsBlocked())
             {

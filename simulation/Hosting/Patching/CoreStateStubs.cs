@@ -22,9 +22,14 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string OpenMutex = "OpenMutex";
     public const string HidesFrame = "HidesFrame";
     public const string HideMembers = "HideMembers";
+    public const string ReadDate = "ReadDate";
+    public const string AllocatedBytes = "AllocatedBytes";
 
     /// <summary>An unassigned bit, which marks a static field that was read-only before it became resettable.</summary>
     public const FieldAttributes WasInitOnly = (FieldAttributes)0x0008;
+
+    /// <summary>An unassigned bit, which marks a method to which rewriting has added NoInlining.</summary>
+    public const MethodImplAttributes WasInlinable = (MethodImplAttributes)0x8000;
 
     private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
     private const string Thread = "System.Threading.Thread";
@@ -36,7 +41,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer,
+        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -52,6 +57,8 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchInitialization();
             PatchStackTraces();
             PatchReflection();
+            PatchAllocationCounters();
+            PatchDate();
             new CollectorStubs(core, hook).PatchCore();
             new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
             return [];
@@ -180,12 +187,56 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         FilterMembers(Find("System.RuntimeType", "GetMethodCandidates"), "GetMethodList");
         FilterMembers(Find("System.RuntimeType", "GetFieldCandidates"), "GetFieldList");
         FilterMembers(Find("System.Reflection.RuntimeModule", "GetDefinedTypes"), callee: null);
-        InsertFirst(Find("System.Reflection.FieldInfo", "get_IsInitOnly"), first =>
+        RestoreFlag(Find("System.Reflection.RtFieldInfo", "get_Attributes"), (int)WasInitOnly, (int)FieldAttributes.InitOnly);
+        foreach (string type in (string[])["System.Reflection.RuntimeMethodInfo", "System.Reflection.RuntimeConstructorInfo"])
+        {
+            RestoreFlag(Find(type, "GetMethodImplementationFlags"), (int)WasInlinable, (int)MethodImplAttributes.NoInlining);
+        }
+    }
+
+    /// <summary>If the result of the method has the mark, it loses the mark, and the flag is inverted.</summary>
+    private static void RestoreFlag(MethodDefinition method, int mark, int flag)
+    {
+        Instruction done = Instruction.Create(OpCodes.Nop);
+        method.Body.GetILProcessor().Precede(
+            method.Body.Instructions[^1], Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldc_I4, mark),
+            Instruction.Create(OpCodes.And), Instruction.Create(OpCodes.Brfalse, done), Instruction.Create(OpCodes.Ldc_I4, mark | flag),
+            Instruction.Create(OpCodes.Xor), done);
+    }
+
+    private void PatchAllocationCounters()
+    {
+        MethodDefinition ofThread = Find("System.GC", nameof(GC.GetAllocatedBytesForCurrentThread));
+        if (ofThread.IsInternalCall)
+        {
+            // The runtime binds an internal call by its name, so the real one becomes an overload with another result type.
+            var real = new MethodDefinition(ofThread.Name, MethodAttributes.Private | MethodAttributes.Static, core.TypeSystem.UInt64);
+            (real.ImplAttributes, ofThread.ImplAttributes) = (ofThread.ImplAttributes, MethodImplAttributes.IL);
+            ofThread.DeclaringType.Methods.Add(real);
+            ofThread.Body = new MethodBody(ofThread);
+            Array.ForEach([.. Call(real), Instruction.Create(OpCodes.Ret)], ofThread.Body.Instructions.Add);
+        }
+
+        MethodDefinition ofProcess = Find("System.GC", nameof(GC.GetTotalAllocatedBytes), "Boolean");
+        Answer(ofThread, AllocatedBytes, [Instruction.Create(OpCodes.Ldnull), Instruction.Create(OpCodes.Ldc_I4_0)], numbers: 1);
+        Answer(ofProcess, AllocatedBytes, [Instruction.Create(OpCodes.Ldnull), Instruction.Create(OpCodes.Ldc_I4_1)], numbers: 1);
+    }
+
+    /// <summary>The simulator receives the assembly that calls <see cref="DateTime.UtcNow"/>.</summary>
+    private void PatchDate()
+    {
+        const int LookForMyCaller = 1;
+        MethodDefinition now = Find("System.DateTime", "get_UtcNow");
+        MethodDefinition findCaller = Find("System.Reflection.Assembly", "GetExecutingAssembly", "StackCrawlMark&");
+        var mark = new VariableDefinition(findCaller.Parameters[0].ParameterType.GetElementType());
+        now.Body.Variables.Add(mark);
+        now.NoInlining = true;
+        Instruction[] caller =
         [
-            .. This(), Instruction.Create(OpCodes.Callvirt, Find("System.Reflection.FieldInfo", "get_Attributes")),
-            Instruction.Create(OpCodes.Ldc_I4, (int)WasInitOnly), Instruction.Create(OpCodes.And),
-            Instruction.Create(OpCodes.Brfalse, first), Instruction.Create(OpCodes.Ldc_I4_1), Instruction.Create(OpCodes.Ret),
-        ]);
+            Instruction.Create(OpCodes.Ldc_I4, LookForMyCaller), Instruction.Create(OpCodes.Stloc, mark),
+            Instruction.Create(OpCodes.Ldloca, mark), .. Call(findCaller),
+        ];
+        Notify(now, ReadDate, caller);
     }
 
     /// <summary>The simulator replaces the array that the callee returns, or without a callee, that of the method.</summary>

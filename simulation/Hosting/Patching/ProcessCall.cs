@@ -39,6 +39,9 @@ internal enum ProcessCall
     /// <summary>After the location of an assembly is read: the result and the assembly.</summary>
     Location,
 
+    /// <summary>After the references of an assembly are listed: the result and the assembly.</summary>
+    References,
+
     /// <summary>After the URI of an assembly is read: the result and the assembly.</summary>
     CodeBase,
 

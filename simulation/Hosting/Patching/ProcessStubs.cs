@@ -44,6 +44,7 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
         Filter(ProcessCall.Defined, Find("System.Reflection.Emit.AssemblyBuilder", "DefineDynamicAssembly", 4));
         Filter(ProcessCall.Resolved, Find(Context, "ResolveUsingLoad", 1), 0, 1);
         Filter(ProcessCall.Location, Find(Loaded, "get_Location", 0), 0);
+        Filter(ProcessCall.References, Find(Loaded, "GetReferencedAssemblies", 0), 0);
         Filter(ProcessCall.CodeBase, Find(Loaded, "GetCodeBase", 0), 0);
         Filter(ProcessCall.ModulePath, Find("System.Reflection.RuntimeModule", "GetFullyQualifiedName", 0), 0);
         MapArgument(ProcessCall.LibraryPath, Find(Libraries, "Load", 1));

@@ -9,23 +9,30 @@ internal sealed class SystemCallStubs(HookType hook)
 {
     public const string RealSuffix = "$real";
 
+    /// <summary>Receives whether to count allocations for the program from now on, and returns the previous setting.</summary>
+    public const string CountAllocations = "CountAllocations";
+
     /// <summary>The stub calls the handler, which either returns a result or defers to the operating system.</summary>
     public void AskHandler(MethodDefinition call, string handler)
     {
         MethodDefinition real = MoveAway(call);
         FieldReference pointer = hook.Pointer(handler, call.Module);
         var isReal = new VariableDefinition(call.Module.TypeSystem.Boolean);
+        var counts = new VariableDefinition(call.Module.TypeSystem.Boolean);
         call.Body.Variables.Add(isReal);
+        call.Body.Variables.Add(counts);
 
         ILProcessor il = call.Body.GetILProcessor();
         Instruction system = il.Create(OpCodes.Nop);
         Instruction unset = IsSeed(handler) ? il.Create(OpCodes.Nop) : system;
         il.Emit(OpCodes.Ldsfld, pointer);
         il.Emit(OpCodes.Brfalse, unset);
+        SwapCounting(il, counts);
         PassArguments(call, il);
         il.Emit(OpCodes.Ldloca, isReal);
         il.Emit(OpCodes.Ldsfld, pointer);
         il.Emit(OpCodes.Calli, HandlerSite(call));
+        SwapCounting(il, counts);
         ReturnUnlessReal(call, il, isReal, system);
         if (unset != system)
         {
@@ -55,6 +62,19 @@ internal sealed class SystemCallStubs(HookType hook)
         il.Emit(OpCodes.Calli, site);
         il.Append(system);
         CallReal(call, real, il);
+    }
+
+    private void SwapCounting(ILProcessor il, VariableDefinition counts)
+    {
+        FieldReference pointer = hook.Pointer(CountAllocations, il.Body.Method.Module);
+        Instruction done = il.Create(OpCodes.Nop);
+        il.Emit(OpCodes.Ldsfld, pointer);
+        il.Emit(OpCodes.Brfalse, done);
+        il.Emit(OpCodes.Ldloc, counts);
+        il.Emit(OpCodes.Ldsfld, pointer);
+        il.Emit(OpCodes.Calli, new CallSite(counts.VariableType) { Parameters = { new(counts.VariableType) } });
+        il.Emit(OpCodes.Stloc, counts);
+        il.Append(done);
     }
 
     /// <summary>The runtime draws the seed of string hashes before the simulator can set a field.</summary>

@@ -57,9 +57,16 @@ internal sealed class DatagramNetwork(World world)
 
     private void Transmit(NetworkLink link, int bytes, Action arrive)
     {
+        // Linux delivers within a machine during the send.
+        if (link.From == link.To)
+        {
+            arrive();
+            return;
+        }
+
         NetworkFaults faults = world.Network.Faults;
         Machine from = link.From.Machine;
-        NetworkFault fault = link.From == link.To ? NetworkFault.None : faults.OfChunk(from);
+        NetworkFault fault = faults.OfChunk(from);
         switch (fault)
         {
             case NetworkFault.None:

@@ -111,10 +111,10 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     }
 
     [Fact]
-    public void Races_are_found_in_an_assembly_without_symbols()
+    public void Races_are_found_in_an_assembly_that_counts_as_a_package()
     {
         string[] files = Directory.GetFiles(Path.GetDirectoryName(Programs)!);
-        foreach (string file in files.Where(static file => Path.GetExtension(file) != ".pdb"))
+        foreach (string file in files.Where(static file => file.Split('.') is not ([.., "pdb"] or [.., "deps", "json"])))
         {
             File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
         }

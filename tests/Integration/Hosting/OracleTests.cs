@@ -56,7 +56,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
         ILookup<string, string> hosted = ByCase(hostedLines);
-        ILookup<string, string> real = ByCase(await RunOnRealSystemAsync(realCommand));
+        ILookup<string, string> real = ByCase(await RunOnRealSystemAsync(realCommand, _folder));
         Assert.NotEmpty(real);
         List<string> problems =
         [
@@ -92,12 +92,12 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         return lines.ToLookup(line => name = line.StartsWith(Heading, StringComparison.Ordinal) ? line[Heading.Length..] : name);
     }
 
-    private async Task<string[]> RunOnRealSystemAsync(string[] command)
+    internal static async Task<string[]> RunOnRealSystemAsync(string[] command, string folder)
     {
         // The output goes to a file, because ChildProcess keeps only the last lines.
-        string output = Path.Join(_folder, "output");
+        string output = Path.Join(folder, "output");
         ChildResult result = await ChildProcess.RunAsync(
-            new ChildCommand("/bin/sh", ["-c", "exec \"$@\" > \"$0\" 2>&1", output, .. command], _folder, RealTime.NoTimeout),
+            new ChildCommand("/bin/sh", ["-c", "exec \"$@\" > \"$0\" 2>&1", output, .. command], folder, RealTime.NoTimeout),
             TestContext.Current.CancellationToken);
         string[] lines = await File.ReadAllLinesAsync(output, TestContext.Current.CancellationToken);
         Assert.True(result.Succeeded, $"The real run ended with exit code {result.ExitCode}:\n{string.Join('\n', lines.TakeLast(30))}");

@@ -44,6 +44,31 @@ internal static partial class Clocks
         return 0;
     }
 
+    /// <summary>Polls each kind of clock for ten seconds, and prints the whole seconds that this has taken.</summary>
+    public static int Poll()
+    {
+        Func<long>[] clocks =
+        [
+            static () => Stopwatch.GetTimestamp() / (Stopwatch.Frequency / 1_000), static () => Environment.TickCount64,
+            static () =>
+            {
+                Thread.Yield();
+                return DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+            },
+        ];
+        foreach (Func<long> milliseconds in clocks)
+        {
+            var watch = Stopwatch.StartNew();
+            for (long end = milliseconds() + 10_000; milliseconds() <= end;)
+            {
+            }
+
+            Console.WriteLine(watch.Elapsed.Seconds);
+        }
+
+        return 0;
+    }
+
     private static double Read(int clock) => ReadTime(clock, out TimeSpecification time) == 0
         ? time.Seconds + (time.Nanoseconds / 1e9) : throw new InvalidOperationException($"there is no clock {clock}");
 

@@ -40,4 +40,21 @@ internal static class Loopback
         Console.WriteLine($"timed out after {bytes} bytes");
         return 0;
     }
+
+    /// <summary>Not a case of the differential suite, because a busy kernel may defer a delivery.</summary>
+    public static int PrintReadiness()
+    {
+        using Socket listener = Oracle.Connection.Listen(), client = Oracle.Connection.Create();
+        client.Connect(listener.LocalEndPoint!);
+        Console.WriteLine($"connection {listener.Poll(0, SelectMode.SelectRead)}");
+        using Socket server = listener.Accept();
+        client.Send(new byte[3]);
+        Console.WriteLine($"bytes {server.Available}");
+        server.Shutdown(SocketShutdown.Send);
+        Console.WriteLine($"end {client.Poll(0, SelectMode.SelectRead)}");
+        using var datagrams = new UdpClient(Oracle.Connection.AnyPort);
+        datagrams.Client.SendTo(new byte[2], datagrams.Client.LocalEndPoint!);
+        Console.WriteLine($"datagram {datagrams.Available}");
+        return 0;
+    }
 }

@@ -22,6 +22,7 @@ internal static partial class ProgramIdentity
             modules.Add(module.Key, module.Value);
         }
 
+        var own = new OwnAssemblies();
         foreach (HostedCommand command in machines.Select(HostedCommandText.Parse))
         {
             if (ProgramKind.IsNative(command.Program))
@@ -32,7 +33,7 @@ internal static partial class ProgramIdentity
 
             foreach (string file in Directory.EnumerateFiles(Path.GetDirectoryName(command.Program)!, "*.dll"))
             {
-                if (ReadVersion(file) is { } version)
+                if (ReadVersion(file, own) is { } version)
                 {
                     modules[$"{command.Machine}/{Path.GetFileNameWithoutExtension(file)}"] = version;
                 }
@@ -58,12 +59,12 @@ internal static partial class ProgramIdentity
         return new Guid(hash.GetCurrentHash());
     }
 
-    private static Guid? ReadVersion(string file)
+    private static Guid? ReadVersion(string file, OwnAssemblies own)
     {
         try
         {
             using var image = new PEReader(File.OpenRead(file));
-            return image.HasMetadata ? VersionOf(image, file) : null;
+            return image.HasMetadata ? VersionOf(image, own.Contains(file)) : null;
         }
         catch (Exception e) when (e is BadImageFormatException or FileNotFoundException)
         {
@@ -72,11 +73,10 @@ internal static partial class ProgramIdentity
         }
     }
 
-    private static Guid VersionOf(PEReader image, string file)
+    private static Guid VersionOf(PEReader image, bool isOwn)
     {
         MetadataReader metadata = image.GetMetadataReader();
-        return File.Exists(Path.ChangeExtension(file, ".pdb")) ? HashOfCode(image, metadata)
-            : metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+        return isOwn ? HashOfCode(image, metadata) : metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
     }
 
     // The module version of an assembly with symbols depends on the folder of its sources, so it differs between two clones.

@@ -31,6 +31,7 @@ internal static class Caller
     /// <summary>Lets the simulator use the real system on the thread of a program.</summary>
     public static T Unsimulated<T>(Func<T> action)
     {
+        using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
         ProcessStatics? statics = Process?.Statics;
         statics?.Exchange();
         (bool before, int error) = (t_isUnsimulated, t_error);

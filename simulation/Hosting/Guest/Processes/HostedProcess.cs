@@ -67,10 +67,11 @@ internal sealed class HostedProcess : MachineProgram
         Randomness = platform.Random.Get("hosted");
         Pool = new WorkerPool(this, threads, threads.Scheduling);
         Timing = new ProcessTiming(machine, threads.Scheduling);
+        BusyLoops = new BusyLoops(machine, threads);
         Races = new RaceFinder(this, threads);
         Trails = new WorkTrails(this);
         Causes.Results = Trails;
-        OwnCode = new OwnCode(command.Program);
+        OwnCode = new OwnCode(command.Program, assemblies);
         Exceptions = new ExceptionCauses(Trails.Origins, OwnCode.Contains);
         TimerStacks = checksLeaks ? new TimerStacks() : null;
     }
@@ -82,6 +83,8 @@ internal sealed class HostedProcess : MachineProgram
     public DiskCalls Disk { get; }
 
     public ProcessCore Core { get; }
+
+    public BusyLoops BusyLoops { get; }
 
     public FileMappings Mappings { get; }
 

@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Reflection;
-using SimGraph.Hosting.Guest.Rewriting;
 
 namespace SimGraph.Hosting.Guest.Processes;
 
-/// <summary>Recognizes the user's own code: the program, and the assemblies beside it that have a symbol file.</summary>
+/// <summary>Recognizes the user's own code: the program, and the own assemblies beside it.</summary>
 /// <param name="program">The path of the program or the test assembly.</param>
-internal sealed class OwnCode(string program)
+/// <param name="assemblies">The assemblies of its process.</param>
+internal sealed class OwnCode(string program, ProcessAssemblies assemblies)
 {
     // The assemblies that create threads, timers and descriptors on behalf of their callers.
     private static readonly string[] Primitives =
@@ -27,8 +27,7 @@ internal sealed class OwnCode(string program)
         if (!_modules.TryGetValue(name, out bool isOwn))
         {
             string path = Path.Join(Path.GetDirectoryName(program), name);
-            _modules[name] = isOwn = name.Length > 0
-                && (path == program || (!SwitchPoints.IsPackage(path) && !TestFrameworks.Contains(Path.GetFileNameWithoutExtension(name))));
+            _modules[name] = isOwn = name.Length > 0 && (path == program || assemblies.IsOwn(path));
         }
 
         return isOwn;

@@ -61,6 +61,9 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
     public IReadOnlyDictionary<string, string> Properties { get; }
 
+    /// <summary>Whether a real file is one of the <see cref="OwnAssemblies"/>.</summary>
+    public bool IsOwn(string path) => Caller.Unsimulated(() => _rewritten.IsOwn(path));
+
     /// <summary>Makes the program the entry assembly of the running process.</summary>
     public Assembly LoadEntry(VisibleAssemblies visible)
     {

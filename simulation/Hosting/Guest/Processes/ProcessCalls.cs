@@ -40,6 +40,7 @@ internal static class ProcessCalls
             ProcessCall.Resolved => first ?? (ProcessAssemblies.Of((AssemblyLoadContext)second!) ?? process?.Assemblies)
                 ?.FallBack((AssemblyLoadContext)second!, (AssemblyName)third!),
             ProcessCall.Location => Locate(process, (Assembly)second!) ?? first,
+            ProcessCall.References => process is null ? first : OriginalReferences((AssemblyName[])first!, (Assembly)second!),
             ProcessCall.CodeBase => Locate(process, (Assembly)second!) switch
             {
                 null => first,
@@ -87,6 +88,11 @@ internal static class ProcessCalls
         string? path = ProcessAssemblies.Locate(assembly);
         return process is null || path is null or "" || ProcessAssemblies.IsFramework(assembly) ? path : process.Command.Mounts.Show(path);
     }
+
+    // Rewriting appends a reference to the core library. Outside the framework, code is compiled against reference assemblies instead.
+    private static AssemblyName[] OriginalReferences(AssemblyName[] references, Assembly assembly) =>
+        ProcessAssemblies.IsFramework(assembly) ? references
+            : [.. references.Where(static (name, index) => index == 0 || name.FullName != Core.FullName)];
 
     private static object? SetVariable(HostedProcess process, string name, string? value)
     {

@@ -28,6 +28,9 @@ internal sealed class ProcessCore(Machine machine)
 
     public ProcessHeap Heap { get; } = new();
 
+    /// <summary>What the program has allocated on all its threads; null until it first asks.</summary>
+    public long? AllocatedBytes { get; set; }
+
     /// <summary>See <see cref="HashSeed"/>.</summary>
     public int HashSeed => (int)StableHash.Mix(_hashSeed + 1);
 

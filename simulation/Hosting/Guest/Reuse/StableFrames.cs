@@ -6,7 +6,6 @@ using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Rewriting;
 
 namespace SimGraph.Hosting.Guest.Reuse;
 
@@ -22,8 +21,8 @@ internal static class StableFrames
     private static bool IsKeptByCompiler(MethodBase method) =>
         method.MethodImplementationFlags.HasFlag(MethodImplAttributes.NoInlining)
         || (method.Name == nameof(IAsyncStateMachine.MoveNext) && typeof(IAsyncStateMachine).IsAssignableFrom(method.DeclaringType))
-        || IsOwnCode.GetValue(method.Module.Assembly, static assembly => new StrongBox<bool>(HasSymbolFile(assembly))).Value;
+        || IsOwnCode.GetValue(method.Module.Assembly, static assembly => new StrongBox<bool>(IsOwn(assembly))).Value;
 
-    private static bool HasSymbolFile(Assembly assembly) =>
-        ProcessAssemblies.Locate(assembly) is { Length: > 0 } path && !Caller.Unsimulated(() => SwitchPoints.IsPackage(path));
+    private static bool IsOwn(Assembly assembly) =>
+        ProcessAssemblies.Locate(assembly) is { Length: > 0 } path && ProcessAssemblies.Of(assembly)!.IsOwn(path);
 }

@@ -5,7 +5,7 @@ using Mono.Cecil.Cil;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
 
-/// <summary>Describes the accesses of one module for reports, such as "read `count` at Cart.cs:31".</summary>
+/// <summary>Describes the accesses of a module, such as "read `count` at Cart.cs:31", or without symbols "at Cart.Add".</summary>
 internal sealed class AccessLabels
 {
     // All string literals of a module must fit into 16 MB.
@@ -17,7 +17,7 @@ internal sealed class AccessLabels
     public Dictionary<Instruction, string> Of(MethodDefinition method, Instruction[] accesses)
     {
         var labels = new Dictionary<Instruction, string>();
-        if (accesses.Length == 0 || !method.DebugInformation.HasSequencePoints)
+        if (accesses.Length == 0)
         {
             return labels;
         }
@@ -25,15 +25,21 @@ internal sealed class AccessLabels
         SequencePoint[] lines = [.. method.DebugInformation.SequencePoints.Where(static point => !point.IsHidden)];
         foreach (Instruction access in accesses)
         {
-            if (_characters < CharactersMax && Array.FindLast(lines, point => point.Offset <= access.Offset) is { } line)
+            if (_characters < CharactersMax && (method.Module.HasSymbols ? LineOf(access, lines) : PlaceOf(method)) is { } place)
             {
-                string file = line.Document.Url[(line.Document.Url.LastIndexOfAny(['/', '\\']) + 1)..];
-                _characters += (labels[access] = $"{Describe(access)} at {file}:{line.StartLine}").Length;
+                _characters += (labels[access] = $"{Describe(access)} at {place}").Length;
             }
         }
 
         return labels;
     }
+
+    private static string? LineOf(Instruction access, SequencePoint[] lines) =>
+        Array.FindLast(lines, point => point.Offset <= access.Offset) is { Document.Url: var path } line
+            ? $"{path[(path.LastIndexOfAny(['/', '\\']) + 1)..]}:{line.StartLine}" : null;
+
+    private static string PlaceOf(MethodDefinition method) =>
+        string.Join('.', AccessPoints.NameOf(method).Split('.', StringSplitOptions.RemoveEmptyEntries).TakeLast(2));
 
     private static string Describe(Instruction access) => (access.OpCode.Code, access.Operand) switch
     {

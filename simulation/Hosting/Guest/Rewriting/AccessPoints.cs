@@ -56,7 +56,7 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
     }
 
     // Names a lambda or a state machine after its source method, so that the name survives unrelated edits.
-    private static string NameOf(IMemberDefinition member)
+    public static string NameOf(IMemberDefinition member)
     {
         TypeDefinition type = member.DeclaringType;
         string name = member is MethodDefinition && IsStateMachine(type) ? type.Name : member.Name;

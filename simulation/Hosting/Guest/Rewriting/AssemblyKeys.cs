@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
@@ -17,6 +18,7 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsF
 {
     // Threads of the runtime also load assemblies.
     private readonly ConcurrentDictionary<string, (string Content, string[] References)> _files = [];
+    private readonly OwnAssemblies _own = new();
 
     /// <param name="path">The original file.</param>
     /// <param name="folders">See <see cref="RewrittenAssemblies.Load"/>.</param>
@@ -39,11 +41,12 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsF
         return ContentCache.KeyOf([], [settings, variant, .. files.Select(file => _files[file].Content)]);
     }
 
-    private static (string Content, string[] References) Read(string path)
+    private (string Content, string[] References) Read(string path)
     {
         byte[] code = File.ReadAllBytes(path);
         string symbols = Path.ChangeExtension(path, ".pdb");
-        string content = ContentCache.KeyOf(code, File.Exists(symbols) ? ContentCache.KeyOf(File.ReadAllBytes(symbols)) : string.Empty);
+        string content = ContentCache.KeyOf(
+            code, File.Exists(symbols) ? ContentCache.KeyOf(File.ReadAllBytes(symbols)) : string.Empty, $"{_own.Contains(path)}");
         try
         {
             using var image = new PEReader(new MemoryStream(code));

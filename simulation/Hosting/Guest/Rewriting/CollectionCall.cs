@@ -52,8 +52,8 @@ internal static class CollectionCall
             .. Enumerable.Reverse(arguments).Select(one => il.Create(OpCodes.Stloc, one)),
             il.Create(OpCodes.Dup),
             il.Create(OpCodes.Stloc, collection),
-            .. il.Notify(hook, kind, il.Create(OpCodes.Ldloc, collection)),
-            .. arguments.Select(one => il.Create(OpCodes.Ldloc, one)),
+            .. il.Notify(hook, kind, MemoryHook.Take(collection)),
+            .. arguments.SelectMany(MemoryHook.Take),
         ];
     }
 

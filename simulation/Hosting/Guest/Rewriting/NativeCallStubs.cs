@@ -34,6 +34,7 @@ internal sealed class NativeCallStubs(ModuleDefinition module, HookType hook)
         string declaration = isSimulated ? DeclarationOf(call) : string.Empty;
         MethodDefinition? invoke = isSimulated ? AddDelegate(call) : null;
         MethodDefinition real = SystemCallStubs.MoveAway(call);
+        Array.ForEach([.. real.CustomAttributes], call.CustomAttributes.Add);
         var token = new VariableDefinition(module.TypeSystem.Int32);
         call.Body.Variables.Add(token);
 

@@ -6,6 +6,7 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using MethodDefinition = Mono.Cecil.MethodDefinition;
 using ModuleDefinition = Mono.Cecil.ModuleDefinition;
@@ -27,6 +28,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     /// innermost of them, which a warm process would otherwise lose.
     /// </summary>
     public bool KeepsFrames { get; init; }
+
+    public OwnAssemblies Own { get; } = new();
 
     // Read on first use: most programs need no patch.
     private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
@@ -90,14 +93,15 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         bool isPatched = !isFramework && NeedsPatch(path);
         if (isPatched)
         {
+            bool isPackage = !Own.Contains(path);
             if (GetsSwitchPoints(path))
             {
                 var memory = new MemoryHook(module, Hook);
-                new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert(memory);
-                new UsagePoints(module, Hook, SwitchPoints.IsPackage(path)).Insert(memory.StaticAddresses);
+                new SwitchPoints(module, Hook, isPackage).Insert(memory);
+                new UsagePoints(module, Hook, isPackage, Own).Insert(memory.StaticAddresses);
             }
 
-            if (KeepsFrames && !SwitchPoints.IsPackage(path))
+            if (KeepsFrames && !isPackage)
             {
                 PreventInlining(module);
             }
@@ -107,7 +111,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         }
 
         isPatched |= GetsOnlyOrderPoints(path) && new OrderPoints(module, new MemoryHook(module, Hook)).Insert(module.GetTypes());
-        isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook).Rewrite();
+        isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();
         return isPatched ? Write(module) : null;
     }
 
@@ -115,7 +119,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     {
         foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
         {
-            (method.NoInlining, method.AggressiveInlining) = (true, false);
+            method.ImplAttributes |= method.NoInlining ? 0 : MethodImplAttributes.NoInlining | CoreStateStubs.WasInlinable;
         }
     }
 

@@ -28,6 +28,8 @@ internal sealed class RewrittenAssemblies
 
     public bool ResetsStatics => _patcher.ResetsStatics;
 
+    public bool IsOwn(string path) => _patcher.Own.Contains(path);
+
     /// <param name="context">Receives the assembly.</param>
     /// <param name="path">The original file.</param>
     /// <param name="folders">The folders of the program in which its references are found; none for an assembly of the framework.</param>

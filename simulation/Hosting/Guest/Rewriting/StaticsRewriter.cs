@@ -36,6 +36,9 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     private readonly ModuleActivation _activation = new(module, hook);
     private readonly bool _hasInitializer = ModuleActivation.HasInitializer(module);
 
+    /// <summary>Whether an empty class constructor remains for reflection. Compiling each takes a little time.</summary>
+    public bool ShowsInitializers { get; init; }
+
     public static bool Applies(string assembly) => !Unchanged.Contains(assembly);
 
     /// <summary>Returns false if the module needed no change.</summary>
@@ -62,14 +65,17 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         return hasChanged || stateful.Count > 0;
     }
 
-    /// <summary>Emits a call of the simulator with the handle of a type, which leaves a Boolean on the stack.</summary>
+    /// <summary>Emits a call of the simulator with a type, which leaves a Boolean on the stack.</summary>
     public static void EmitUse(ILProcessor il, HookType hook, string pointer, TypeReference type)
     {
         ModuleDefinition module = il.Body.Method.Module;
         var handle = new TypeReference("System", nameof(RuntimeTypeHandle), module, module.TypeSystem.CoreLibrary, valueType: true);
         var site = new CallSite(module.TypeSystem.Boolean) { Parameters = { new ParameterDefinition(module.TypeSystem.Object) } };
         il.Emit(OpCodes.Ldtoken, type);
-        il.Emit(OpCodes.Box, handle);
+
+        // Unlike boxing the handle, this allocates nothing that the program could measure.
+        var result = new TypeReference("System", nameof(Type), module, module.TypeSystem.CoreLibrary);
+        il.Emit(OpCodes.Call, new MethodReference(nameof(Type.GetTypeFromHandle), result, result) { Parameters = { new(handle) } });
         il.Emit(OpCodes.Ldsfld, hook.Pointer(pointer, module));
         il.Emit(OpCodes.Calli, site);
     }
@@ -173,12 +179,26 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         il.Emit(OpCodes.Stsfld, ReferenceTo(ready));
         if (type.GetStaticConstructor() is { } initializer)
         {
+            ShowInitializer(type, initializer);
             initializer.Name = Initialize;
             initializer.Attributes = MethodAttributes.Private | MethodAttributes.Static;
         }
 
         il.Emit(OpCodes.Ret);
         return il.Body.Method;
+    }
+
+    // Invoking a class constructor by reflection only calls RunClassConstructor, which reaches the simulator.
+    private void ShowInitializer(TypeDefinition type, MethodDefinition original)
+    {
+        if (ShowsInitializers && type != module.Types[0])
+        {
+            var empty = new MethodDefinition(original.Name, original.Attributes, original.ReturnType);
+            empty.ImplAttributes = original.ImplAttributes;
+            Array.ForEach([.. original.CustomAttributes], empty.CustomAttributes.Add);
+            empty.Body.GetILProcessor().Emit(OpCodes.Ret);
+            type.Methods.Insert(type.Methods.IndexOf(original), empty);
+        }
     }
 
     private void AddReset(TypeDefinition type, string name, IEnumerable<FieldDefinition> fields)

@@ -5,6 +5,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
@@ -32,9 +33,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     /// <summary>Whether the assembly is a copy or another version of a framework assembly. These get no switch points.</summary>
     public static bool IsFramework(string path, string[] frameworks) =>
         Array.Exists(frameworks, folder => File.Exists(Path.Join(folder, Path.GetFileName(path))));
-
-    /// <summary>Packages rarely ship a symbol file, so an assembly that has one is taken to be the program's own code.</summary>
-    public static bool IsPackage(string path) => !File.Exists(Path.ChangeExtension(path, ".pdb"));
 
     /// <summary>Also inserts the calls of the race detector, so that no switch separates one of them from its access.</summary>
     public void Insert(MemoryHook memory)

@@ -4,6 +4,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 
@@ -13,7 +14,8 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <param name="module">The module to change.</param>
 /// <param name="hook">The hook type of the runtime.</param>
 /// <param name="isPackage">Whether the module is not the program's own code. Its static fields are then not reported.</param>
-internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool isPackage)
+/// <param name="own">Decides the same for the modules that it uses.</param>
+internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool isPackage, OwnAssemblies own)
 {
     private readonly Dictionary<IMetadataScope, bool> _isOwn = [];
 
@@ -129,7 +131,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
     {
         var top = new VariableDefinition(module.TypeSystem.Object);
         il.Body.Variables.Add(top);
-        return [il.Create(OpCodes.Dup), il.Create(OpCodes.Stloc, top), .. il.Notify(hook, call, il.Create(OpCodes.Ldloc, top))];
+        return [il.Create(OpCodes.Dup), il.Create(OpCodes.Stloc, top), .. il.Notify(hook, call, MemoryHook.Take(top))];
     }
 
     /// <summary>Returns null for the fields of packages and of the framework, and for the compiler's caches.</summary>
@@ -144,7 +146,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
         try
         {
             return reference.Resolve() is { } field
-                && (_isOwn[owner.Scope] = field.Module == module || !SwitchPoints.IsPackage(field.Module.FileName)) ? field : null;
+                && (_isOwn[owner.Scope] = field.Module == module || own.Contains(field.Module.FileName)) ? field : null;
         }
         catch (AssemblyResolutionException)
         {

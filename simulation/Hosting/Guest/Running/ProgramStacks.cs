@@ -26,7 +26,7 @@ internal sealed class ProgramStacks : IDisposable
         Code? code = _programs.Find(known => known.Program == process.Command.Program);
         if (code is null)
         {
-            _programs.Add(code = new Code(process.Command.Program));
+            _programs.Add(code = new Code(process.Command.Program, process.Assemblies));
         }
 
         return code;
@@ -39,10 +39,10 @@ internal sealed class ProgramStacks : IDisposable
         private readonly StackCapture _stacks;
         private readonly AwaitLines _lines;
 
-        public Code(string program)
+        public Code(string program, ProcessAssemblies assemblies)
         {
             Program = program;
-            _own = new OwnCode(program);
+            _own = new OwnCode(program, assemblies);
             _stacks = new StackCapture(_own.Contains);
             _lines = new AwaitLines(program);
         }

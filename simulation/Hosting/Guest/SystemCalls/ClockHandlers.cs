@@ -1,12 +1,11 @@
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
 
 namespace SimGraph.Hosting.Guest.SystemCalls;
 
 /// <summary>Reads the clocks of the simulated machine.</summary>
 internal static class ClockHandlers
 {
-    private const int ClockReadNanoseconds = 20;
-
     // Programs treat a zero timestamp as unset, so the machine appears to have booted an hour before the run.
     private const long UptimeTicks = TimeSpan.TicksPerHour;
 
@@ -24,7 +23,7 @@ internal static class ClockHandlers
             return 0;
         }
 
-        Caller.Threads.CountBusyTime(ClockReadNanoseconds);
+        Caller.Process!.BusyLoops.OnCoarseReading();
         return (Caller.Process!.Timing.CoarseTicks + UptimeTicks) / TimeSpan.TicksPerMillisecond;
     }
 
@@ -34,10 +33,15 @@ internal static class ClockHandlers
         return real ? 0 : (ReadClock().GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
     }
 
-    // Each read costs virtual time, so that a loop that only polls the clock terminates.
     private static TimeProvider ReadClock()
     {
-        Caller.Threads.CountBusyTime(ClockReadNanoseconds);
-        return Caller.Process!.Platform.Clock;
+        (HostedProcess process, HostedThread self) = (Caller.Process!, ThreadControl.Self!);
+        if (!self.IsDatingCache)
+        {
+            process.BusyLoops.OnPreciseReading();
+        }
+
+        self.IsDatingCache = false;
+        return process.Platform.Clock;
     }
 }

@@ -7,11 +7,13 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Guest.Threads;
 
 /// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker.</summary>
-internal sealed class HostedThread(string name)
+internal sealed class HostedThread
 {
     private int _waits;
 
-    public string Name => name;
+    public HostedThread(string name) => (Name, Allocations) = (name, new AllocationMeter(this));
+
+    public string Name { get; }
 
     /// <summary>The process whose code the thread runs.</summary>
     public HostedProcess? Process { get; set; }
@@ -32,6 +34,14 @@ internal sealed class HostedThread(string name)
     public Actor? Actor { get; set; }
 
     public AddressOwners Addresses { get; } = new();
+
+    public AllocationMeter Allocations { get; }
+
+    /// <summary>When the thread's latest busy loop began, and when its last pause ended.</summary>
+    public (TimeSpan Since, TimeSpan Resumed)? BusyLoop { get; set; }
+
+    /// <summary>Whether the next reading of the wall clock is for a cache of the framework, and must take no time.</summary>
+    public bool IsDatingCache { get; set; }
 
     public Trail Trail { get; set; } = Trail.Empty;
 

@@ -12,15 +12,10 @@ namespace SimGraph.Hosting.Guest.Threads;
 /// <summary>Switches the threads of a process at its switch points, and reports collections that two threads use at once.</summary>
 internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 {
-    // Computing takes virtual time, so that a loop that polls a field lets timers fire.
-    private const int PointsPerMillisecond = 100_000;
-
     private readonly ServiceSwitches _switches = new(process.Machine, threads);
     private readonly List<Access> _accesses = [];
     private readonly RaceReversal? _reversal =
         threads.Scheduling.ReversedRace is [var delayed, var awaited] ? new(process.Machine, threads, delayed, awaited) : null;
-
-    private int _points;
 
     public bool ChecksCollections { get; set; }
 
@@ -72,12 +67,12 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 
     private void Pass(HostedThread self, ThreadCall call, object? subject, string? label, Access? use)
     {
-        if (++_points == PointsPerMillisecond)
+        if (process.BusyLoops.OnAccess())
         {
-            _points = 0;
-            threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
+            return;
         }
-        else if (Schedule is null && _switches.Decide(self, call, label ?? subject) is { } pauses)
+
+        if (Schedule is null && _switches.Decide(self, call, label ?? subject) is { } pauses)
         {
             Switch(use, Yield(pauses));
             _switches.Continue(self, label);

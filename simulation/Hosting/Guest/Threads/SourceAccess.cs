@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Guest.Threads;

@@ -17,7 +17,6 @@ internal sealed class ThreadControl(World world, int[] processor)
 {
     /// <summary>The virtual time that a step takes, in 100 ns ticks, so that timeouts also fire for code that is always busy.</summary>
     private const long StepTicks = 30;
-    private const int NanosecondsPerMillisecond = 1_000_000;
 
     [ThreadStatic]
     private static HostedThread? t_self;
@@ -29,7 +28,6 @@ internal sealed class ThreadControl(World world, int[] processor)
     private HostedThread? _running;
     private Thread? _ending;
     private int _workers;
-    private int _busyNanoseconds;
     private Action? _inspection;
 
     public Scheduling Scheduling { get; set; } = new();
@@ -74,7 +72,6 @@ internal sealed class ThreadControl(World world, int[] processor)
         thread.Process!.Mappings.Load();
         Enter(thread.Process);
         _running = thread;
-        _busyNanoseconds = 0;
         _scheduler.IsLent = true;
         HostedThread? self = t_self;
         if (thread != self)
@@ -156,17 +153,11 @@ internal sealed class ThreadControl(World world, int[] processor)
         return holds;
     }
 
-    /// <summary>
-    /// Accounts for a call typical of busy loops. When such calls add up to a millisecond in one step, the thread sleeps for that long so
-    /// that other threads can run.
-    /// </summary>
-    public void CountBusyTime(int nanoseconds)
+    /// <summary>Lets time pass for a thread that is computing. Unlike in <see cref="Wait"/>, no timeout of the program expires.</summary>
+    public void PauseBusyThread(int milliseconds)
     {
-        if (Current is not null && t_self is { Initializers: 0 } && (_busyNanoseconds += nanoseconds) >= NanosecondsPerMillisecond)
-        {
-            _busyNanoseconds = 0;
-            Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
-        }
+        Block(static () => false, milliseconds, "its turn in a busy loop");
+        MayStall(t_self!);
     }
 
     /// <summary>Returns null for a thread that has not started, or does not belong to this run.</summary>
@@ -358,6 +349,7 @@ internal sealed class ThreadControl(World world, int[] processor)
         MayStall(self);
         try
         {
+            self.Allocations.Start();
             CoreLibrary.RunWorkItem(self.Work!, thread);
         }
 #pragma warning disable CA1031 // An unhandled exception in a work item ends its process, as on a real thread pool.
@@ -367,6 +359,7 @@ internal sealed class ThreadControl(World world, int[] processor)
             self.Process.Fail(exception);
         }
 
+        self.Allocations.Stop();
         CoreLibrary.ResetPoolThread(thread);
         MemoryCalls.End(self);
         HashSeed.Exchange(0);

@@ -18,9 +18,6 @@ internal sealed class AwaitLines(string program) : IDisposable
 
     private readonly Dictionary<Assembly, ModuleDefinition?> _modules = [];
 
-    /// <summary>Whether the type belongs to the program's entry assembly, or to a library that has symbols.</summary>
-    public bool IsOwn(Type type) => type.Module.ScopeName == Path.GetFileName(program) || ModuleOf(type) is { HasSymbols: true };
-
     /// <summary>Returns the file and line as a stack trace shows them, or an empty string without symbols.</summary>
     public string Of(object stateMachine)
     {

@@ -28,7 +28,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
 
     private Wait? Describe(AwaitChain chain, AwaitLines source)
     {
-        object[] own = [.. chain.Methods.Where(method => source.IsOwn(method.GetType())).Reverse()];
+        object[] own = [.. chain.Methods.Where(method => process.OwnCode.Contains(method.GetType())).Reverse()];
         object? connection = Members.Read(chain.Find("ProcessRequests"), "<>4__this");
         (int rank, string? subject) =
             own.Length > 0 && AsyncStack.NameOf(own[^1].GetType()).EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
@@ -44,7 +44,8 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
 
         string frames = string.Join(
             '\n', own.Take(FramesMax).Select(method => $"   at {AsyncStack.NameOf(method.GetType())}{source.Of(method)}"));
-        return new Wait(rank, subject, AwaitedOperation.Of(chain, process, source.IsOwn(chain.Methods[^1].GetType())), frames, chain.Since);
+        bool isInOwnCode = process.OwnCode.Contains(chain.Methods[^1].GetType());
+        return new Wait(rank, subject, AwaitedOperation.Of(chain, process, isInOwnCode), frames, chain.Since);
     }
 
     private IEnumerable<string> LinesOf(Wait wait, int count)

@@ -23,7 +23,7 @@ internal sealed class OwnAssemblies
     /// <param name="path">The full path of an assembly, which need not exist.</param>
     public bool Contains(string path)
     {
-        if (!File.Exists(path))
+        if (!File.Exists(path) || TestFrameworks.Contains(Path.GetFileNameWithoutExtension(path)))
         {
             return false;
         }

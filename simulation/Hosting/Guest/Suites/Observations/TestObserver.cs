@@ -29,7 +29,7 @@ internal sealed class TestObserver
     {
         (_session, _hasFaults) = (session, hasFaults);
         Outside = new OutsideCalls(port => session.Process.Shared.PublishedPorts(session.Process.Machine, port) is not null);
-        var own = new OwnCode(session.Process.Command.Program);
+        var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
         var hangs = new TestHangs(session.Process);

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Guest.Rewriting;
+namespace SimGraph.Hosting.Model.Programs;
 
 /// <summary>Recognizes the code that runs tests and checks their results, as opposed to the code under test.</summary>
 internal static class TestFrameworks
