@@ -79,7 +79,7 @@ public sealed class HostedWorld
 
     /// <summary>
     /// Whether threads are also switched at locks, interlocked operations, fields, array elements and calls on collections, in the programs
-    /// and their packages. In assemblies with a <c>.pdb</c> file, unsynchronized use of a collection is a violation.
+    /// and their packages. In the assemblies of projects, unsynchronized use of a collection is a violation.
     /// </summary>
     public bool FindsRaces { get; init; }
 

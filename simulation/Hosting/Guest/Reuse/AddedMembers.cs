@@ -8,10 +8,15 @@ namespace SimGraph.Hosting.Guest.Reuse;
 /// <summary>Hides the methods, fields and types that rewriting adds from a program's reflection.</summary>
 internal static class AddedMembers
 {
-    /// <summary>Returns an array of the same type. The given one belongs to a cache of the runtime.</summary>
+    /// <summary>Returns an array of the same type. A given array of members belongs to a cache of the runtime.</summary>
     public static object Hide(object list)
     {
         var members = (MemberInfo[])list;
+        if (list is Type[] types && Caller.Process is not null)
+        {
+            TypeOrder.Restore(types);
+        }
+
         if (Caller.Process is null || !Array.Exists(members, IsAdded))
         {
             return list;
