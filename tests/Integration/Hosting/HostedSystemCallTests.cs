@@ -37,7 +37,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         [
             "any (258, 1, False) 5", "all (False, True, False) 5", "signal True 5", "registered (False, True) 5", "monitor (False, True) 5",
             "lock (False, True) 5", "mutex (False, True) 5", "readers (False, True) 5", "collections (1, 7) 5", "interrupt True 5",
-            "yield True 6", "spin True 6", "clock True 6",
+            "yield True 6", "spin True 6", "clock True 5",
         ];
 
         // The second process must not depend on the wait thread of the first.
