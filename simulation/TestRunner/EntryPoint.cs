@@ -21,12 +21,12 @@ internal static class EntryPoint
     private static readonly Framework[] Frameworks =
     [
         new("xunit.v3", "xunit.v3.core", new(2, 0), static (tests, session) => new XunitV3Engine(tests, session), SerialXunit),
-        new("xunit", "xunit.core", new(2, 4), static (tests, session) => new XunitV2Engine(tests, session), SerialXunit),
-        new("NUnit", "nunit.framework", new(3, 13), static (tests, session) => new NUnitEngine(tests, session),
+        new("xunit", "xunit.core", new(2, 3), static (tests, session) => new XunitV2Engine(tests, session), SerialXunit),
+        new("NUnit", "nunit.framework", new(3, 9), static (tests, session) => new NUnitEngine(tests, session),
             "NUnit.NumberOfTestWorkers=0", "NUnit.NumberOfTestWorkers=1"),
         MSTestIn("MSTest.TestFramework"),
         MSTestIn("Microsoft.VisualStudio.TestPlatform.TestFramework"),
-        new("TUnit", "TUnit.Core", new(1, 87), static (_, session) => new TUnitEngine(session)),
+        new("TUnit", "TUnit.Core", new(1, 56), static (_, session) => new TUnitEngine(session)),
     ];
 
     /// <param name="assembly">The test assembly.</param>
@@ -78,7 +78,7 @@ internal static class EntryPoint
     }
 
     private static Framework MSTestIn(string library) =>
-        new("MSTest", library, new(3, 6), static (tests, session) => new MSTestEngine(tests, session), "MSTest.Parallelize.Workers=1");
+        new("MSTest", library, new(3, 0), static (tests, session) => new MSTestEngine(tests, session), "MSTest.Parallelize.Workers=1");
 
     // An assembly whose tests are all inherited does not reference its framework itself.
     private static Framework? FrameworkOf(Assembly assembly)

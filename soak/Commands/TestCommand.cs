@@ -77,7 +77,8 @@ internal static class TestCommand
             SuiteReport report = Explore(Build(), options with { Selects = Selects, Found = early.Save }, terminal);
             if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
             {
-                throw new UsageException(arguments.DescribeNoTests(parsed));
+                IEnumerable<string> skipped = report.Skipped.Select(static one => TestText.Line($"{one.Name} was skipped: {one.Reason}"));
+                throw new UsageException(string.Join("\n  ", skipped.Prepend(arguments.DescribeNoTests(parsed))));
             }
 
             report = publish(report with { IsShard = shard.Count > 1, IsInterrupted = terminal.Interrupted.IsCancellationRequested });

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
@@ -19,7 +20,8 @@ internal static class ReproduceCommand
     public static string For(IScenario scenario, string profile, ulong seed) => scenario switch
     {
         HostedScenario { Plans: [{ Test: not null } plan] } =>
-            ForTests(TestPlan.AssemblyOf(plan)!, TestPlan.RunOf(plan), [.. plan.System.Files]),
+            ForTests(TestPlan.AssemblyOf(plan)!, TestPlan.RunOf(plan), [.. plan.System.Files])
+            + SettingsSuffix([.. RunSettings.OverridesOf(plan)]),
         HostedScenario hosted => FormattableString.Invariant($"{Invocation()} host --seed {seed} --profile {profile} {hosted.ToOptions()}"),
         _ => FormattableString.Invariant(
             $"{Invocation()} repro {seed} --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}"),
@@ -57,6 +59,9 @@ internal static class ReproduceCommand
         return $"{Invocation()} test {Argument(project)} " + string.Concat(compose.Select(static file => $"--compose {Argument(file)} "))
             + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} ")) + selection;
     }
+
+    /// <summary>The run settings at the end of a command for tests.</summary>
+    public static string SettingsSuffix(string[] all) => all is [] ? string.Empty : $" -- {string.Join(' ', all.Select(Quote))}";
 
     private static string QuotePath(string path) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(path) : Quote(path);
 

@@ -13,7 +13,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 {
     public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
 
-    private IReadOnlyList<SkippedProject> Skipped { get; init; } = [];
+    public IReadOnlyList<SkippedProject> Skipped { get; private init; } = [];
 
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>

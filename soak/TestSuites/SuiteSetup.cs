@@ -34,6 +34,5 @@ internal sealed record SuiteSetup
         .. Region.Options(),
         .. tests.Options.Arguments().Select(ReproduceCommand.Quote),
         .. SettingsFile is null ? [] : (string[])["--settings", ReproduceCommand.Quote(SettingsFile)],
-        .. Settings is [] ? [] : Settings.Select(ReproduceCommand.Quote).Prepend("--"),
-    ]);
+    ]) + ReproduceCommand.SettingsSuffix(Settings);
 }

@@ -97,7 +97,8 @@ internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEng
             ParallelGroup = isAlone ? null : isParallel ? method.Name : isFixtureParallel ? method.Class : null,
             IsOrdered = fixture.Tests.Any(static sibling => sibling.Properties.ContainsKey("Order")),
             Traits = TestTraits.OfRow(
-                [("FullyQualifiedName", test.FullName), ("Name", test.Name), .. Ancestors(test).SelectMany(TraitsOf)]),
+                Ancestors(test).SelectMany(TraitsOf)
+                    .Concat([("FullyQualifiedName", test.FullName), ("Name", test.Name), ("DisplayName", test.Name)])),
         };
     }
 

@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;
 
-/// <summary>Runs tests of xunit 2.4 to 2.9 through the assembly's <see cref="ITestFramework"/>, which may be a custom one.</summary>
+/// <summary>Runs tests of xunit 2.3 to 2.9 through the assembly's <see cref="ITestFramework"/>, which may be a custom one.</summary>
 internal sealed class XunitV2Engine : ITestEngine
 {
     private readonly Assembly _assembly;

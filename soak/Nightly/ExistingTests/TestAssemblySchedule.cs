@@ -20,9 +20,10 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
     public static TurnResult RunInClone(SoakFailure failure, Turn turn, IEnumerable<string> paths, CancellationToken cancellation)
     {
-        // A commit from before the test was added is good.
+        // A commit from before the test was added is good, but one whose project does not build proves nothing.
         var suites = BuiltSuites.Of(paths.Where(Path.Exists), Terminal.Of(TextWriter.Null, TextWriter.Null, false, cancellation));
-        return Repeat(suites, failure, turn, cancellation) ?? TurnResult.Empty;
+        return Repeat(suites, failure, turn, cancellation) ?? (suites.Skipped is [var skipped, ..]
+            ? throw new UsageException($"{skipped.Name}: {skipped.Reason}") : TurnResult.Empty);
     }
 
     /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>

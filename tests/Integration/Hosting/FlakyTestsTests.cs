@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
@@ -23,6 +24,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         TestMethod[] alone =
             [.. SuiteCampaign.List(assembly, Cancellation).Where(static test => test.Class is $"{Prefix}Flaky" or $"{Prefix}Leaky")];
         Assert.NotEmpty(alone);
+        Assert.Equal("Computes", Assert.Single(TestFilter.Apply(["Category=Quick"], SuiteCampaign.List(assembly, Cancellation))).Method);
         Assert.All(alone, test => Assert.Equal(test.Name, FirstFailure(assembly, test)?.Test));
 
         // A campaign continues after the first failure, which would take too long for the tests above.
@@ -74,7 +76,8 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         using TestAssembly assembly = await BuildAsync(framework);
         IReadOnlyList<TestMethod> tests = SuiteCampaign.List(assembly, Cancellation);
 
-        Assert.Equal((TestVerdict.Passed, 4), Outcome("Sound.Squares", "SoundFixture.Uses_its_fixture"));
+        Assert.Equal("Computes", Assert.Single(TestFilter.Apply(["Category=Quick"], tests)).Method);
+        Assert.Equal((TestVerdict.Passed, 5), Outcome("Sound.Computes", "Sound.Squares", "SoundFixture.Uses_its_fixture"));
         Assert.Equal((TestVerdict.Skipped, 0), Outcome("Sound.Is_skipped"));
         Assert.Equal((TestVerdict.Failed, 1), Outcome("Broken.Exceeds_its_timeout"));
         Assert.Equal((TestVerdict.Passed, 2), Outcome("Ordered.Adds_a_user", "Ordered.Sees_the_user"));
@@ -107,6 +110,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         ChildResult built = await ChildProcess.RunAsync(command, Cancellation);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
         string path = Path.Join(project, "bin", framework, "Release", "net10.0", "SimGraph.FlakyTests.dll");
-        return new TestAssembly(path, runtime, Cancellation);
+        string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b"];
+        return new TestAssembly(path, runtime, Cancellation, new RunSettings(null, settings));
     }
 }

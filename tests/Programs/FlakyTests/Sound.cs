@@ -4,8 +4,27 @@ namespace SimGraph.FlakyTests;
 [TestClass]
 public sealed class Sound
 {
-    [Test]
-    public void Computes() => Expect.Equal(4, 2 + 2);
+#if MSTEST
+    public TestContext TestContext { get; set; } = null!;
+
+    [Test, TestCategory("Quick")]
+#elif XUNIT2 || XUNIT3
+    [Test, Trait("Category", "Quick")]
+#else
+    [Test, Category("Quick")]
+#endif
+    public void Computes()
+    {
+        Expect.Equal(4, 2 + 2);
+
+        // The run settings, if there are any, have the same value as a variable and as a parameter.
+#if MSTEST
+        TestContext.Properties.TryGetValue("region", out object? region);
+        Expect.Equal(Environment.GetEnvironmentVariable("FLAKY_REGION"), region);
+#elif NUNIT
+        Expect.Equal(Environment.GetEnvironmentVariable("FLAKY_REGION"), TestContext.Parameters["region"]);
+#endif
+    }
 
     [Test]
     public async Task Locks_its_dictionary()

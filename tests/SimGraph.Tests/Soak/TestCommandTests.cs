@@ -1,3 +1,4 @@
+using System.CommandLine;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
@@ -141,6 +142,20 @@ public sealed class TestCommandTests
         Assert.EndsWith(
             @" test Shop.csproj --filter 'Cart`1.It'\''s here' --filter Cart.Adds --parallel --seed 7",
             ReproduceCommand.ForTests(Path.GetFullPath("Shop.csproj"), run), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_command_of_a_run_keeps_the_build_and_the_settings()
+    {
+        var (arguments, command) = (new TestArguments(), new Command("test"));
+        arguments.AddTo(command);
+        ParseResult parsed = command.Parse("A.csproj -c Debug -f net8.0 /p:A=b:c --no-build -s a.runsettings -- NUnit.DefaultTimeout=5");
+        SuiteSetup setup = arguments.SetupOf(parsed);
+        var built = new BuiltTests(Assert.Single(arguments.PathsOf(parsed)), "A.dll") { Options = setup.Build };
+
+        Assert.EndsWith(
+            "--seed 7 -c Debug -f net8.0 '-p:A=b:c' --no-build --settings a.runsettings -- 'NUnit.DefaultTimeout=5'",
+            setup.CommandOf(built, new TestRun([Adds], 7)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ internal static partial class ProjectBuild
     public static string Run(string project, CancellationToken cancellation)
     {
         (ProjectFacts? facts, string? errors) = Invoke(project, new BuildOptions(), cancellation);
-        if (facts is { NeedsFramework: true } && TargetFrameworks.Runnable(facts.Frameworks) is [var newest, ..])
+        if (facts is { NeedsFramework: true, Runnable: [var newest, ..] })
         {
             (facts, errors) = Invoke(project, new BuildOptions { Framework = newest }, cancellation);
         }

@@ -9,6 +9,7 @@ internal sealed class ProjectFacts(JsonNode result)
     [
         "-getItem:PackageReference",
         "-getProperty:TargetPath,TargetFramework,TargetFrameworks,IsTestProject,UsingMSTestSdk,RunSettingsFilePath,VSTestSetting",
+        "-getProperty:TargetFrameworkIdentifier,TargetFrameworkVersion,TargetPlatformIdentifier",
     ];
 
     /// <summary>Null if the project has several frameworks, and none was chosen.</summary>
@@ -17,6 +18,11 @@ internal sealed class ProjectFacts(JsonNode result)
     public bool NeedsFramework => Property("TargetFramework") is null;
 
     public string Frameworks => Property("TargetFramework") ?? Property("TargetFrameworks") ?? ".NET Framework";
+
+    /// <summary>A single framework may have any alias, and one for Windows runs on Linux unless it has a user interface.</summary>
+    public string[] Runnable => !NeedsFramework && Property("TargetPlatformIdentifier")?.ToUpperInvariant() is null or "WINDOWS"
+        && TargetFrameworks.Runnable($"{Property("TargetFrameworkIdentifier")}{Property("TargetFrameworkVersion")?.TrimStart('v')}") is [_]
+        ? [Frameworks] : TargetFrameworks.Runnable(Frameworks);
 
     public string? SettingsFile => (Property("VSTestSetting") ?? Property("RunSettingsFilePath"))?.Replace('\\', '/');
 

@@ -18,7 +18,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         try
         {
             // The packages can depend on the framework.
-            return HasTests(Facts) || (seemsSo && Facts.NeedsFramework && TargetFrameworks.Runnable(Facts.Frameworks) is [var newest, ..]
+            return HasTests(Facts) || (seemsSo && Facts.NeedsFramework && Facts.Runnable is [var newest, ..]
                 && HasTests(sdk(options with { Framework = newest, SkipsBuild = true })));
         }
         catch (FormatException e) when (!seemsSo && !e.Message.Contains("global.json", StringComparison.Ordinal))
@@ -67,14 +67,14 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
 
     private string[] Frameworks()
     {
-        string[] runnable = TargetFrameworks.Runnable(Facts.Frameworks);
+        string[] runnable = Facts.Runnable;
         if (runnable is [])
         {
             throw new FormatException($"{path} is for {Facts.Frameworks}, which .NET {TargetFrameworks.MajorMax} on Linux cannot run");
         }
 
-        bool IsChosen(string name) =>
-            options.Framework is null || TargetFrameworks.VersionOf(name) == TargetFrameworks.VersionOf(options.Framework);
+        bool IsChosen(string name) => options.Framework is null || options.Framework == name
+            || (TargetFrameworks.VersionOf(name) is { } version && version == TargetFrameworks.VersionOf(options.Framework));
         return Array.FindAll(runnable, IsChosen) is [_, ..] chosen ? chosen
             : throw new FormatException($"{path} can run for {string.Join(", ", runnable)}, but not for {options.Framework}");
     }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
+using SimGraph.Hosting.Model.Plans;
 
 namespace SimGraph.Hosting.Driver.Suites.Selection;
 
@@ -46,6 +47,11 @@ internal sealed partial class RunSettings
     /// <summary>The filter that the settings have, if any.</summary>
     public IReadOnlyList<string> Filters => _values.GetValueOrDefault("RunConfiguration.TestCaseFilter") is [_, ..] text ? [text] : [];
 
+    /// <summary>The overrides that give a plan of tests its settings again, except the secret ones.</summary>
+    public static IEnumerable<string> OverridesOf(HostedPlan plan) => PlanSetting.AllOf(new PlanSecrets([plan]).Conceal(plan))
+        .Where(static one => one.Owner == TestPlan.MachineName && !PlanSecrets.Reference.IsMatch(one.Value))
+        .Select(static one => $"{(one.IsVariable ? Variables + one.Name : one.Name.TrimStart('-'))}={one.Value}");
+
     /// <summary>Passes the settings as variables and arguments, so that a recording has them, without the secret ones.</summary>
     public HostedService ApplyTo(HostedService tests) => tests with
     {
@@ -72,6 +78,7 @@ internal sealed partial class RunSettings
 
     [GeneratedRegex("""
         ^(?<section>TestRunParameters)\.Parameter\(\s*name\s*=\s*"(?<name>[^"]+)"\s*,\s*value\s*=\s*"(?<value>.*)"\s*\)$
+        |^(?<section>TestRunParameters|RunConfiguration\.EnvironmentVariables)\.(?<name>[^=(]+)=(?<value>.*)$
         |^(?<section>\w+)\.(?<name>[A-Za-z_][\w-]*(\.[A-Za-z_][\w-]*)*)=(?<value>.*)$
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
     private static partial Regex Override();
