@@ -28,7 +28,12 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             string[] own = [.. built.SelectMany(static one => OwnAssemblies.Of(one.Assembly)).Distinct().Order(StringComparer.Ordinal)];
             terminal.Error.WriteLine(
                 $"Your code: {(own is [] ? "none" : TestText.Line(string.Join(", ", own)))}. Other assemblies count as packages.");
-            return new BuiltSuites(built, PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted), setup)
+
+            // All runtimes are created before the time of the search begins. An assembly that needs a later one finds it in the cache.
+            PrivateRuntime[] runtimes = [.. built.Select(static suite => RuntimeProperties.MajorOf(suite.Assembly))
+                .Where(static major => major <= TargetFrameworks.MajorMax).DefaultIfEmpty().Distinct().Order()
+                .Select(major => PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, major: major))];
+            return new BuiltSuites(built, runtimes[0], setup)
             {
                 Skipped = projects.Skipped,
             };

@@ -38,7 +38,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
     /// <summary>
     /// Returns the frames down to the async method that has resumed. The frames below it belong to the code that has completed its await.
     /// </summary>
-    /// <param name="resumed">The <c>MoveNext</c> of that method, in any assembly; null if none has resumed.</param>
+    /// <param name="resumed">The <c>MoveNext</c> of that method, or the runtime's dispatcher; null if none has resumed.</param>
     public List<string> Frames(out MethodBase? resumed) =>
         Frames(new StackTrace(fNeedFileInfo: false), hasLines: false, out resumed)
         ?? Frames(new StackTrace(fNeedFileInfo: true), hasLines: true, out resumed)!;
@@ -64,6 +64,12 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
             if (type == typeof(Scheduler) || type.Name.Contains("StateMachineBox", StringComparison.Ordinal))
             {
                 resumed = type == typeof(Scheduler) ? null : stateMachine;
+                break;
+            }
+
+            if (type.Name == "RuntimeAsyncTask`1")
+            {
+                resumed = method;
                 break;
             }
 

@@ -16,7 +16,7 @@ internal static class CallShape
     public static string? Difference(MethodDefinition call, MethodDefinition handler)
     {
         string[] callShapes = Shapes(call, call.Parameters.Count);
-        string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1);
+        string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1, RuntimeProfile.Of(call.Module).AbsentFields);
 
         return callShapes.Length == handlerShapes.Length && callShapes.Zip(handlerShapes).All(pair => Fits(pair.First, pair.Second)) ? null
             : $"{call.PInvokeInfo.EntryPoint} of {call.Module.Name} has ({string.Join(", ", callShapes)}), "
@@ -28,16 +28,16 @@ internal static class CallShape
         => argument == handled || (handled == Pointer && argument.StartsWith(Pointer, StringComparison.Ordinal));
 
     /// <summary>The return type comes first.</summary>
-    private static string[] Shapes(MethodDefinition method, int parameters)
+    private static string[] Shapes(MethodDefinition method, int parameters, params string[] absentFields)
     {
         IEnumerable<TypeReference> arguments = method.Parameters.Take(parameters).Select(parameter => parameter.ParameterType);
-        return [.. arguments.Prepend(method.ReturnType).Select(OfArgument)];
+        return [.. arguments.Prepend(method.ReturnType).Select(type => OfArgument(type, absentFields))];
     }
 
-    private static string OfArgument(TypeReference type)
+    private static string OfArgument(TypeReference type, string[] absentFields)
         => type is PointerType pointer
             && pointer.ElementType.Resolve() is { IsValueType: true, IsPrimitive: false, IsEnum: false, HasFields: true } structure
-            ? $"{Pointer} to {{{Fields(structure)}}}"
+            ? $"{Pointer} to {{{Fields(structure, absentFields)}}}"
             : OfField(type);
 
     private static string OfField(TypeReference type)
@@ -46,6 +46,12 @@ internal static class CallShape
             || type.MetadataType is MetadataType.IntPtr or MetadataType.UIntPtr)
         {
             return Pointer;
+        }
+
+        // An inline array has the same shape as a fixed buffer.
+        if (type is GenericInstanceType array && array.Name.StartsWith("InlineArray", StringComparison.Ordinal))
+        {
+            return OfField(array.GenericArguments[0]);
         }
 
         return type.Resolve() is { IsValueType: true, IsPrimitive: false, HasFields: true } value ? Fields(value)
@@ -59,6 +65,6 @@ internal static class CallShape
         };
     }
 
-    private static string Fields(TypeDefinition structure)
-        => string.Join(" ", structure.Fields.Where(field => !field.IsStatic).Select(field => OfField(field.FieldType)));
+    private static string Fields(TypeDefinition structure, params string[] absent) => string.Join(
+        " ", structure.Fields.Where(field => !field.IsStatic && !absent.Contains(field.Name)).Select(field => OfField(field.FieldType)));
 }

@@ -48,7 +48,7 @@ internal static class CompilerDownload
                 Path.Join(folder.FullName, "download.csproj"),
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><UseAppHost>false</UseAppHost></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net$(BundledNETCoreAppTargetFrameworkVersion)</TargetFramework></PropertyGroup>
                   <ItemGroup><PackageDownload Include="{ReadyToRunCompiler.Package}" Version="[{version}]" /></ItemGroup>
                 </Project>
                 """);

@@ -73,6 +73,8 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 
     private static Instruction[] Call(MethodReference method) => [Instruction.Create(OpCodes.Call, method)];
 
+    private static Instruction[] Code(params OpCode[] codes) => Array.ConvertAll(codes, Instruction.Create);
+
     private void PatchIds()
     {
         // The JIT compiler replaces an intrinsic by a read of the real id.
@@ -81,6 +83,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         Answer(id, ThreadId, This());
 
         MethodDefinition current = Find("System.Environment", "get_CurrentManagedThreadId");
+        current.CustomAttributes.Clear();
         current.ImplAttributes = MethodImplAttributes.IL;
         current.Body = new MethodBody(current);
         ILProcessor il = current.Body.GetILProcessor();
@@ -137,9 +140,16 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 
     private void PatchLocks()
     {
-        TypeDefinition monitor = Find("System.Threading.Monitor", "ExitIfLockTaken").DeclaringType;
-        foreach (MethodDefinition method in monitor.Methods.Where(static method => method.HasBody
-            && (method.IsPublic || method.Name == "ExitIfLockTaken") && method.Parameters is [{ ParameterType.Name: "Object" }, ..]))
+        const string Monitor = "System.Threading.Monitor";
+        foreach ((string type, string name) in RuntimeProfile.Of(core).RealSpins)
+        {
+            Instruction spin = CallOf(Find(type, name), "SpinWait");
+            (spin.OpCode, spin.Operand) = (OpCodes.Pop, null);
+        }
+
+        foreach (MethodDefinition method in core.GetType(Monitor).Methods
+            .Where(static method => method is { HasBody: true, IsPublic: true, Parameters: [{ ParameterType.Name: "Object" }, ..] })
+            .Concat(RuntimeProfile.Of(core).MonitorHelpers.Select(name => Find(Monitor, name))))
         {
             InsertFirst(method, first =>
             [
@@ -153,6 +163,26 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         const string Mutex = "System.Threading.Mutex";
         Instruction[] creating = [Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldarg_2), .. This()];
         Instruction[] opening = [.. This(), Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldc_I4_M1)];
+        if (RuntimeProfile.Of(core).HasManagedMutexes)
+        {
+            // The simulator sets the error 0 for a new mutex, and 2 for a missing one, which becomes OpenExistingResult.NameNotFound (1).
+            const string Waits = "System.Threading.WaitSubsystem";
+            MethodDefinition error = Find("System.Runtime.InteropServices.Marshal", "GetLastPInvokeError");
+            MethodDefinition open = Find(Waits, "OpenNamedMutex", "String", "Boolean", "SafeWaitHandle&");
+            TypeReference type = open.Parameters[2].ParameterType.GetElementType();
+            var handle = new VariableDefinition(type);
+            open.Body.Variables.Add(handle);
+            Answer(
+                Find(Waits, "CreateNamedMutex", "Boolean", "String", "Boolean", "Boolean&"), OpenMutex, creating, numbers: 2,
+                (type, [.. Code(OpCodes.Ldarg_3), .. Call(error), .. Code(OpCodes.Ldc_I4_0, OpCodes.Ceq, OpCodes.Stind_I1)]));
+            Answer(open, OpenMutex, opening, numbers: 2, (type,
+            [
+                Instruction.Create(OpCodes.Stloc, handle), .. Code(OpCodes.Ldarg_2), Instruction.Create(OpCodes.Ldloc, handle),
+                .. Code(OpCodes.Stind_Ref), .. Call(error), .. Code(OpCodes.Ldc_I4_2, OpCodes.Ceq),
+            ]));
+            return;
+        }
+
         Answer(Find(Mutex, "CreateMutex", "Boolean", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, creating, numbers: 2);
         Answer(Find(Mutex, "OpenMutex", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, opening, numbers: 2);
     }
@@ -250,14 +280,16 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         method.Body.OptimizeMacros();
     }
 
-    /// <summary>The method returns the simulator's result, unless that is zero or null.</summary>
-    private void Answer(MethodDefinition method, string pointer, Instruction[] subject, int numbers = 0) => InsertFirst(method, first =>
+    /// <summary>The method returns the simulator's result, after an optional conversion, unless that result is zero or null.</summary>
+    private void Answer(
+        MethodDefinition method, string pointer, Instruction[] subject, int numbers = 0,
+        (TypeReference From, Instruction[] Code)? conversion = null) => InsertFirst(method, first =>
     {
         Instruction unanswered = Instruction.Create(OpCodes.Pop);
         return
         [
-            .. Ask(pointer, method.ReturnType, subject, first, numbers), Instruction.Create(OpCodes.Dup),
-            Instruction.Create(OpCodes.Brfalse, unanswered), Instruction.Create(OpCodes.Ret), unanswered,
+            .. Ask(pointer, conversion?.From ?? method.ReturnType, subject, first, numbers), Instruction.Create(OpCodes.Dup),
+            Instruction.Create(OpCodes.Brfalse, unanswered), .. conversion?.Code ?? [], Instruction.Create(OpCodes.Ret), unanswered,
         ];
     });
 

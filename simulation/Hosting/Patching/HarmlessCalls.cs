@@ -23,7 +23,7 @@ internal static class HarmlessCalls
         // The runtime's own threads and messages.
         "GetCpuUtilization", "Log", "LogError", "LowLevelMonitor_Acquire", "LowLevelMonitor_Create", "LowLevelMonitor_Destroy",
         "LowLevelMonitor_Release", "LowLevelMonitor_Signal_Release", "LowLevelMonitor_TimedWait", "LowLevelMonitor_Wait",
-        "SchedGetAffinity", "SchedGetCpu", "TryGetUInt32OSThreadId",
+        "SchedGetAffinity", "SchedGetCpu",
 
         // The console calls this after an unhandled exception. The process of a run has no terminal to restore.
         "UninitializeTerminal",

@@ -1,8 +1,10 @@
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>The .NET installation that runs this process. Private runtimes are copied from it.</summary>
+/// <summary>A runtime of the .NET installation that runs this process. Private runtimes are copied from it.</summary>
 internal sealed class InstalledRuntime
 {
     public const string Core = "Microsoft.NETCore.App";
@@ -26,6 +28,17 @@ internal sealed class InstalledRuntime
     /// <summary>The folder of the shared framework, relative to the root.</summary>
     public string Framework => Path.Join("shared", Core, Version);
 
+    /// <summary>Distinguishes builds of one version, such as Microsoft's and that of a distribution.</summary>
+    public Guid Build
+    {
+        get
+        {
+            using var image = new PEReader(File.OpenRead(Path.Join(Root, Framework, "System.Private.CoreLib.dll")));
+            MetadataReader metadata = image.GetMetadataReader();
+            return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+        }
+    }
+
     /// <summary>The folders that a private runtime needs, relative to the root.</summary>
     public IEnumerable<string> Folders
     {
@@ -40,7 +53,14 @@ internal sealed class InstalledRuntime
         }
     }
 
-    public static InstalledRuntime Find()
+    /// <summary>The latest major version for which programs can be hosted on this machine.</summary>
+    public static int LatestMajor => Later().Select(static one => one.Number.Major).Append(Environment.Version.Major).Max();
+
+    private static string OwnFolder => Path.GetDirectoryName(typeof(object).Assembly.Location) ?? "";
+
+    /// <summary>Returns the runtime of this process or, if that is too old for a program, the closest one that is not.</summary>
+    /// <param name="major">The major version that the program needs.</param>
+    public static InstalledRuntime Find(int major = 0)
     {
         HostingPlatform.Current.Require();
         if (typeof(object).Assembly.GetType(HookType.FullName) is not null)
@@ -48,16 +68,27 @@ internal sealed class InstalledRuntime
             throw new PrivateRuntimeException("This process runs on a private runtime, and only the installed one can be copied.");
         }
 
-        string core = Path.GetDirectoryName(typeof(object).Assembly.Location) ?? "";
+        string core = OwnFolder;
         string root = Path.GetFullPath(Path.Join(core, "..", "..", ".."));
         if (Path.GetFileName(Path.GetDirectoryName(core)) != Core || !File.Exists(Path.Join(root, "dotnet")))
         {
             throw new PrivateRuntimeException("Hosted programs need the installed .NET runtime, and this process brings its own.");
         }
 
-        string version = Path.GetFileName(core);
+        string version = major <= Environment.Version.Major ? Path.GetFileName(core)
+            : Later().FirstOrDefault(one => one.Number.Major >= major).Name
+                ?? throw new PrivateRuntimeException($"The program needs .NET {major}, which is not installed in {root}.");
         return new InstalledRuntime(root, version, FindWeb(root, version));
     }
+
+    // Within a major version, the latest patch comes first, and a release precedes its previews.
+    private static IEnumerable<(string Name, Version Number)> Later() =>
+        from folder in Path.GetDirectoryName(OwnFolder) is { } all && Path.GetFileName(all) == Core ? Directory.GetDirectories(all) : []
+        let name = Path.GetFileName(folder)
+        let number = System.Version.TryParse(name.Split('-')[0], out Version? parsed) ? parsed : new Version()
+        where number.Major > Environment.Version.Major && File.Exists(Path.Join(folder, $"{Core}.deps.json"))
+        orderby number.Major, number descending, name.Contains('-', StringComparison.Ordinal), name descending
+        select (name, number);
 
     private static string? FindWeb(string root, string version)
     {

@@ -169,7 +169,7 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         {
             ("Monitor" or "Lock", "Enter" or "EnterScope") => Around(call, [], MemoryEvent.Enter),
             ("Monitor" or "Lock", "Exit") => Around(call, [MemoryEvent.Exit]),
-            ("Monitor", "Wait") => Around(call, [MemoryEvent.Signal], MemoryEvent.Await),
+            ("Monitor" or "Lock", "Wait") => Around(call, [MemoryEvent.Signal], MemoryEvent.Await),
             ("ReaderWriterLockSlim", "EnterReadLock") => Around(call, [], MemoryEvent.EnterAsReader),
             ("ReaderWriterLockSlim", "ExitReadLock") => Around(call, [MemoryEvent.ExitAsReader]),
             ("ReaderWriterLockSlim", "EnterWriteLock" or "EnterUpgradeableReadLock") => Around(call, [], MemoryEvent.Enter),

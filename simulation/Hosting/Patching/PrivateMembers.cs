@@ -32,7 +32,8 @@ internal static class PrivateMembers
     ];
 
     public static IEnumerable<string> MissingIn(ModuleDefinition core) =>
-        from needed in Needed
+        from needed in Needed.Concat(RuntimeProfile.Of(core).PrivateMembers)
+            .Append((Type: "System.Threading.Lock", Members: [RuntimeProfile.Of(core).LockEvent]))
         from member in needed.Members
         where core.GetType(needed.Type) is not { } type
             || !type.Fields.Concat<MemberReference>(type.Methods).Concat(type.Properties).Any(found => found.Name == member)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Hosting.Model.Cache;
@@ -23,6 +24,8 @@ internal sealed class PrivateRuntime
     /// <summary>The version of the shared framework.</summary>
     public string Version { get; }
 
+    public int Major => int.Parse(Version.Split('.')[0], CultureInfo.InvariantCulture);
+
     /// <summary>Null if the runtime is not precompiled.</summary>
     public ReadyToRunCompiler? Compiler { get; }
 
@@ -31,11 +34,12 @@ internal sealed class PrivateRuntime
     /// <param name="cancellation">Cancels the creation and removes any partial result.</param>
     /// <param name="cache">Where private runtimes are kept; the user's cache folder if null.</param>
     /// <param name="precompile">Whether patched assemblies get precompiled code: slower to create, faster to start.</param>
+    /// <param name="major">See <see cref="InstalledRuntime.Find"/>.</param>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created for this version or machine.</exception>
     public static PrivateRuntime Ensure(
-        Action<string> progress, CancellationToken cancellation, string? cache = null, bool precompile = true)
+        Action<string> progress, CancellationToken cancellation, string? cache = null, bool precompile = true, int major = 0)
     {
-        InstalledRuntime installed = InstalledRuntime.Find();
+        InstalledRuntime installed = InstalledRuntime.Find(major);
         using HandlerList handlers =
             HandlerList.Read(SystemCallHandlersAttribute.OfSimulator.Classes, Path.Join(installed.Root, installed.Framework));
         cache = Path.GetFullPath(cache ?? CacheFiles.FolderOfUser());
@@ -64,14 +68,14 @@ internal sealed class PrivateRuntime
         string folder = Path.GetDirectoryName(Dotnet)!;
         if (!CachedFolder.TryUse(folder))
         {
-            _ = Ensure(progress, cancellation, Path.GetDirectoryName(folder), precompile: Compiler is not null);
+            _ = Ensure(progress, cancellation, Path.GetDirectoryName(folder), precompile: Compiler is not null, Major);
         }
     }
 
     /// <summary>The folder name, which includes a hash of everything that distinguishes private runtimes.</summary>
     private static string Name(InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler)
     {
-        string build = $"{PatcherVersion.Value} {typeof(object).Module.ModuleVersionId} {installed.WebVersion} {compiler?.Version}";
+        string build = $"{PatcherVersion.Value} {installed.Build} {installed.WebVersion} {compiler?.Version}";
         string contents = string.Join('\n', handlers.Signatures.Prepend(build));
         const int Digits = 16;
         return $"{installed.Version}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(contents)))[..Digits]}";

@@ -178,17 +178,13 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
             throw new FormatException($"{assembly} is a library without Main; pass a program that uses it");
         }
 
-        string configuration = Path.ChangeExtension(assembly, Configuration);
-        JsonNode? options = File.Exists(configuration) ? JsonNode.Parse(File.ReadAllText(configuration))?["runtimeOptions"] : null;
-        JsonNode?[] frameworks = [options?["framework"], .. (options?["frameworks"] ?? options?["includedFrameworks"]) as JsonArray ?? []];
-        foreach (JsonNode framework in frameworks.OfType<JsonNode>())
+        foreach ((string? name, string? version, int major) in RuntimeProperties.FrameworksOf(assembly))
         {
-            (string? name, string? version) = ((string?)framework["name"], (string?)framework["version"]);
-            if (name is not (InstalledRuntime.Core or InstalledRuntime.Web)
-                || (int.TryParse(version?.Split('.')[0], out int major) && major > Environment.Version.Major))
+            if (name is not (InstalledRuntime.Core or InstalledRuntime.Web) || major > TargetFrameworks.MajorMax)
             {
                 throw new FormatException(
-                    $"{assembly} needs {name} {version}; pass a console or web program for .NET {Environment.Version.Major} or earlier");
+                    $"{assembly} needs {name} {version}; pass a console or web program for .NET {TargetFrameworks.MajorMax} or earlier"
+                    + (major > TargetFrameworks.MajorMax ? $", or install .NET {major}" : string.Empty));
             }
         }
 

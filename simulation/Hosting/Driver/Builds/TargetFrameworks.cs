@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
@@ -6,7 +7,7 @@ namespace SimGraph.Hosting.Driver.Builds;
 internal static partial class TargetFrameworks
 {
     /// <summary>The newest major version of .NET whose programs can run.</summary>
-    public static int MajorMax => Environment.Version.Major;
+    public static int MajorMax => InstalledRuntime.LatestMajor;
 
     /// <summary>The frameworks of an MSBuild list that can run on Linux, from the newest to the oldest.</summary>
     public static string[] Runnable(string frameworks) =>

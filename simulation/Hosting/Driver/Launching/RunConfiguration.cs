@@ -61,7 +61,8 @@ internal static class RunConfiguration
         {
             ["runtimeOptions"] = new JsonObject
             {
-                ["tfm"] = "net10.0",
+                // A private runtime contains only one version.
+                ["rollForward"] = "Major",
                 ["framework"] = new JsonObject { ["name"] = "Microsoft.NETCore.App", ["version"] = "10.0.0" },
                 ["configProperties"] = new JsonObject(properties),
             },

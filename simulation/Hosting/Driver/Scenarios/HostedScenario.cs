@@ -269,7 +269,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 HostingPlatform.Current.Require();
                 RunHistory.CheckModels(plans);
                 string[] commands = BuildAll(cancellation);
-                PrivateRuntime runtime = Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation);
+                int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
+                PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
+                    : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, major: major);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
             }
 

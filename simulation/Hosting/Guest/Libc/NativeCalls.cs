@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Files;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.SystemCalls;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Libc;
 
@@ -54,7 +55,7 @@ internal static unsafe partial class NativeCalls
         if (!isAllowed)
         {
             // Programs probe for optional libraries. This throws the exception that they expect if the library or function is missing.
-            Marshal.Prelink((MethodInfo)MethodBase.GetMethodFromHandle(original)!);
+            Bind((MethodInfo)MethodBase.GetMethodFromHandle(original)!, library, name);
             if (!sqlite.Provides(name))
             {
                 UnsupportedCalls.Refuse($"{library}!{name}");
@@ -62,6 +63,23 @@ internal static unsafe partial class NativeCalls
         }
 
         return null;
+    }
+
+    private static void Bind(MethodInfo call, string library, string name)
+    {
+        if (RuntimeProfile.Current.PrelinkBinds)
+        {
+            Marshal.Prelink(call);
+            return;
+        }
+
+        // NativeLibrary.Load searches as a P/Invoke does, except that it omits the assembly's DllImportResolver.
+        Assembly assembly = call.Module.Assembly;
+        nint resolved = (nint)typeof(NativeLibrary).GetMethod(
+            "LoadLibraryCallbackStub", BindingFlags.Static | BindingFlags.NonPublic,
+            [typeof(string), typeof(Assembly), typeof(bool), typeof(uint)])!
+            .Invoke(null, BindingFlags.DoNotWrapExceptions, null, [library, assembly, false, 0u], null)!;
+        _ = NativeLibrary.GetExport(resolved != 0 ? resolved : NativeLibrary.Load(library, assembly, searchPath: null), name);
     }
 
     /// <summary>The caller may pass fewer or more arguments, which the C calling convention permits.</summary>

@@ -66,14 +66,14 @@ internal static partial class Leftovers
 
     private static object?[] AwaitedByOwnCode(HostedProcess process) =>
     [
-        .. AwaitChains.Of(process.Activity).Where(chain => chain.Methods.Any(method => process.OwnCode.Contains(method.GetType())))
+        .. AwaitChains.Of(process.Activity).Where(chain => chain.Methods.Any(method => process.OwnCode.Contains(method.Type)))
             .Select(static chain => chain.Awaited),
     ];
 
     // The last case is System.Timers.Timer.
     private static bool CallsOwnCode(OwnCode own, Delegate callback, object? state) => own.Contains(callback.Method)
         || (state is Task delay && AsyncStack.ContinuationsOf(delay).OfType<Task>().Any(next =>
-            next.GetType().GenericTypeArguments is [_, var method] ? own.Contains(method)
+            AsyncFrame.In(next) is [_, ..] methods ? methods.Exists(method => own.Contains(method.Type))
             : Members.Read(next, "m_action") is Delegate action && own.Contains(action.Method)))
         || (Members.Read(callback.Target, "_onIntervalElapsed") is Delegate handler && own.Contains(handler.Method));
 

@@ -77,7 +77,8 @@ internal sealed class ProcessStatics
     public static void RaiseUnhandled(Exception exception) => Call("OnUnhandledException", exception);
 
     private static void Call(string method, params object[] arguments) =>
-        typeof(AppContext).GetMethod(method, Private)!.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);
+        typeof(AppContext).GetMethod(method, Private, Type.GetTypeArray(arguments))!
+            .Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null);
 
     private void SetVariables(HostedCommand command)
     {

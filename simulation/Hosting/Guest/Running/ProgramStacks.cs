@@ -52,8 +52,7 @@ internal sealed class ProgramStacks : IDisposable
         public string? Capture(HostedProcess process)
         {
             List<string> frames = _stacks.Frames(out MethodBase? resumed);
-            frames.AddRange(Waiting(process, resumed).Select(static task => Members.Read(task, "StateMachine")).OfType<object>()
-                .Select(FrameOf).OfType<string>());
+            frames.AddRange(Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(FrameOf).OfType<string>());
             return _stacks.Join(frames);
         }
 
@@ -64,7 +63,8 @@ internal sealed class ProgramStacks : IDisposable
             if (resumed?.DeclaringType is { } stateMachine)
             {
                 Task? running = process.Activity.Latest().FirstOrDefault(task => !task.IsCompleted
-                    && task.GetType().GenericTypeArguments is [.., var type] && type.HasSameMetadataDefinitionAs(stateMachine));
+                    && (AsyncFrame.IsRuntimeTask(stateMachine) ? AsyncFrame.IsRuntimeTask(task.GetType()) && AsyncFrame.In(task) is []
+                        : task.GetType().GenericTypeArguments is [.., var type] && type.HasSameMetadataDefinitionAs(stateMachine)));
                 return running is null ? [] : AsyncStack.ContinuationsOf(running);
             }
 
@@ -73,20 +73,20 @@ internal sealed class ProgramStacks : IDisposable
                 ? AsyncStack.ContinuationsOf(caller).Prepend(caller) : [];
         }
 
-        private string? FrameOf(object stateMachine)
+        private string? FrameOf(AsyncFrame waiting)
         {
-            Type type = stateMachine.GetType();
+            Type type = waiting.Type;
             if (!_own.Contains(type))
             {
                 return null;
             }
 
-            (nint, object?) place = (type.TypeHandle.Value, Members.Read(stateMachine, AwaitLines.StateField));
+            (nint, object?) place =
+                (type.TypeHandle.Value, waiting.Address != 0 ? waiting.Address : Members.Read(waiting.State, AsyncFrame.StateField));
             if (!_awaits.TryGetValue(place, out string? frame))
             {
-                _awaits[place] = frame = _lines.Of(stateMachine).Split(":line ") is [var file, var line]
-                    && type.GetMethod("MoveNext", Members.OfInstance) is { } method
-                    ? StackCapture.Format(method, file, int.Parse(line, CultureInfo.InvariantCulture)) : null;
+                _awaits[place] = frame = _lines.Of(waiting).Split(":line ") is [var file, var line]
+                    ? StackCapture.Format(waiting.Method, file, int.Parse(line, CultureInfo.InvariantCulture)) : null;
             }
 
             return frame;

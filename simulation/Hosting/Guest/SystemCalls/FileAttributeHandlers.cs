@@ -148,7 +148,7 @@ internal static unsafe class FileAttributeHandlers
     private static int FillStatus(NodeStatus known, FileStatus* status)
     {
         int device = Caller.Process!.Machine.Index;
-        *status = new FileStatus { Mode = known.Mode, Size = known.Length, Dev = device, Ino = known.Number };
+        *status = new FileStatus { Mode = known.Mode, Size = known.Length, Dev = device, Ino = known.Number, HardLinkCount = 1 };
         status->Uid = status->Gid = ProgramUser.Id;
         (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
         (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);

@@ -148,6 +148,9 @@ internal static unsafe partial class FileHandlers
         return CallerFiles.Accepted(descriptor, ref real) == 0 ? Ext4 : 0;
     }
 
+    public static int FileSystemSupportsLocking(nint descriptor, int operation, int isWritable, ref bool real) =>
+        CallerFiles.Find(descriptor, ref real) is null ? 0 : 1;
+
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_FSync")]
     private static partial int RealFSync(nint descriptor);
 

@@ -20,4 +20,5 @@ internal struct FileStatus
     public long RDev;
     public long Ino;
     public uint UserFlags;
+    public int HardLinkCount;
 }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
@@ -61,6 +62,65 @@ internal static unsafe partial class FileTransferHandlers
         int written = WriteAt(file, buffer, count, file.Position);
         file.Position += Math.Max(0, written);
         return written;
+    }
+
+    /// <summary>Blocks even if the descriptor does not.</summary>
+    public static int ReadFromNonblocking(nint descriptor, byte* buffer, int count, ref bool real)
+    {
+        int read;
+        do
+        {
+            read = Read(descriptor, buffer, count, ref real);
+        }
+        while (read < 0 && WaitToRepeat(descriptor, PollEvents.In));
+
+        return read;
+    }
+
+    /// <summary>Blocks even if the descriptor does not.</summary>
+    public static int WriteToNonblocking(nint descriptor, byte* buffer, int count, ref bool real)
+    {
+        int written;
+        do
+        {
+            written = Write(descriptor, buffer, count, ref real);
+        }
+        while (written < 0 && WaitToRepeat(descriptor, PollEvents.Out));
+
+        return written;
+    }
+
+    // A read for each vector would block after the first one has taken all available bytes.
+    public static long ReadV(nint descriptor, IOVector* vectors, int count, ref bool real)
+    {
+        long room = new Span<IOVector>(vectors, count).ToArray().Sum(static vector => (long)vector.Count);
+        byte[] bytes = new byte[Math.Min(room, CopyBlockBytes)];
+        fixed (byte* block = bytes)
+        {
+            int read = ReadFromNonblocking(descriptor, block, bytes.Length, ref real);
+            for (int done = 0; done < read; vectors++)
+            {
+                int part = Math.Min(read - done, (int)vectors->Count);
+                bytes.AsSpan(done, part).CopyTo(new Span<byte>(vectors->Base, part));
+                done += part;
+            }
+
+            return read;
+        }
+    }
+
+    public static long WriteV(nint descriptor, IOVector* vectors, int count, ref bool real)
+    {
+        List<byte> bytes = [];
+        for (int i = 0; i < count && bytes.Count < CopyBlockBytes; i++)
+        {
+            bytes.AddRange(new ReadOnlySpan<byte>(vectors[i].Base, Math.Min((int)vectors[i].Count, CopyBlockBytes)));
+        }
+
+        fixed (byte* block = CollectionsMarshal.AsSpan(bytes))
+        {
+            return WriteToNonblocking(descriptor, block, bytes.Count, ref real);
+        }
     }
 
     public static nint Dup(nint descriptor, ref bool real)
@@ -155,6 +215,10 @@ internal static unsafe partial class FileTransferHandlers
     internal static int ReadAnyFile(nint descriptor, byte* buffer, int count, long offset) =>
         Caller.Process!.Descriptors.File(descriptor) is { } file ? ReadAt(file, buffer, count, offset)
             : RealRead(descriptor, buffer, count, offset);
+
+    private static bool WaitToRepeat(nint descriptor, PollEvents awaited) =>
+        Caller.Error == ErrorNumber.TryAgain && Caller.Process!.Descriptors.Socket(descriptor) is { } socket
+        && Caller.Threads.Wait(() => (socket.Poll & (awaited | PollEvents.Always)) != 0, Timeout.Infinite, "a pipe to be ready");
 
     private static int ReadAt(HostedFile open, byte* buffer, int count, long offset)
     {

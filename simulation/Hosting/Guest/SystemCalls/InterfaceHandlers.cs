@@ -3,6 +3,7 @@ using System.Net.NetworkInformation;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.SystemCalls;
 
@@ -11,6 +12,7 @@ internal static unsafe class InterfaceHandlers
 {
     private const int InterfaceNameBytes = 16;
 
+    /// <summary>The address may be longer (<see cref="RuntimeProfile.InterfaceBytes"/>), so the fields after it stay zero.</summary>
     public struct InterfaceInfo
     {
         public fixed byte Name[InterfaceNameBytes];
@@ -46,9 +48,10 @@ internal static unsafe class InterfaceHandlers
         (string Name, uint Address)[] all = MachineAddresses.InterfacesOf(process.Machine);
 
         // The framework frees both arrays as one block.
+        int size = RuntimeProfile.Current.InterfaceBytes;
         *interfaceCount = *addressCount = all.Length;
-        *interfaces = (InterfaceInfo*)NativeMemory.Alloc((nuint)all.Length, (nuint)(sizeof(InterfaceInfo) + sizeof(InterfaceAddress)));
-        *addresses = (InterfaceAddress*)(*interfaces + all.Length);
+        *interfaces = (InterfaceInfo*)NativeMemory.AllocZeroed((nuint)all.Length, (nuint)(size + sizeof(InterfaceAddress)));
+        *addresses = (InterfaceAddress*)((byte*)*interfaces + (all.Length * size));
         for (int i = 0; i < all.Length; i++)
         {
             var info = new InterfaceInfo
@@ -67,7 +70,8 @@ internal static unsafe class InterfaceHandlers
 
             // Programs derive the id of a node from the hardware address, so it differs between machines.
             BinaryPrimitives.WriteUInt32BigEndian(new Span<byte>(info.Address + 2, sizeof(uint)), all[i].Address);
-            ((*interfaces)[i], (*addresses)[i]) = (info, address);
+            *(InterfaceInfo*)((byte*)*interfaces + (i * size)) = info;
+            (*addresses)[i] = address;
         }
 
         return 0;

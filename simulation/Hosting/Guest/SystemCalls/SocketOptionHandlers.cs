@@ -112,13 +112,8 @@ internal static unsafe class SocketOptionHandlers
 
     public static int FcntlGetIsNonBlocking(nint descriptor, int* isNonBlocking, ref bool real)
     {
-        if (Caller.Process?.Descriptors.Socket(descriptor) is not { } found)
-        {
-            real = true;
-            return 0;
-        }
-
-        *isNonBlocking = found.IsNonBlocking ? 1 : 0;
+        real = Caller.Process is null;
+        *isNonBlocking = Caller.Process?.Descriptors.Socket(descriptor) is { IsNonBlocking: true } ? 1 : 0;
         return 0;
     }
 

@@ -1,4 +1,4 @@
-// SslStream encrypts with a write to OpenSSL, and at once reads the ciphertext from a memory buffer. Both calls reach the real library.
+// SslStream encrypts with one call of OpenSSL, or with a write and a read of a memory buffer. All these calls reach the real library.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
@@ -33,9 +33,28 @@ internal static unsafe partial class TlsHandlers
         return count;
     }
 
+    public static int SslEncrypt(
+        nint session, byte* plaintext, int count, byte* ciphertext, int room, int* written, int* pending, int* error, ref bool real)
+    {
+        _ = SslWrite(session, plaintext, count, error, ref real);
+        if (Caller.Process is not { Tls: { Plaintext: not null } records })
+        {
+            return 0;
+        }
+
+        real = false;
+        int result = Caller.Unsimulated(() => Encrypt(session, plaintext, count, ciphertext, room, written, pending, error));
+        records.OnEncrypted(new ReadOnlySpan<byte>(ciphertext, *written));
+        return result;
+    }
+
     // The first call loads the library.
     private static int ReadCiphertext(nint buffer, nint target, int room) => Caller.Unsimulated(() => ReadRealBuffer(buffer, target, room));
 
     [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_BioRead")]
     private static partial int ReadRealBuffer(nint buffer, nint target, int room);
+
+    [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_SslEncrypt")]
+    private static partial int Encrypt(
+        nint session, byte* plaintext, int count, byte* ciphertext, int room, int* written, int* pending, int* error);
 }

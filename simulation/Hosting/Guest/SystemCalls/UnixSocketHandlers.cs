@@ -23,10 +23,12 @@ internal static unsafe class UnixSocketHandlers
 
     public static int Pipe(int* ends, int flags, ref bool real)
     {
+        const int NonBlockingReader = 0x400, NonBlockingWriter = 0x800;
         real = Caller.Process is null;
         if (Caller.Process is { } process)
         {
             (UnixSocket reader, UnixSocket writer) = UnixSocket.CreatePipe(process);
+            (reader.IsNonBlocking, writer.IsNonBlocking) = ((flags & NonBlockingReader) != 0, (flags & NonBlockingWriter) != 0);
             (ends[0], ends[1]) = ((int)process.Descriptors.Add(reader), (int)process.Descriptors.Add(writer));
         }
 

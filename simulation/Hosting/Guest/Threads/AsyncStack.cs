@@ -3,7 +3,6 @@
 
 using System.Collections;
 using System.Reflection;
-using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Threads;
 
@@ -17,7 +16,7 @@ internal static class AsyncStack
 
     /// <summary>Returns the method names, innermost first.</summary>
     public static IEnumerable<string> Of(Task task) =>
-        ContinuationsOf(task).OfType<Task>().Select(static waiting => MethodOf(waiting.GetType())).OfType<string>().Take(FramesMax);
+        ContinuationsOf(task).OfType<Task>().SelectMany(AsyncFrame.In).Select(static frame => frame.Name).Take(FramesMax);
 
     /// <summary>Returns the tasks and other objects that the completion of a task leads to, in that order.</summary>
     public static IEnumerable<object> ContinuationsOf(Task task)
@@ -32,8 +31,8 @@ internal static class AsyncStack
                 Delegate action => action.Target,
                 IList several => several.Cast<object?>().FirstOrDefault(static one => one is not null),
 
-                // The continuation is wrapped for a synchronization context or a scheduler.
-                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task"),
+                // The continuation is wrapped for a synchronization context, a scheduler or a method that the runtime suspends.
+                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task") ?? FieldOf(next, "RuntimeAsyncTask"),
             };
         }
     }
@@ -41,16 +40,7 @@ internal static class AsyncStack
     public static bool IsInWhenAny(Task task) =>
         Continuation.GetValue(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
 
-    /// <summary>Returns the name of the async method that a state machine implements.</summary>
-    /// <remarks>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</remarks>
-    public static string NameOf(Type stateMachine) =>
-        stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method).Replace('-', '.') : stateMachine.Name;
-
     private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
 
     private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
-
-    /// <summary>Returns the async method whose state machine the task holds, or null for other tasks.</summary>
-    private static string? MethodOf(Type box) =>
-        box.IsGenericType && box.GenericTypeArguments[^1].GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method) : null;
 }

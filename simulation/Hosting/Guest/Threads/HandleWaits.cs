@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
 
 namespace SimGraph.Hosting.Guest.Threads;
@@ -9,7 +8,7 @@ internal static class HandleWaits
     /// <summary>Returns whether the handle was signaled. It may be the event on which a <see cref="Lock"/> parks its waiters.</summary>
     public static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
     {
-        return ThreadControl.Self!.ContendedLock is Lock awaited && EventOf(awaited) == handle
+        return ThreadControl.Self!.ContendedLock is Lock awaited && CoreLibrary.EventOf(ThreadControl.Self.ContendedLock) == handle
             ? MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal) : WaitForSignal();
 
         bool WaitForSignal() => Wait(control, [handle], all: true, milliseconds) == 0;
@@ -93,9 +92,6 @@ internal static class HandleWaits
             return true;
         }
     }
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_waitEvent")]
-    private static extern ref AutoResetEvent? EventOf(Lock subject);
 
     private static int Poll(WaitHandle[] handles, bool all) =>
         !all ? WaitHandle.WaitAny(handles, 0)

@@ -1,10 +1,7 @@
 // A state machine refers to what it awaits through an awaiter field. Combinators such as Task.WhenAll and Task.Run do not refer to their
 // tasks, so those links are found in the other direction, through continuations.
 
-using System.Reflection;
-using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Threads;
-using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Verdicts;
 
@@ -13,7 +10,7 @@ internal sealed class AwaitChains
 {
     private const int DepthMax = 200;
 
-    // The keys are the objects that hold state machines: tasks, pooled boxes and async iterators.
+    // The keys are the objects that hold suspended methods: tasks, pooled boxes and async iterators.
     private readonly Dictionary<object, TimeSpan> _since = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<object, List<object>> _parts = new(ReferenceEqualityComparer.Instance);
     private readonly HashSet<object> _blocking = new(ReferenceEqualityComparer.Instance);
@@ -33,7 +30,7 @@ internal sealed class AwaitChains
         // Methods that await each other in a cycle have no outermost one, so all others are tried as well.
         foreach (object method in methods.OrderBy(inner.Contains))
         {
-            if (!chains._visited.Contains(method) && Members.Read(MachineOf(method), AwaitLines.StateField) is >= 0)
+            if (!chains._visited.Contains(method) && AsyncFrame.In(method) is [{ IsAwaiting: true }, ..])
             {
                 chains.Follow(method, new AwaitChain([], null, default, chains._blocking.Contains(method)));
             }
@@ -42,35 +39,12 @@ internal sealed class AwaitChains
         return chains._chains;
     }
 
-    private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? Members.Read(holder, "StateMachine");
-
-    /// <summary>Returns what a state machine waits for. Only the awaiter of the current await is set.</summary>
-    public static object? AwaitedBy(object? machine)
-    {
-        object? awaited = machine?.GetType().GetFields(Members.OfInstance)
-            .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
-            .Select(field => FirstReferenceIn(field.GetValue(machine))).FirstOrDefault(static found => found is not null);
-
-        // Task.WaitAsync and ValueTask.AsTask.
-        while (awaited is Task && (Members.Read(awaited, "_task") ?? Members.Read(awaited, "_source")) is { } wrapped)
-        {
-            awaited = wrapped;
-        }
-
-        return awaited;
-    }
-
-    private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
-        : type.IsPrimitive ? null
-        : type.GetFields(Members.OfInstance).Select((FieldInfo field) => FirstReferenceIn(field.GetValue(value)))
-            .FirstOrDefault(static found => found is not null);
-
     private object Add(Task task, TimeSpan since)
     {
         // The consumer of an async iterator awaits the state machine itself.
-        object method = MachineOf(task) is IAsyncDisposable iterator ? iterator : task;
+        object method = AsyncFrame.In(task) is [{ Address: 0, State: IAsyncDisposable iterator }] ? iterator : task;
         _since[method] = since;
-        foreach (object next in AsyncStack.ContinuationsOf(task).TakeWhile(static next => MachineOf(next) is null))
+        foreach (object next in AsyncStack.ContinuationsOf(task).TakeWhile(static next => AsyncFrame.In(next) is []))
         {
             if (next is ManualResetEventSlim)
             {
@@ -84,8 +58,8 @@ internal sealed class AwaitChains
         return method;
     }
 
-    private List<object> Next(object method) => AwaitedBy(MachineOf(method)) is not { } awaited ? []
-        : MachineOf(awaited) is not null ? [awaited]
+    private List<object> Next(object method) => AsyncFrame.AwaitedIn(method) is not { } awaited ? []
+        : AsyncFrame.In(awaited) is not [] ? [awaited]
         : _parts.GetValueOrDefault(awaited) ?? [];
 
     // Pooled boxes are not recorded, so the search continues through them.
@@ -94,11 +68,10 @@ internal sealed class AwaitChains
 
     private void Follow(object method, AwaitChain outer)
     {
-        object machine = MachineOf(method)!;
         AwaitChain chain = outer with
         {
-            Methods = [.. outer.Methods, machine],
-            Awaited = AwaitedBy(machine),
+            Methods = [.. outer.Methods, .. Enumerable.Reverse(AsyncFrame.In(method))],
+            Awaited = AsyncFrame.AwaitedIn(method),
             Since = _since.GetValueOrDefault(method, outer.Since),
         };
         _visited.Add(method);

@@ -14,12 +14,16 @@ namespace SimGraph.Hosting.Guest.Verdicts;
 /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
 internal sealed class AwaitLines(string program) : IDisposable
 {
-    public const string StateField = "<>1__state";
+    private const string StateField = AsyncFrame.StateField;
 
     private readonly Dictionary<Assembly, ModuleDefinition?> _modules = [];
 
     /// <summary>Returns the file and line as a stack trace shows them, or an empty string without symbols.</summary>
-    public string Of(object stateMachine)
+    public string Of(AsyncFrame frame) => frame.Address == 0 ? OfStateMachine(frame.State)
+        : frame.Locate() is { } place && place.GetFileName() is { } file
+            ? string.Create(CultureInfo.InvariantCulture, $" in {file}:line {place.GetFileLineNumber()}") : string.Empty;
+
+    private string OfStateMachine(object stateMachine)
     {
         Type type = stateMachine.GetType();
         string name = (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '/');

@@ -16,10 +16,10 @@ internal sealed record AwaitedOperation(string Text, Machine? Peer = null)
     {
         AwaitedOperation operation = OfSocket(chain.Awaited, process) ?? new AwaitedOperation(
             chain.Find("WaitForShutdownAsync") is not null ? "its host to stop"
-            : NameOf(chain.Awaited) + (isInnermostOwn || chain.Methods[^1] == chain.Find("ProcessRequests") ? string.Empty
-                : $" in {AsyncStack.NameOf(chain.Methods[^1].GetType())}"));
-        object? request = chain.Methods.Select(static method => Members.Read(method, "request"))
-            .FirstOrDefault(static one => Members.Is(one, "System.Net.Http.HttpRequestMessage"));
+            : NameOf(chain.Awaited) + (isInnermostOwn || ReferenceEquals(chain.Methods[^1], chain.Find("ProcessRequests")) ? string.Empty
+                : $" in {chain.Methods[^1].Name}"));
+        object? request = chain.Methods.Select(static method => method.Variable("System.Net.Http.HttpRequestMessage"))
+            .FirstOrDefault(static one => one is not null);
         string url = $"{Members.Read(request, "Method", "Method")} {Members.Read(request, "RequestUri", "OriginalString")}";
         return request is null ? operation : operation with { Text = $"{operation.Text} ({url})" };
     }
@@ -56,7 +56,7 @@ internal sealed record AwaitedOperation(string Text, Machine? Peer = null)
             Members.Read(awaited, "_timer") is null ? "an infinite Task.Delay" : "a Task.Delay",
         { Name: "WhenAllPromise" or "WhenAllPromise`1" } => "Task.WhenAll",
         { Name: "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1" } => "Task.WhenAny",
-        { Name: "AsyncStateMachineBox`1" } type => $"the task of {AsyncStack.NameOf(type.GenericTypeArguments[^1])}",
+        _ when AsyncFrame.In(awaited) is [.., var outermost] => $"the task of {outermost.Name}",
         { Name: "Task" or "Task`1" } => Members.Read(awaited, "m_action") is null ? "a TaskCompletionSource" : "a task's delegate",
         { Namespace: "System.Threading.Channels" } => "a channel",
         { Namespace: "System.IO.Pipelines" } => "a pipe",

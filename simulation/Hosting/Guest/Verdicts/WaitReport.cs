@@ -28,10 +28,10 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
 
     private Wait? Describe(AwaitChain chain, AwaitLines source)
     {
-        object[] own = [.. chain.Methods.Where(method => process.OwnCode.Contains(method.GetType())).Reverse()];
-        object? connection = Members.Read(chain.Find("ProcessRequests"), "<>4__this");
+        AsyncFrame[] own = [.. chain.Methods.Where(method => process.OwnCode.Contains(method.Type)).Reverse()];
+        object? connection = chain.Find("ProcessRequests")?.Variable("Microsoft.AspNetCore.Server.Kestrel.Core.Internal.Http.HttpProtocol");
         (int rank, string? subject) =
-            own.Length > 0 && AsyncStack.NameOf(own[^1].GetType()).EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
+            own.Length > 0 && own[^1].Name.EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
             : Members.Read(connection, "RawTarget") is string target
                 ? (1, $"the request {$"{Members.Read(connection, "Method")}".ToUpperInvariant()} {target}")
             : chain.BlocksThread && chain.Find("WaitForShutdownAsync") is null ? (2, "a task that blocks a thread")
@@ -42,9 +42,8 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
             return null;
         }
 
-        string frames = string.Join(
-            '\n', own.Take(FramesMax).Select(method => $"   at {AsyncStack.NameOf(method.GetType())}{source.Of(method)}"));
-        bool isInOwnCode = process.OwnCode.Contains(chain.Methods[^1].GetType());
+        string frames = string.Join('\n', own.Take(FramesMax).Select(method => $"   at {method.Name}{source.Of(method)}"));
+        bool isInOwnCode = process.OwnCode.Contains(chain.Methods[^1].Type);
         return new Wait(rank, subject, AwaitedOperation.Of(chain, process, isInOwnCode), frames, chain.Since);
     }
 

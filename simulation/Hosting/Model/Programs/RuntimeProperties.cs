@@ -23,7 +23,23 @@ internal static class RuntimeProperties
 
     /// <summary>The properties in the program's runtimeconfig.json.</summary>
     /// <exception cref="FormatException">The file is malformed.</exception>
-    public static JsonObject Read(string program)
+    public static JsonObject Read(string program) => OptionsOf(program)["configProperties"] as JsonObject ?? [];
+
+    /// <summary>The shared frameworks that a program needs or includes.</summary>
+    public static IEnumerable<(string? Name, string? Version, int Major)> FrameworksOf(string program)
+    {
+        JsonObject options = OptionsOf(program);
+        JsonNode?[] frameworks = [options["framework"], .. (options["frameworks"] ?? options["includedFrameworks"]) as JsonArray ?? []];
+        return from framework in frameworks.OfType<JsonObject>()
+               let version = framework["version"]?.ToString()
+               select (framework["name"]?.ToString(), version, int.TryParse(version?.Split('.')[0], out int major) ? major : 0);
+    }
+
+    /// <summary>The earliest major version of .NET that runs all programs; 0 if none names a version.</summary>
+    public static int MajorOf(params IEnumerable<string> programs) =>
+        programs.SelectMany(FrameworksOf).Select(static framework => framework.Major).DefaultIfEmpty().Max();
+
+    private static JsonObject OptionsOf(string program)
     {
         string path = Path.ChangeExtension(program, ".runtimeconfig.json");
         if (!File.Exists(path))
@@ -33,7 +49,7 @@ internal static class RuntimeProperties
 
         try
         {
-            return JsonNode.Parse(File.ReadAllText(path))?["runtimeOptions"]?["configProperties"] as JsonObject ?? [];
+            return JsonNode.Parse(File.ReadAllText(path))?["runtimeOptions"] as JsonObject ?? [];
         }
         catch (JsonException exception)
         {

@@ -4,6 +4,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.ExceptionServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
@@ -83,7 +84,7 @@ internal sealed class FailedTasks(OwnCode own)
     {
         MethodBase?[] methods = [.. new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod())];
         return !Cancellations.Includes(exception)
-            && methods is [.., { Name: "MoveNext" } or { DeclaringType.Namespace: "System.Threading.Tasks" }]
+            && methods is [.., { } last] && (AsyncFrame.FailsTask(last) || last.DeclaringType?.Namespace == "System.Threading.Tasks")
             && Array.Exists(methods, own.Contains);
     }
 }

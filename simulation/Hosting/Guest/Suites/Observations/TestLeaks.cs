@@ -61,8 +61,8 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     /// <summary>Called shortly before <see cref="Collect"/>. A method that is ready now and has not resumed by then never will.</summary>
     public void NoteReadyMethods() => _ready = Caller.Unsimulated(() => _methods
-        .Where(method => !method.Task.IsCompleted && own.Contains(MachineOf(method.Task)))
-        .Select(static method => AwaitedBy(method.Task)).OfType<Task>().Where(static awaited => awaited.IsCompleted).ToArray());
+        .Where(method => OwnFrameOf(method.Task) is not null)
+        .Select(static method => AsyncFrame.AwaitedIn(method.Task)).OfType<Task>().Where(static awaited => awaited.IsCompleted).ToArray());
 
     /// <summary>Called before the process exits, which closes its descriptors.</summary>
     public void Collect() => _open = [.. session.Process.Descriptors.Describe()];
@@ -96,9 +96,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     private static string[] FramesOf(StackTrace? stack) => TestFailureText.UserFrames(stack?.ToString());
 
-    private static Type MachineOf(Task method) => method.GetType().GenericTypeArguments[^1];
-
-    private static object? AwaitedBy(Task method) => AwaitChains.AwaitedBy(Members.Read(method, "StateMachine"));
+    private AsyncFrame? OwnFrameOf(Task task) => task.IsCompleted ? null : AsyncFrame.In(task).FindLast(frame => own.Contains(frame.Type));
 
     private StackTrace Capture() => Caller.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
 
@@ -126,18 +124,16 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     private List<Leak> Tasks()
     {
-        // An iterator that its consumer has abandoned is suspended with a negative state.
-        (Task Task, StackTrace? Stack)[] suspended = [.. _methods.Where(method => !method.Task.IsCompleted
-            && own.Contains(MachineOf(method.Task)) && Members.Read(method.Task, "StateMachine", AwaitLines.StateField) is >= 0)];
+        (Task Task, StackTrace? Stack)[] suspended = [.. _methods.Where(method => OwnFrameOf(method.Task) is { IsAwaiting: true })];
         var all = new HashSet<object>(suspended.Select(static method => method.Task), ReferenceEqualityComparer.Instance);
         using var source = new AwaitLines(session.Process.Command.Program);
         return
         [
             .. from method in suspended
                where !AsyncStack.ContinuationsOf(method.Task).Any(all.Contains)
-                   && !(AwaitedBy(method.Task) is Task awaited && _ready.Contains(awaited))
-               let name = AsyncStack.NameOf(MachineOf(method.Task))
-               let line = session.Run.IsDescribed ? source.Of(Members.Read(method.Task, "StateMachine")!) : string.Empty
+                   && !(AsyncFrame.AwaitedIn(method.Task) is Task awaited && _ready.Contains(awaited))
+               let name = OwnFrameOf(method.Task)!.Name
+               let line = session.Run.IsDescribed ? source.Of(OwnFrameOf(method.Task)!) : string.Empty
                select new Leak($"task {name}", $"The task of {name} still waits{line}.", FramesOf(method.Stack)),
         ];
     }

@@ -110,8 +110,7 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
     private FaultMark? OfClient(ExceptionOrigin origin)
     {
         Type type = origin.Exception.GetType();
-        var witnesses = origin.Witnesses.Where(witness => origin.At - witness.Fault.At <= FaultMark.Lifetime)
-            .Select(static witness => witness with { Method = witness.Method.GenericTypeArguments[^1] });
+        var witnesses = origin.Witnesses.Where(witness => origin.At - witness.Fault.At <= FaultMark.Lifetime);
         if (isOwn(type))
         {
             // Top-level statements put unrelated handlers into one class.

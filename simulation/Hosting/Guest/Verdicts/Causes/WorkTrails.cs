@@ -106,14 +106,18 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
             return;
         }
 
-        Type type = method.GetType();
-        _witnesses.RemoveAll(known => known.Method == type || Now - known.Fault.At > FaultMark.Lifetime);
-        if (_witnesses.Count == WitnessesMax)
+        foreach (Type type in AsyncFrame.IsRuntimeTask(method.GetType()) ? TypesIn(method) : [method.GetType().GenericTypeArguments[^1]])
         {
-            _witnesses.RemoveAt(0);
+            _witnesses.RemoveAll(known => known.Method == type || Now - known.Fault.At > FaultMark.Lifetime);
+            if (_witnesses.Count == WitnessesMax)
+            {
+                _witnesses.RemoveAt(0);
+            }
+
+            _witnesses.Add((type, fault));
         }
 
-        _witnesses.Add((type, fault));
+        static List<Type> TypesIn(Task task) => Caller.Unsimulated(() => AsyncFrame.In(task).ConvertAll(static frame => frame.Type));
     }
 
     /// <summary>Called before the constructor of the exception has run.</summary>
