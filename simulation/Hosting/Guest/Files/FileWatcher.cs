@@ -14,12 +14,15 @@ internal sealed class FileWatcher
     private readonly SortedDictionary<string, (int Number, FileChanges Mask)> _watches = new(StringComparer.Ordinal);
     private readonly Queue<Change> _events = new();
     private Change? _last;
+    private string? _removed;
     private int _numbers;
 
     public bool HasEvents => _events.Count > 0;
 
     /// <summary>The first watched folder, or null if there is none.</summary>
-    public string? Folder => _watches.Keys.FirstOrDefault();
+    /// <remarks>The framework may remove only the watch of a root, and close the rest when its thread reads that event.</remarks>
+    public string? Folder =>
+        _watches.Keys.FirstOrDefault(folder => _removed is null || !folder.StartsWith(_removed, StringComparison.Ordinal));
 
     public int Add(string folder, FileChanges mask)
     {
@@ -36,6 +39,7 @@ internal sealed class FileWatcher
         }
 
         Enqueue(new Change(number, FileChanges.WatchRemoved, 0, string.Empty));
+        _removed = $"{folder}/";
         return _watches.Remove(folder);
     }
 
@@ -50,6 +54,7 @@ internal sealed class FileWatcher
     /// <summary>Takes the events that fit, as <c>inotify_event</c> structures, and returns their length.</summary>
     public int Read(Span<byte> buffer)
     {
+        _removed = null;
         int used = 0;
         while (_events.TryPeek(out Change? next))
         {

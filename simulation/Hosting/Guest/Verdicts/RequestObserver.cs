@@ -18,6 +18,9 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
     private const string DeveloperPage = $"{Framework}.Diagnostics.UnhandledException";
     private const int ServerError = 500;
 
+    // The unfinished requests whose exceptions the developer page has reported. It may also store them as handled.
+    private readonly List<object?> _shown = [];
+
     /// <summary>Subscribes to the events of a process, if ASP.NET Core is among the callers.</summary>
     public static bool TryAttach(AssemblyLoadContext assemblies, List<EscapedException> escaped)
     {
@@ -60,6 +63,15 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
     {
         // An event that another subscriber has enabled arrives here too.
         object? context = name is EndRequest or Unhandled or DeveloperPage ? Members.Read(payload, "httpContext") : null;
+        if (name == DeveloperPage)
+        {
+            _shown.Add(context);
+        }
+        else if (_shown.Remove(context) && name == EndRequest)
+        {
+            return false;
+        }
+
         if (context is null || (name == EndRequest ? HandledIn(context) : Members.Read(payload, "exception")) is not Exception exception)
         {
             return false;
