@@ -1,0 +1,20 @@
+using SimGraph.Hosting.Model.Calls;
+
+namespace SimGraph.Hosting.Model.Requests;
+
+/// <summary>A request of a test to its application.</summary>
+/// <param name="Number">Its position in the run, from 0. Direct requests are counted separately.</param>
+/// <param name="Route">Such as <c>POST /orders/{id}/pay</c>, or <c>OrderService.PayAsync</c> for a direct request.</param>
+internal sealed record ObservedRequest(int Number, string Route)
+{
+    /// <summary>Whether the test calls a method of the application. That cannot be copied, so each trial needs a run.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
+    public int Status { get; init; }
+
+    /// <summary>Null for a direct request, and for one that is large or a stream.</summary>
+    public RequestMessage? Message { get; init; }
+
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+}

@@ -1,0 +1,43 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Rows;
+
+namespace SimGraph.Hosting.Model.Requests;
+
+/// <summary>The answer to a request, and the committed state after the background work that follows it.</summary>
+/// <param name="Status">The HTTP status. A direct request has <see cref="Returned"/> or <see cref="Threw"/>.</param>
+internal sealed record RequestOutcome(int Status)
+{
+    /// <summary>The status of a request that has no answer after <see cref="PatienceSeconds"/>.</summary>
+    public const int Hung = 0;
+
+    /// <summary>A method that returns may still report a failure in its result.</summary>
+    public const int Returned = 200;
+
+    /// <summary>The status of every request that its client has cancelled.</summary>
+    public const int Cancelled = 499;
+
+    public const int Threw = 500;
+
+    /// <summary>Longer than the default timeouts of database clients and of <see cref="HttpClient"/>.</summary>
+    public const int PatienceSeconds = 110;
+
+    /// <summary>The status of the other request of an overlap.</summary>
+    public int? OtherStatus { get; init; }
+
+    public bool HasHostStopped { get; init; }
+
+    /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>
+    public IReadOnlyList<RequestError> Errors { get; init; } = [];
+
+    /// <summary>The calls in their order, with the owners in <see cref="CallOwners"/>.</summary>
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    /// <summary>The changes since the beginning of the trial.</summary>
+    public IReadOnlyList<RowChange> Rows { get; init; } = [];
+
+    /// <summary>The HTTP calls that may have changed another server, once for each idempotency key.</summary>
+    public IReadOnlyList<string> Effects { get; init; } = [];
+
+    /// <summary>The step at which the request began.</summary>
+    public long Step { get; init; }
+}

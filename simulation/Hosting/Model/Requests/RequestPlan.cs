@@ -1,0 +1,38 @@
+namespace SimGraph.Hosting.Model.Requests;
+
+/// <summary>
+/// What a run does with the requests of its tests. Without a target, it only lists them. With a target and no trial, it screens: it tries
+/// every fault on copies of the request, and ends without the rest of the test. With both, it tries that fault on the request itself.
+/// </summary>
+internal sealed record RequestPlan
+{
+    /// <summary>The <see cref="ObservedRequest.Number"/> of a request.</summary>
+    public int? Target { get; init; }
+
+    /// <summary>See <see cref="ObservedRequest.IsDirect"/>.</summary>
+    public bool IsDirect { get; init; }
+
+    public RequestTrial? Trial { get; init; }
+
+    /// <summary>The trials that screening omits, because other runs have had them.</summary>
+    public IReadOnlyList<RequestTrial> Skipped { get; init; } = [];
+
+    /// <summary>Other requests, of any test. Screening overlaps the target with those that touch its rows.</summary>
+    public IReadOnlyList<RequestMessage> Partners { get; init; } = [];
+
+    /// <summary>See <see cref="RequestReport.Settling"/>. Screening measures it itself.</summary>
+    public TimeSpan Settling { get; init; }
+
+    /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>
+    public IReadOnlyList<TrialResult> References { get; init; } = [];
+
+    /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
+    public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with
+    {
+        Trial = trial,
+        Skipped = [],
+        Partners = trial.Partner is null ? [] : Partners,
+        Settling = screening.Settling,
+        References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
+    };
+}

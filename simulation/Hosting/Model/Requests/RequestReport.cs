@@ -1,0 +1,34 @@
+namespace SimGraph.Hosting.Model.Requests;
+
+/// <summary>What a run has observed for its <see cref="RequestPlan"/>.</summary>
+internal sealed record RequestReport
+{
+    /// <summary>All routes of the hosts that have been started, in the form of <see cref="ObservedRequest.Route"/>.</summary>
+    public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>The requests that have ended, except the target.</summary>
+    public IReadOnlyList<ObservedRequest> Requests { get; init; } = [];
+
+    /// <summary>
+    /// From screening: <see cref="TrialKind.Once"/> twice, <see cref="TrialKind.Sequence"/>, and both orders with each partner that has
+    /// trials. The rows are restored in between, and sequences are not. A direct request has a single execution.
+    /// </summary>
+    public IReadOnlyList<TrialResult> References { get; init; } = [];
+
+    public IReadOnlyList<TrialResult> Trials { get; init; } = [];
+
+    /// <summary>
+    /// The trials that screening has not finished, because one has damaged the process, or because the request is direct. If the run has
+    /// failed, the first of them was under way.
+    /// </summary>
+    public IReadOnlyList<RequestTrial> Remaining { get; init; } = [];
+
+    /// <summary>How long the background work of the host needs to react to a request.</summary>
+    public TimeSpan Settling { get; init; }
+
+    /// <summary>Whether the test has received the successful answer of the trial, so that the verdict of the run is the test's.</summary>
+    public bool HasTestContinued { get; init; }
+
+    /// <summary>Sentences about what could not be observed, such as a table that is too large.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+}

@@ -1,0 +1,24 @@
+namespace SimGraph.Hosting.Model.Requests;
+
+/// <summary>How a trial executes its request. The "other" request is the trial's partner, or else a second copy.</summary>
+internal enum TrialKind
+{
+    /// <summary>A reference: the request alone.</summary>
+    Once,
+
+    /// <summary>A reference: the request, and then the other.</summary>
+    Sequence,
+
+    /// <summary>A reference: the partner alone, and then the request.</summary>
+    PartnerFirst,
+
+    RequestLost,
+    AnswerLost,
+    TransientError,
+
+    /// <summary>The client cancels the request while the call is under way.</summary>
+    Cancellation,
+
+    /// <summary>The call is held until the other request has ended, or waits for this one.</summary>
+    Overlap,
+}
