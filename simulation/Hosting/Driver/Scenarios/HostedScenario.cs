@@ -10,6 +10,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
@@ -33,6 +34,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     private readonly Lock _gate = new();
     private readonly PresetServices _presets = new(Console.Error.WriteLine);
+    private readonly TestPaths _testPaths = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private IReadOnlyList<string>? _probes;
@@ -132,8 +134,17 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// <summary>Runs a plan with other values for <see cref="Warm"/> and <see cref="Print"/>.</summary>
     public ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
     {
-        ScenarioOutcome Executed(ScenarioRequest view, HostedPlan given) => Execute(view, given, warm, print);
-        return plan.Test is null ? Executed(request, plan) : TestResults.Collect(request, plan, Executed);
+        if (plan.Test is null)
+        {
+            return Execute(request, plan, warm, print);
+        }
+
+        var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
+        bool isWatched = warm is null || request.TraceListener is not null;
+        return _testPaths.Run(plan, isWatched, Tests(request, warm, print), Tests(quiet, Warm, null));
+
+        Func<HostedPlan, ScenarioOutcome> Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
+            chosen => TestResults.Collect(asked, chosen, (view, given) => Execute(view, given, pool, output));
     }
 
     private ScenarioOutcome Execute(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)

@@ -38,7 +38,8 @@ internal static class ProgramEnvironment
             return command with { Defaults = [SearchPath, .. defaults, $"TZ={zone ?? "UTC"}", .. plan.Variables] };
         }
 
-        command = command with { Mounts = new FolderMounts([.. command.Mounts.All]) { ShowsRealPaths = plan.AllowedCalls.Count > 0 } };
+        bool showsRealPaths = plan.AllowedCalls.Count > 0 || (isWorkload && plan.Test is { SeesRealPaths: true });
+        command = command with { Mounts = new FolderMounts([.. command.Mounts.All]) { ShowsRealPaths = showsRealPaths } };
         bool inherits = !plan.System.Rules.HasContainers;
         defaults.AddRange(inherits ? [$"USER={ProgramUser.Name}", $"LOGNAME={ProgramUser.Name}"] : [SearchPath]);
         Add("PWD", inherits || command.WorkingFolder is not null ? WorkingFolderOf(command) : null);

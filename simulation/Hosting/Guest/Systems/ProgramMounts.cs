@@ -28,11 +28,12 @@ internal static class ProgramMounts
         string own = Path.GetDirectoryName(program)!;
         var mount = new FolderMount(MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(own));
         bool isSeparate = mount.Place.Length == 0 || !MachineFiles.IsWithin(mount.Source, mount.Place);
-        mount = mount with { RedirectsSource = isSeparate && !IsShared(own) && !MachineFiles.IsWithin(mount.Place, mount.Source) };
+        isSeparate &= !SourceTree.IsShared(own) && !MachineFiles.IsWithin(mount.Place, mount.Source);
+        mount = mount with { RedirectsSource = isSeparate };
         if (ProgramKind.IsNative(program))
         {
             // An installed server finds its files relative to its real path.
-            return service.WorkingFolder == service.ImageFolder && !IsInstalled(own) ? [mount] : [];
+            return service.WorkingFolder == service.ImageFolder && !SourceTree.IsInstalled(own) ? [mount] : [];
         }
 
         mount = mount with { KeepsParent = false };
@@ -44,8 +45,8 @@ internal static class ProgramMounts
     private static FolderMount[] OfTrees(HostedProgram program)
     {
         string path = Path.GetFullPath(program.Path);
-        string? working = TreeOf(Path.GetFullPath(program.WorkingFolder ?? "."));
-        string? own = ProgramKind.IsNative(path) ? null : TreeOf(Path.GetDirectoryName(path)!);
+        string? working = SourceTree.Of(Path.GetFullPath(program.WorkingFolder ?? "."));
+        string? own = ProgramKind.IsNative(path) ? null : SourceTree.Of(Path.GetDirectoryName(path)!);
         if (own is null || (working is not null && MachineFiles.IsWithin(own, working)))
         {
             (own, working) = (working, null);
@@ -60,28 +61,4 @@ internal static class ProgramMounts
         return working is null || MachineFiles.IsWithin(working, own) || MachineFiles.IsWithin(working, WorkingPlace)
             ? [new(ProgramPlace, own)] : [new(ProgramPlace, own), new(WorkingPlace, working)];
     }
-
-    /// <summary>The place of the repository around a folder, or else of the outermost project, solution or current folder.</summary>
-    private static string? TreeOf(string folder)
-    {
-        List<string> around = [];
-        for (string above = Path.TrimEndingDirectorySeparator(folder); !IsShared(above); above = Path.GetDirectoryName(above)!)
-        {
-            around.Add(above);
-        }
-
-        string? root = around.Find(static one => Path.Exists(Path.Join(one, ".git")))
-            ?? around.FindLast(one => one == around[0] || one == Environment.CurrentDirectory || RealFiles.Names(one).Exists(IsBuildFile));
-        return root is null ? null : MachineFiles.PathOf(root);
-    }
-
-    private static bool IsBuildFile(string name) => name is "global.json" or "Directory.Build.props"
-        || Path.GetExtension(name) is ".sln" or ".slnx" or ".csproj" or ".fsproj" or ".vbproj";
-
-    private static bool IsInstalled(string folder) =>
-        folder.Split('/') is [_, "bin" or "sbin" or "lib" or "etc", ..] or [_, "usr"] or [_, "usr", not "src", ..];
-
-    // These folders have the files of many programs.
-    private static bool IsShared(string folder) => folder is "/" or "/home" or "/tmp" or "/var" or "/var/tmp" || IsInstalled(folder)
-        || folder.Split('/') is [_, "dev" or "proc" or "sys"] or [_, "dev", "shm"] or [_, "home", _] or [_, "root"];
 }

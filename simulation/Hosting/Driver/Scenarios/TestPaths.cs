@@ -1,0 +1,79 @@
+// Tests see their repository at /app, so that a run is the same in every clone. That fails a test that looks for the folder by its name,
+// or compares a path with one that the compiler has stored. Only such a test receives real paths. Its quiet runs decide, so a campaign
+// and a replay agree without an option.
+
+using System.Collections.Concurrent;
+using System.Text;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>Finds the tests that pass only if they see real paths.</summary>
+internal sealed class TestPaths
+{
+    private readonly ConcurrentDictionary<string, bool> _namesItsFolder = [];
+    private readonly ConcurrentDictionary<string, bool> _needsRealPaths = [];
+
+    /// <summary>Executes a plan with the paths that its tests need.</summary>
+    /// <param name="plan">A plan with tests.</param>
+    /// <param name="isWatched">Whether the caller receives output or events, so that the run must not be repeated.</param>
+    /// <param name="execute">Executes the caller's run.</param>
+    /// <param name="probe">Executes a quiet run that the caller does not see.</param>
+    public ScenarioOutcome Run(
+        HostedPlan plan, bool isWatched, Func<HostedPlan, ScenarioOutcome> execute, Func<HostedPlan, ScenarioOutcome> probe)
+    {
+        TestRun run = TestPlan.RunOf(plan);
+        if (!_namesItsFolder.GetOrAdd(TestPlan.AssemblyOf(plan)!, NamesItsFolder))
+        {
+            return execute(plan);
+        }
+
+        // The first pass of a campaign is its own probe.
+        if (!isWatched && run is { Seed: TestRun.QuietSeed, Tests: [var only], NeedsRecording: false, Interruptions: null }
+            && !_needsRealPaths.ContainsKey(only.Name))
+        {
+            return Decide(only, plan, execute);
+        }
+
+        foreach (TestMethod test in run.Tests.Where(test => !_needsRealPaths.ContainsKey(test.Name)))
+        {
+            Decide(test, (HostedPlan)TestPlan.CaseOf(plan, new TestRun([test], TestRun.QuietSeed)).Plan, probe);
+        }
+
+        return execute(run.Tests.Any(test => _needsRealPaths.GetValueOrDefault(test.Name)) ? WithRealPaths(plan) : plan);
+    }
+
+    private static HostedPlan WithRealPaths(HostedPlan plan) => plan with { Test = plan.Test! with { SeesRealPaths = true } };
+
+    /// <summary>Returns null if the run has ended without a verdict on the test.</summary>
+    private static bool? Fails(ScenarioOutcome outcome) => TestResults.Of(outcome.Result)?.Verdict switch
+    {
+        null or TestVerdict.NotSimulated => null,
+        var verdict => verdict == TestVerdict.Failed,
+    };
+
+    // Saves the probes in most suites. String literals are in UTF-16, and a full path contains the name too.
+    private static bool NamesItsFolder(string assembly)
+    {
+        string folder = Path.GetDirectoryName(Path.GetFullPath(assembly))!;
+        byte[] name = Encoding.Unicode.GetBytes(Path.GetFileName(SourceTree.Of(folder)) ?? string.Empty);
+        return name is not [] && OwnAssemblies.Of(assembly).Select(own => Path.Join(folder, $"{own}.dll")).Union([assembly])
+            .Any(file => File.Exists(file) && File.ReadAllBytes(file).AsSpan().IndexOf(name) >= 0);
+    }
+
+    private ScenarioOutcome Decide(TestMethod test, HostedPlan quiet, Func<HostedPlan, ScenarioOutcome> execute)
+    {
+        ScenarioOutcome usual = execute(quiet);
+        ScenarioOutcome? real = Fails(usual) == true ? execute(WithRealPaths(quiet)) : null;
+        if (Fails(real ?? usual) is { } fails)
+        {
+            _needsRealPaths[test.Name] = real is not null && !fails;
+        }
+
+        return real is null || Fails(real) == true ? usual : real;
+    }
+}
