@@ -16,6 +16,9 @@ internal static class RunConfiguration
 
         // The simulator generates code. PublishAot, the default of a single C# file, switches that off.
         new("System.Runtime.CompilerServices.RuntimeFeature.IsDynamicCodeSupported", true),
+
+        // Reflection would compile a stub at the second call of each method, and again after a collection has discarded it.
+        new("Switch.System.Reflection.ForceInterpretedInvoke", true),
     ];
 
     // These switches remove a feature to make a program smaller. Another program may need it, so they apply only if all programs agree.
