@@ -12,7 +12,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 
-/// <summary>Finds the tests that pass only if they see real paths.</summary>
+/// <summary>Finds the tests that fail because they do not see real paths.</summary>
 internal sealed class TestPaths
 {
     private readonly ConcurrentDictionary<string, bool> _namesItsFolder = [];
@@ -49,13 +49,6 @@ internal sealed class TestPaths
 
     private static HostedPlan WithRealPaths(HostedPlan plan) => plan with { Test = plan.Test! with { SeesRealPaths = true } };
 
-    /// <summary>Returns null if the run has ended without a verdict on the test.</summary>
-    private static bool? Fails(ScenarioOutcome outcome) => TestResults.Of(outcome.Result)?.Verdict switch
-    {
-        null or TestVerdict.NotSimulated => null,
-        var verdict => verdict == TestVerdict.Failed,
-    };
-
     // Saves the probes in most suites. String literals are in UTF-16, and a full path contains the name too.
     private static bool NamesItsFolder(string assembly)
     {
@@ -68,12 +61,16 @@ internal sealed class TestPaths
     private ScenarioOutcome Decide(TestMethod test, HostedPlan quiet, Func<HostedPlan, ScenarioOutcome> execute)
     {
         ScenarioOutcome usual = execute(quiet);
-        ScenarioOutcome? real = Fails(usual) == true ? execute(WithRealPaths(quiet)) : null;
-        if (Fails(real ?? usual) is { } fails)
+        TestRunResult? first = TestResults.Of(usual.Result);
+        ScenarioOutcome last = first is { Verdict: TestVerdict.Failed } ? execute(WithRealPaths(quiet)) : usual;
+        if (TestResults.Of(last.Result) is not { Verdict: not TestVerdict.NotSimulated } second)
         {
-            _needsRealPaths[test.Name] = real is not null && !fails;
+            // A limit may have ended the run, so the next one decides.
+            return last;
         }
 
-        return real is null || Fails(real) == true ? usual : real;
+        // A flaky test may find its folder, and then fail for another reason.
+        bool differs = _needsRealPaths[test.Name] = second.Signature != first!.Signature;
+        return differs ? last : usual;
     }
 }

@@ -14,6 +14,7 @@ public sealed class TestPathsTests
     [InlineData("/src/shop/Tests.cs", "NeedsPaths", false, "run 0, run 0 real, run 7 real")]
     [InlineData("shop", "NeedsPaths", true, "probe 0, probe 0 real, run 0 real, run 7 real")]
     [InlineData("shop", "Broken", false, "run 0, run 0 real, run 7")]
+    [InlineData("shop", "FailsLater", false, "run 0, run 0 real, run 7 real")]
     [InlineData("shop", "Sound", false, "run 0, run 7")]
     [InlineData("other", "Broken", true, "run 0, run 7")]
     public void Only_a_test_that_needs_real_paths_sees_them(string literal, string method, bool isReplay, string expected)
@@ -29,7 +30,7 @@ public sealed class TestPathsTests
         {
             var plan = (HostedPlan)TestPlan.CaseOf(listing, new TestRun([ScriptedSuite.Test($"Cart.{method}")], seed)).Plan;
             ScenarioOutcome outcome = paths.Run(plan, isReplay, one => Execute("run", one.Test!), one => Execute("probe", one.Test!));
-            Assert.Equal(method == "Broken", outcome.Result.Violation is not null);
+            Assert.Equal(method is "Broken" or "FailsLater", outcome.Result.Violation is not null);
         }
 
         Assert.Equal(expected, string.Join(", ", runs));
@@ -38,7 +39,8 @@ public sealed class TestPathsTests
         {
             runs.Add($"{kind} {run.Seed}{(run.SeesRealPaths ? " real" : null)}");
             bool passes = method == "Sound" || (method == "NeedsPaths" && run.SeesRealPaths);
-            return new(ScriptedScenario.WorldOf(run, new() { Verdict = passes ? TestVerdict.Passed : TestVerdict.Failed }), []);
+            string signature = method == "FailsLater" && run.SeesRealPaths ? "later" : "early";
+            return new(ScriptedScenario.WorldOf(run, passes ? new() : new() { Verdict = TestVerdict.Failed, Signature = signature }), []);
         }
     }
 }
