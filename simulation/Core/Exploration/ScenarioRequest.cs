@@ -48,6 +48,9 @@ public sealed record ScenarioRequest
     /// <summary>Collects the points at which sweeps can inject faults. It does not change the run.</summary>
     internal RunWindows? Windows { get; init; }
 
+    /// <summary>Receives true when a run of tests begins to load an assembly into its process, and false afterwards.</summary>
+    internal Action<bool>? LoadListener { get; init; }
+
     /// <summary>See <see cref="WorldOptions.StacksFromStep"/>.</summary>
     internal long StacksFromStep { get; init; }
 

@@ -79,6 +79,9 @@ internal sealed class RunProcess : IDisposable
                 case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
                     tests = content;
                     break;
+                case [ChannelMarks.Mark, ChannelMarks.Loading or ChannelMarks.Loaded, ChannelMarks.Mark]:
+                    caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
+                    break;
                 case not [ChannelMarks.Mark, ..]:
                     print(Secrets.Hide(line));
                     break;

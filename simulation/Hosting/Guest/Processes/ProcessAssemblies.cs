@@ -56,6 +56,9 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Whether an assembly beside the program is found even if deps.json omits it, as in VSTest's test host.</summary>
     public bool SearchesOwnFolder { get; set; }
 
+    /// <summary>Receives true before an assembly is rewritten and loaded, and false afterwards.</summary>
+    public Action<bool>? LoadListener { get; init; }
+
     public Assembly? Entry { get; private set; }
 
     /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
@@ -111,7 +114,15 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     private Assembly LoadPatched(AssemblyLoadContext context, string path)
     {
         bool isFramework = WithoutLink(path).StartsWith(SharedFrameworks, StringComparison.Ordinal);
-        return _rewritten.Load(context, path, isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!]);
+        LoadListener?.Invoke(true);
+        try
+        {
+            return _rewritten.Load(context, path, isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!]);
+        }
+        finally
+        {
+            LoadListener?.Invoke(false);
+        }
     }
 
     private string WithoutLink(string path) =>

@@ -23,6 +23,9 @@ internal sealed class ProgramLoader
         _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
     }
 
+    /// <summary>See <see cref="ProcessAssemblies.LoadListener"/>.</summary>
+    public Action<bool>? LoadListener { get; init; }
+
     public ProcessAssemblies Load(string program, Incarnation process)
     {
         if (_rewritten.ResetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
@@ -34,7 +37,7 @@ internal sealed class ProgramLoader
             return free.Assemblies;
         }
 
-        var assemblies = new ProcessAssemblies(program, _copies.Count, _rewritten);
+        var assemblies = new ProcessAssemblies(program, _copies.Count, _rewritten) { LoadListener = LoadListener };
         _copies.Add(new Copy(program, assemblies) { User = process });
         return assemblies;
     }

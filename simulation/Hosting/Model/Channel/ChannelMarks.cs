@@ -11,6 +11,8 @@ internal static class ChannelMarks
     public const char Stuck = 's';
     public const char Tests = 't';
     public const char TestBegan = 'b';
+    public const char Loading = 'a';
+    public const char Loaded = 'd';
 
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';

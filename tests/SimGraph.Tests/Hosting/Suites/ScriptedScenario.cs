@@ -18,7 +18,7 @@ internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : Pl
     public override IReadOnlyList<string> RequiredProbes => [];
 
     /// <summary>Returns true if it has kept a run busy until the token was cancelled.</summary>
-    public Func<TestRun, CancellationToken, bool>? Spin { get; init; }
+    public Func<TestRun, ScenarioRequest, bool>? Spin { get; init; }
 
     public static RunResult WorldOf(TestRun run, TestRunResult tests) => TestResults.Judge(
         new RunResult
@@ -41,7 +41,7 @@ internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : Pl
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
         RunResult world = WorldOf(plan.Test!, script(TestPlan.RunOf(plan)));
-        return new(world with { Stopped = Spin?.Invoke(plan.Test!, request.Abort) == true }, []);
+        return new(world with { Stopped = Spin?.Invoke(plan.Test!, request) == true }, []);
     }
 
     protected override HostedPlan Draw(PlanChoices choices, string profile) => new();

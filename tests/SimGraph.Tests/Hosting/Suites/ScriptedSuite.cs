@@ -22,6 +22,9 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
     /// <summary>A test whose runs end only when they are stopped.</summary>
     public TestMethod? Endless { get; init; }
 
+    /// <summary>Whether the <see cref="Endless"/> test spends its time on loading an assembly.</summary>
+    public bool IsLoading { get; init; }
+
     public List<string> NamedAsSlow { get; } = [];
 
     public HostedPlan Plan { get; } = new();
@@ -55,8 +58,10 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
     public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
         TestResults.Of(ScriptedScenario.WorldOf(run, (InNewProcess ?? script)(run)))!;
 
-    private bool Spin(TestRun run, CancellationToken abort)
+    private bool Spin(TestRun run, ScenarioRequest request)
     {
+        CancellationToken abort = request.Abort;
+        request.LoadListener?.Invoke(IsLoading);
         _spinning = run.Tests.Contains(Endless) ? abort : default;
         return run.Tests.Contains(Endless) && abort.WaitHandle.WaitOne();
     }

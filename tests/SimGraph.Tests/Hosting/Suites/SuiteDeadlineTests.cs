@@ -45,6 +45,19 @@ public sealed class SuiteDeadlineTests : IDisposable
     }
 
     [Fact]
+    public void A_test_that_warms_up_its_process_is_not_slow_but_ends_on_time()
+    {
+        TestMethod[] tests = Tests(2);
+        var suite = new ScriptedSuite(tests, static _ => Passed) { Endless = tests[0], IsLoading = true, Milliseconds = static _ => 100 };
+
+        SuiteReport report = Explore(suite);
+
+        Assert.False(Assert.Single(report.Unfinished).IsSlow);
+        Assert.Empty(suite.NamedAsSlow);
+        Assert.InRange(report.Elapsed.TotalSeconds, 60, 90);
+    }
+
+    [Fact]
     public void A_test_that_was_flaky_runs_first_and_more_often()
     {
         TestMethod[] tests = Tests(3);

@@ -9,6 +9,8 @@ internal sealed class TrialRun(Trial trial, TrialShare? share, TimeProvider cloc
     private readonly (long Number, TestRun Tests) _run = trial.Start();
     private readonly long _start = clock.GetTimestamp();
     private readonly CancellationTokenSource _stop = new();
+    private long _loadedAt = clock.GetTimestamp();
+    private volatile bool _isLoading;
     private volatile bool _hasStopped;
 
     public Trial Trial => trial;
@@ -19,10 +21,13 @@ internal sealed class TrialRun(Trial trial, TrialShare? share, TimeProvider cloc
 
     public TestRun Tests => _run.Tests;
 
-    /// <summary>The age at which it is set aside; null for none.</summary>
+    /// <summary>The <see cref="WarmAge"/> at which it is set aside; null for none.</summary>
     public TimeSpan? Patience { get; set; }
 
     public TimeSpan Age => clock.GetElapsedTime(_start);
+
+    /// <summary>The time since it last loaded an assembly. Until then it warms up its process, which the next test would repeat.</summary>
+    public TimeSpan WarmAge => _isLoading ? TimeSpan.Zero : clock.GetElapsedTime(Volatile.Read(ref _loadedAt));
 
     /// <summary>The time of the first execution. A trial is not charged for a repetition.</summary>
     public TimeSpan? Elapsed { get; private set; }
@@ -39,7 +44,7 @@ internal sealed class TrialRun(Trial trial, TrialShare? share, TimeProvider cloc
         ScenarioOutcome outcome;
         using (request.Abort.Register(Stop))
         {
-            outcome = scenario.Run(request with { Seed = Tests.Seed, Abort = _stop.Token }, plan);
+            outcome = scenario.Run(request with { Seed = Tests.Seed, Abort = _stop.Token, LoadListener = OnLoad }, plan);
         }
 
         if (Elapsed is null)
@@ -52,4 +57,10 @@ internal sealed class TrialRun(Trial trial, TrialShare? share, TimeProvider cloc
     }
 
     public void Dispose() => _stop.Dispose();
+
+    private void OnLoad(bool begins)
+    {
+        Volatile.Write(ref _loadedAt, clock.GetTimestamp());
+        _isLoading = begins;
+    }
 }

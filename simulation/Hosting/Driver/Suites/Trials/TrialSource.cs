@@ -65,7 +65,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         Slow =
         [
-            .. _running.Where(run => run.Tests.Tests is [_] && run.Age >= RunPatience.Slow + startUp)
+            .. _running.Where(run => run.Tests.Tests is [_] && run.WarmAge >= RunPatience.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
     };
@@ -74,7 +74,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     public void Watch()
     {
         bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
-        _running.FindAll(run => isOverdue || run.Age >= run.Patience).ForEach(static run => run.Stop());
+        _running.FindAll(run => isOverdue || run.WarmAge >= run.Patience).ForEach(static run => run.Stop());
         Progressed?.Invoke(Progress);
     }
 
@@ -152,7 +152,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         End(run);
         _patience.OnStopped();
         run.Trial.Withdraw(run.Number, run.Age);
-        run.Trial.IsSlow |= run.Age >= (run.Patience ?? RunPatience.Slow);
+        run.Trial.IsSlow |= run.WarmAge >= (run.Patience ?? RunPatience.Slow);
         if (_stage == Stage.Quiet && run.Trial is SoloTrial test)
         {
             _first.SetAside(test);
