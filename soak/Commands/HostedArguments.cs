@@ -66,6 +66,11 @@ internal sealed class HostedArguments(TextWriter notes)
         DefaultValueFactory = static _ => [],
     };
 
+    private readonly Option<string?> _failOn = new Option<string?>("--fail-on")
+    {
+        Description = "Like --races, and every data race is a violation instead of a warning.",
+    }.AcceptOnlyFromAmong("race");
+
     private readonly Option<bool> _races = new("--races")
     {
         Description = "Switch threads also at locks, interlocked operations, fields, array elements and calls on collections, in the "
@@ -110,7 +115,7 @@ internal sealed class HostedArguments(TextWriter notes)
     /// <summary>The options that describe a system and its checks, which <c>soak</c> also has.</summary>
     public IEnumerable<Option> SystemOptions =>
     [
-        _machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _start, _duration, _history,
+        _machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _failOn, _allowed, _start, _duration, _history,
         _region.TimeZone, _region.Culture, _strategy.Strategy, _strategy.Depth, _strategy.Delays,
     ];
 
@@ -148,6 +153,9 @@ internal sealed class HostedArguments(TextWriter notes)
 
         string[] machines = parsed.GetRequiredValue(_machines);
         files = files is [] && machines is [] && !parsed.GetValue(_shipped) ? ["."] : files;
+        bool forbidsRaces = parsed.GetValue(_failOn) is not null;
+        HostedScenario ScenarioOf(HostedPlan complete) =>
+            new(complete with { System = complete.System with { ForbidsRaces = forbidsRaces } }) { Print = print, Warm = warm };
         var plan = new HostedPlan
         {
             Calendar = _region.ApplyTo(RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)), parsed),
@@ -156,7 +164,7 @@ internal sealed class HostedArguments(TextWriter notes)
             AllowedLeaks = parsed.GetRequiredValue(_allowedLeaks),
             ChecksServices = true,
             IgnoredChecks = parsed.GetRequiredValue(_ignored),
-            FindsRaces = parsed.GetValue(_races),
+            FindsRaces = parsed.GetValue(_races) || forbidsRaces,
             Scheduling = SchedulingOf(parsed),
             AllowedCalls = parsed.GetRequiredValue(_allowed),
             HistoryModel = parsed.GetValue(_history),
@@ -167,7 +175,7 @@ internal sealed class HostedArguments(TextWriter notes)
         {
             return machines.Length > 0 || parsed.GetValue(_shipped)
                 ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
-                : new HostedScenario(HostedPrograms.Load(files, plan, notes, listsAllNotes)) { Print = print, Warm = warm };
+                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes));
         }
 
         if (parsed.GetValue(_shipped))
@@ -179,7 +187,7 @@ internal sealed class HostedArguments(TextWriter notes)
         }
 
         Check(plan, machines);
-        return new HostedScenario(plan with { Machines = machines }) { Print = print, Warm = warm };
+        return ScenarioOf(plan with { Machines = machines });
     }
 
     private Scheduling SchedulingOf(ParseResult parsed)

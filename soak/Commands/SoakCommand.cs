@@ -130,7 +130,10 @@ internal static class SoakCommand
             isComplete = false;
         }
 
-        return new SoakReport(state.History, scenarios, options, isComplete) { Exercised = ExerciseText.Sentences(state.Counters) };
+        return new SoakReport(state.History, scenarios, options, isComplete)
+        {
+            Exercised = [.. ExerciseText.Sentences(state.Counters), .. SessionWarnings.Sentences(state.Counters)],
+        };
     }
 
     private static async Task<string> RevisionAsync(CancellationToken cancellation)

@@ -25,7 +25,7 @@ internal static class TestTurns
         return
         [
             .. report.Tests.Select(test => TurnOf(test.Test.Name, test.Runs, test.Elapsed)),
-            (together, combined with { Counters = Premises.Sum(report.CountersWithPremises()) }),
+            (together, combined with { Counters = Premises.Sum(report.CountersWithPremises().Concat(SessionWarnings.Of(report))) }),
         ];
     }
 }

@@ -32,7 +32,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         _ => null,
     };
 
-    /// <summary>The sentences about requests and faults.</summary>
+    /// <summary>The sentences about requests, faults and warnings.</summary>
     public IReadOnlyList<string> Exercised { get; init; } = [];
 
     public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";

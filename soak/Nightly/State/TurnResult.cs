@@ -20,7 +20,7 @@ internal sealed record TurnResult(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
         [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed)
     {
-        Counters = report.CountersAndFaults(),
+        Counters = Premises.Sum(report.CountersAndFaults().Concat(SessionWarnings.Of(report))),
     };
 
     public TurnResult Plus(TurnResult next) => new(

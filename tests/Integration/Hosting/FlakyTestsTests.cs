@@ -37,6 +37,13 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Equal([$"{Prefix}Outside.Needs_a_host"], NamesOf(static rank => rank == FindingRank.NotSimulated));
         Assert.DoesNotContain(report.Findings, static finding => finding.Repeats == false);
 
+        // Without seeds, a margin comes from the direct search. Only sockets, files and the pool are shared.
+        bool IsRanked(TestMethod test) => test.Method is "Delay_as_synchronization" or "Timer_outlives_test" or "Socket_outlives_test";
+        options = new SuiteOptions { Selects = IsRanked, Seeds = 0, Confirmations = 0 };
+        IReadOnlyList<TestFinding> ranked = new SuiteCampaign(assembly, options, TimeProvider.System).Run(Cancellation).Findings;
+        Assert.InRange(ranked[0].Margin!.Value.TotalMilliseconds, 34, 37);
+        Assert.Equal([false, true, false], ranked.Select(static finding => finding.IsMinor));
+
         // A description must not change a run.
         TestFinding shared = report.Findings.First(static finding => finding.Run.IsParallel);
         Assert.Equal(assembly.Run(shared.Smallest!, Cancellation).Hash, shared.Result.Hash);

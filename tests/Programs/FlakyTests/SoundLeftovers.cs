@@ -24,6 +24,16 @@ public sealed class SoundLeftovers
     public void Discards_a_canceled_task() => _ = Task.Run(static () => new CancellationToken(true).ThrowIfCancellationRequested());
 
     [Test]
+    public void Ends_its_accept_loop_by_closing()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        _ = AcceptAsync();
+
+        async Task AcceptAsync() => (await listener.AcceptSocketAsync().ConfigureAwait(false)).Dispose();
+    }
+
+    [Test]
     public async Task Expects_an_unknown_host()
     {
         Exception? failure = await Dns.GetHostAddressesAsync("example.invalid").ContinueWith(static task => task.Exception?.InnerException);

@@ -59,6 +59,7 @@ internal static class PlanOptions
                 .. plan.Scheduling.Strategy is { } strategy ? [$"--strategy {strategy}"] : Array.Empty<string>(),
                 .. plan.Scheduling.Bounds is { } bounds ? [$"--depth {bounds.Depth} --delays {bounds.Delays}"] : Array.Empty<string>(),
                 .. options.FindsRaces ? ["--races"] : Array.Empty<string>(),
+                .. plan.System.ForbidsRaces ? ["--fail-on race"] : Array.Empty<string>(),
                 .. options.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
                     : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {options.RunTimeout.TotalSeconds:0}s")],
             ]);

@@ -10,6 +10,7 @@ internal sealed class Strand(ulong id)
 {
     private ulong _children;
     private ulong _points;
+    private ulong _readings;
 
     public bool IsCreatedInTest { get; init; }
 
@@ -17,9 +18,12 @@ internal sealed class Strand(ulong id)
     public bool HasAccessed { get; set; }
 
     /// <summary>The number of the point that it has reached last.</summary>
-    public long Point => (long)(StableHash.Combine(~id, _points) >> 1);
+    public long Point => (long)(StableHash.Combine(~id + _readings, _points) >> 1);
 
-    public void Advance() => _points++;
+    public void Advance() => (_points, _readings) = (_points + 1, 0);
+
+    /// <summary>Reaches a point before a use of the clock. Seeds never choose these, and they do not renumber the other points.</summary>
+    public void AdvanceToClock() => _readings++;
 
     public ulong NextChildId() => StableHash.Combine(id, ++_children);
 }

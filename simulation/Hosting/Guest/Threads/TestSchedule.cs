@@ -82,6 +82,22 @@ internal sealed class TestSchedule
         }
     }
 
+    /// <summary>Called before the program uses a clock or a timer. Two such uses may have no access between them.</summary>
+    public void ReachClock(HostedThread self)
+    {
+        if (!_session.IsInTest || self is not { Initializers: 0, Strand: { } strand })
+        {
+            return;
+        }
+
+        strand.AdvanceToClock();
+        _timed?.OnAccess(strand, label: null);
+        if (_given is { Count: > 0 } && _given.TryGetValue(strand.Point, out TimeSpan stall))
+        {
+            Interrupt(self, stall, call: null, subject: null);
+        }
+    }
+
     /// <summary>Called when a thread reads a clock, sets a timer, sleeps, or waits with a timeout.</summary>
     public void OnUseOfTime()
     {

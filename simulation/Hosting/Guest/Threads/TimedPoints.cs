@@ -10,15 +10,16 @@ internal sealed class TimedPoints
 {
     private const int PlacesMax = 24;
     private const int UnnamedMax = 16;
+    private const int LatestMax = 8;
     private const int RecordedMax = 4096;
 
     private readonly Dictionary<string, (int Order, long First, long Last)> _places = new(StringComparer.Ordinal);
     private readonly List<long> _unnamed = [];
     private bool _usesTime;
     private bool _awaitsAccess = true;
-    private bool _awaitsPackage;
+    private bool _followsUseOfTime;
 
-    public void OnUseOfTime() => _usesTime = _awaitsAccess = _awaitsPackage = true;
+    public void OnUseOfTime() => _usesTime = _awaitsAccess = _followsUseOfTime = true;
 
     public void OnContinue(Strand strand)
     {
@@ -27,10 +28,10 @@ internal sealed class TimedPoints
     }
 
     /// <param name="strand">Has reached the point.</param>
-    /// <param name="label">Null in a package.</param>
+    /// <param name="label">Null in a package, and before a use of the clock.</param>
     public void OnAccess(Strand strand, string? label)
     {
-        if (label is null && _awaitsPackage)
+        if (label is null && _followsUseOfTime)
         {
             AddUnnamed(strand);
         }
@@ -42,14 +43,14 @@ internal sealed class TimedPoints
             _awaitsAccess = false;
         }
 
-        _awaitsPackage = false;
+        _followsUseOfTime = false;
     }
 
     public long[] Choose()
     {
         (int Order, long First, long Last)[] places = [.. Spread([.. _places.Values.OrderBy(static place => place.Order)], PlacesMax)];
-        IEnumerable<long> points = places.Select(static place => place.Last).Concat(Spread(_unnamed, UnnamedMax))
-            .Concat(places.Select(static place => place.First));
+        IEnumerable<long> points = places.Select(static place => place.Last).Concat(_unnamed.TakeLast(LatestMax))
+            .Concat(Spread(_unnamed, UnnamedMax)).Concat(places.Select(static place => place.First));
         return _usesTime ? [.. points.Distinct()] : [];
     }
 

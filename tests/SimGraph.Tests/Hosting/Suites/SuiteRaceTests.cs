@@ -1,6 +1,8 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.ExistingTests;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using Xunit;
@@ -39,6 +41,18 @@ public sealed class SuiteRaceTests
         TestFinding error = Assert.Single(suite.Explore(Seeds).Findings);
 
         Assert.Equal((FindingRank.Error, TestVerdict.Failed, true), (error.Rank, error.Result.Verdict, error.Run.NeedsRecording));
+    }
+
+    [Fact]
+    public void A_race_is_named_by_soak_and_fails_the_command_only_on_request()
+    {
+        var suite = new ScriptedSuite([A], static run => WithRace(run, Passed));
+        SuiteReport report = suite.Explore(Seeds), strict = suite.Explore(Seeds with { FailOn = new() { Races = true } });
+
+        IEnumerable<string> sentences = SessionWarnings.Sentences(TestTurns.Of(report, "tests:Shop", 1)[^1].Result.Counters);
+
+        Assert.Equal(["Warning: data race on Cart.count, in 8 runs."], sentences);
+        Assert.Equal((false, true), (report.Findings[0].FailsCommand, strict.Findings[0].FailsCommand));
     }
 
     private static TestRunResult WithRace(TestRun run, TestRunResult result) =>

@@ -67,16 +67,7 @@ internal sealed class TestObserver
             _fieldsAfterEnd?.OnCall(call, subject);
         }
 
-        if (self.Initializers == 0 && UsesTime(call, milliseconds))
-        {
-            _session.Process.Races.Schedule!.OnUseOfTime();
-        }
-
-        if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
-        {
-            _session.Process.Races.Schedule!.Note(self, action);
-        }
-
+        InformSchedule(self, call, subject, milliseconds);
         switch (call)
         {
             case ThreadCall.UseClock:
@@ -142,6 +133,25 @@ internal sealed class TestObserver
         ThreadCall.Pulse or ThreadCall.PulseAll => "signals the threads that are waiting",
         _ => null,
     };
+
+    private void InformSchedule(HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        TestSchedule schedule = _session.Process.Races.Schedule!;
+        if (call == ThreadCall.UseClock)
+        {
+            schedule.ReachClock(self);
+        }
+
+        if (self.Initializers == 0 && UsesTime(call, milliseconds))
+        {
+            schedule.OnUseOfTime();
+        }
+
+        if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
+        {
+            schedule.Note(self, action);
+        }
+    }
 
     private void OnAsyncMethod(Task method)
     {
