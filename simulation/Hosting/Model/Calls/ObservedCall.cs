@@ -1,9 +1,43 @@
 namespace SimGraph.Hosting.Model.Calls;
 
-/// <summary>A call of the test process to a database or another server.</summary>
-/// <param name="Name">The call without its values.</param>
-/// <param name="Text">The call with its values.</param>
+/// <summary>One round trip of an application to a database or another server.</summary>
+/// <param name="Name">The text without its values, which is the same in each execution.</param>
+/// <param name="Text">One line with the values, except for secrets.</param>
 internal sealed record ObservedCall(string Name, string Text)
 {
+    /// <summary>Identifies the request or the background work that has made the call.</summary>
     public int Owner { get; init; }
+
+    public CallKind Kind { get; init; }
+
+    /// <summary>The name of the server's machine, <c>localhost</c> for a server in the test process, or <c>sqlite</c>.</summary>
+    public string Server { get; init; } = string.Empty;
+
+    /// <summary>What the server has answered, even if that was lost. Null without an answer.</summary>
+    public string? Answer { get; init; }
+
+    /// <summary>Whether the answer is an error.</summary>
+    public bool IsError { get; init; }
+
+    /// <summary>The innermost line of the user's code, such as <c>Transfers.cs:21</c>.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
+    public string? Stack { get; init; }
+
+    public long Step { get; init; }
+
+    /// <summary>Whether it may change data, or commits.</summary>
+    public bool Writes { get; init; }
+
+    /// <summary>The faults that are possible at this call with a real server.</summary>
+    public IReadOnlyList<CallFault> Faults { get; init; } = [];
+
+    /// <summary>The fault that has been injected.</summary>
+    public CallFault? Fault { get; init; }
+
+    /// <summary>The name of an HTTP call that its server has accepted, and that must not be repeated.</summary>
+    public string? Effect { get; init; }
+
+    public string? IdempotencyKey { get; init; }
 }
