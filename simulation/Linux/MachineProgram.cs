@@ -33,6 +33,9 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
     public Dictionary<object, UnixSocket> UnixSockets { get; } = [];
 
+    /// <summary>Called with the server and its port for each connection that the program opens.</summary>
+    public Func<Machine, int, IConnectionTap>? CreateTap { get; set; }
+
     public TlsRecords Tls { get; } = new(machine);
 
     public bool HasListened => Causes.HasListened;

@@ -18,7 +18,7 @@ internal sealed partial class BytePipe
             return bytes.Length;
         }
 
-        int length = Math.Min(bytes.Length, _bytes.Free - _creditWithheld);
+        int length = Math.Min(bytes.Length, Room);
         if (length == 0)
         {
             return 0;
@@ -100,6 +100,18 @@ internal sealed partial class BytePipe
         }
     }
 
+    /// <summary>Resets both ends instead of sending these bytes.</summary>
+    public void Lose(ReadOnlySpan<byte> bytes)
+    {
+        Discard(bytes);
+        _network.Faults.Count(NetworkFault.LostInFlight, _sender.Host.Machine, _sender.Id, _receiver.Host.Machine);
+        Break(resetReceiver: true, resetSender: true);
+    }
+
+    /// <summary>Records bytes that the sender has written and that never arrive.</summary>
+    public void Discard(ReadOnlySpan<byte> bytes) =>
+        _network.World.Trace.AnnotateLostSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, bytes);
+
     private void SendChunk(ReadOnlySpan<byte> chunk, long delayTicks)
     {
         _bytes.Write(chunk);
@@ -162,9 +174,6 @@ internal sealed partial class BytePipe
 
         Discard(chunk[length..]);
     }
-
-    private void Discard(ReadOnlySpan<byte> bytes) =>
-        _network.World.Trace.AnnotateLostSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, bytes);
 
     /// <summary>Simulates a middlebox that drops the connection and sends a reset to one or both ends.</summary>
     private void Break(bool resetReceiver, bool resetSender)

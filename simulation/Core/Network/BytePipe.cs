@@ -52,7 +52,10 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>True once the end of the stream has arrived. It follows the readable bytes.</summary>
     public bool HasEnded { get; private set; }
 
-    public bool HasRoom => _isBroken || _bytes.Free > _creditWithheld;
+    public bool HasRoom => Room > 0;
+
+    /// <summary>The number of bytes that the next send accepts.</summary>
+    public int Room => _isBroken ? int.MaxValue : _bytes.Free - _creditWithheld;
 
     /// <summary>True while something that was sent has not arrived.</summary>
     public bool IsInTransit => _flights.Count > 0;

@@ -25,6 +25,9 @@ internal sealed class ConnectionCauses
 
     public PeerCauses Peer { get; }
 
+    /// <summary>The fault that turns the next answer into an error.</summary>
+    public FaultMark? Refusal { get; set; }
+
     /// <summary>When the client began the connect or the request that has no answer yet.</summary>
     public TimeSpan? WaitingSince { get; private set; }
 
@@ -102,9 +105,10 @@ internal sealed class ConnectionCauses
     {
         (Peer.TrafficAt, WaitingSince) = (Now, null);
         _isReading = false;
-        if (_isClient && IsServerError(bytes))
+        if (_isClient && (Refusal is not null || IsServerError(bytes)))
         {
-            Fail(FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
+            Fail(Refusal ?? FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
+            Refusal = null;
             return;
         }
 

@@ -26,6 +26,8 @@ internal sealed class ConnectionTurns(MachineTraffic traffic)
 
     public MachineTraffic Traffic => traffic;
 
+    public IConnectionTap? Tap { get; init; }
+
     public Machine Client => traffic.Client;
 
     public Machine Server => traffic.Server;

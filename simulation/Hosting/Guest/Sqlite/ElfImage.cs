@@ -22,29 +22,47 @@ internal sealed class ElfImage(byte[] bytes)
         }
     }
 
-    /// <summary>Each place in which the dynamic linker stores the address of another library's symbol.</summary>
-    public IEnumerable<(string Name, long Address)> Imports()
+    /// <summary>Each place in which the dynamic linker stores the address of a symbol, and whether another library has it.</summary>
+    public IEnumerable<(string Name, long Address, bool IsImport)> References()
     {
-        const int Relocations = 4, Undefined = 0;
-        foreach (Section table in Enumerable.Range(0, Read<ushort>(0x3C)).Select(SectionAt).Where(static one => one.Type == Relocations))
+        const int Relocations = 4;
+        foreach (Section table in SectionsOf(Relocations))
         {
             Section symbols = SectionAt(table.Link);
             for (long entry = table.Offset; entry < table.Offset + table.Length; entry += RelocationBytes)
             {
                 int number = Read<int>(entry + 12);
                 long symbol = symbols.Offset + (number * SymbolBytes);
-                if (number != 0 && Read<ushort>(symbol + 6) == Undefined)
+                if (number != 0)
                 {
-                    yield return (TextAt((int)SectionAt(symbols.Link).Offset + Read<int>(symbol)), Read<long>(entry));
+                    yield return (NameOf(symbol, symbols), Read<long>(entry), !IsDefined(symbol));
                 }
             }
         }
     }
 
+    /// <summary>Each place from which <c>dlsym</c> reads the relative address of a symbol.</summary>
+    public IEnumerable<(string Name, long Address)> Exports()
+    {
+        const int DynamicSymbols = 11;
+        return from symbols in SectionsOf(DynamicSymbols)
+               from number in Enumerable.Range(0, (int)(symbols.Length / SymbolBytes))
+               let entry = number * SymbolBytes
+               where IsDefined(symbols.Offset + entry)
+               select (NameOf(symbols.Offset + entry, symbols), symbols.Address + entry + 8);
+    }
+
+    private bool IsDefined(long symbol) => Read<ushort>(symbol + 6) != 0;
+
+    private string NameOf(long symbol, Section symbols) => TextAt((int)SectionAt(symbols.Link).Offset + Read<int>(symbol));
+
+    private IEnumerable<Section> SectionsOf(int type) =>
+        Enumerable.Range(0, Read<ushort>(0x3C)).Select(SectionAt).Where(section => section.Type == type);
+
     private Section SectionAt(int index)
     {
         long header = Read<long>(0x28) + (index * SectionHeaderBytes);
-        return new Section(Read<int>(header + 4), Read<long>(header + 24), Read<long>(header + 32), Read<int>(header + 40));
+        return new(Read<int>(header + 4), Read<long>(header + 16), Read<long>(header + 24), Read<long>(header + 32), Read<int>(header + 40));
     }
 
     private string TextAt(int offset) => Encoding.UTF8.GetString(bytes, offset, bytes.AsSpan(offset).IndexOf((byte)0));
@@ -52,5 +70,5 @@ internal sealed class ElfImage(byte[] bytes)
     private T Read<T>(long offset)
         where T : struct => MemoryMarshal.Read<T>(bytes.AsSpan((int)offset));
 
-    private sealed record Section(int Type, long Offset, long Length, int Link);
+    private sealed record Section(int Type, long Address, long Offset, long Length, int Link);
 }

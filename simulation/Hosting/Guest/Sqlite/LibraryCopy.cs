@@ -9,14 +9,18 @@ namespace SimGraph.Hosting.Guest.Sqlite;
 /// </summary>
 internal sealed unsafe partial class LibraryCopy
 {
+    private const int ReadAndWrite = 3, ReadAndExecute = 5;
+
     private readonly nint _handle;
+    private readonly SortedList<string, nint> _exports = new(StringComparer.Ordinal);
     private readonly List<(nint Address, byte[] Bytes)> _globals = [];
 
     /// <param name="original">The file of the library.</param>
     /// <param name="replacementOf">Returns the function that replaces an import, or 0 to keep it.</param>
-    public LibraryCopy(string original, Func<string, nint> replacementOf)
+    /// <param name="wrapperOf">Returns the function that programs get in place of an export, or 0.</param>
+    public LibraryCopy(string original, Func<string, nint> replacementOf, Func<string, nint> wrapperOf)
     {
-        const int CloseOnExecute = 1, ReadAndWrite = 3;
+        const int CloseOnExecute = 1;
         byte[] code = File.ReadAllBytes(original);
 
         // The descriptor stays open: the dynamic linker would take a later file with the same path for this library.
@@ -30,13 +34,15 @@ internal sealed unsafe partial class LibraryCopy
         (nint Address, int Length)[] segments = [.. image.WritableSegments().Select(one => (AddressOf(one.Address), one.Length))];
         foreach ((nint address, int length) in segments)
         {
-            nint page = address - (address % Environment.SystemPageSize);
-            _ = Checked(Protect(page, address - page + length, ReadAndWrite));
+            Allow(ReadAndWrite, address, length);
         }
 
-        foreach ((string name, long address) in image.Imports())
+        WrapExports(image, wrapperOf);
+        foreach ((string name, long address, bool isImport) in image.References())
         {
-            if (replacementOf(name) is not 0 and var function)
+            // The library's calls of its own functions bypass the wrappers.
+            nint function = isImport ? replacementOf(name) : wrapperOf(name) == 0 ? 0 : Find(name);
+            if (function != 0)
             {
                 *(nint*)AddressOf(address) = function;
             }
@@ -57,6 +63,9 @@ internal sealed unsafe partial class LibraryCopy
             && found[1] == BaseOf(library) ? Marshal.PtrToStringUTF8(found[0]) : null;
     }
 
+    /// <summary>Returns the address of an export without its wrapper, or 0.</summary>
+    public nint Find(string name) => _exports.GetValueOrDefault(name);
+
     /// <summary>Restores the initial values of all global variables.</summary>
     public void Reset() => _globals.ForEach(static one => Marshal.Copy(one.Bytes, 0, one.Address, one.Bytes.Length));
 
@@ -64,6 +73,28 @@ internal sealed unsafe partial class LibraryCopy
     private static nint BaseOf(nint library) => *(nint*)library;
 
     private static int Checked(int result) => result >= 0 ? result : throw new Win32Exception(Marshal.GetLastPInvokeError());
+
+    private static void Allow(int access, nint address, int length)
+    {
+        nint page = address - (address % Environment.SystemPageSize);
+        _ = Checked(Protect(page, address - page + length, access));
+    }
+
+    private void WrapExports(ElfImage image, Func<string, nint> wrapperOf)
+    {
+        foreach ((string name, long address) in image.Exports())
+        {
+            nint place = AddressOf(address);
+            _exports[name] = AddressOf(*(nint*)place);
+            if (wrapperOf(name) is not 0 and var wrapper)
+            {
+                // The symbols may share a page with code.
+                Allow(ReadAndWrite, place, sizeof(nint));
+                *(nint*)place = wrapper - BaseOf(_handle);
+                Allow(ReadAndExecute, place, sizeof(nint));
+            }
+        }
+    }
 
     private nint AddressOf(long relative) => BaseOf(_handle) + (nint)relative;
 

@@ -11,11 +11,25 @@ namespace SimGraph.Hosting.Guest.Sqlite;
 internal sealed class SqliteLibraries
 {
     private readonly Dictionary<string, LibraryCopy> _copies = new(StringComparer.Ordinal);
+    private LibraryCopy? _first;
 
     public SqliteHeap Heap { get; } = new();
 
     /// <summary>The name of the first library, such as <c>e_sqlite3</c>; null until the process has loaded one.</summary>
     public string? Name { get; private set; }
+
+    /// <summary>Receives the program's calls of <c>sqlite3_step</c> in the first library.</summary>
+    public Func<nint, int>? Stepping { get; set; }
+
+    /// <summary>The open connections that <see cref="Stepping"/> has seen, each with the owner of its first statement.</summary>
+    public List<(nint Handle, int Owner)> Connections { get; } = [];
+
+    /// <summary>Returns a function of the first library, or 0. Its calls are not observed, and need a thread of the process.</summary>
+    public nint Find(string function) => _first!.Find(function);
+
+    /// <summary>Calls a function that takes pointers and integers. A result of the type <c>int</c> needs a cast.</summary>
+    public unsafe nint Call(string function, nint first, nint second = 0) =>
+        ((delegate* unmanaged<nint, nint, nint>)Find(function))(first, second);
 
     /// <summary>Whether a P/Invoke of this function calls a copy.</summary>
     public bool Provides(string function) => Name is not null && function.StartsWith("sqlite3", StringComparison.Ordinal);
@@ -41,12 +55,20 @@ internal sealed class SqliteLibraries
         }
 
         Name ??= NativeLibraries.NameOf(file);
-        return (_copies.TryGetValue(file, out LibraryCopy? copy) ? copy : _copies[file] = new(file, SqliteImports.Find)).Path;
+        if (!_copies.TryGetValue(file, out LibraryCopy? copy))
+        {
+            _copies[file] = copy = new LibraryCopy(file, SqliteImports.Find, _first is null ? SqliteExports.Find : static _ => 0);
+            _first ??= copy;
+        }
+
+        return copy.Path;
     });
 
     /// <summary>Discards all state of the previous process, which must have ended.</summary>
     public void Reset()
     {
+        Stepping = null;
+        Connections.Clear();
         Heap.FreeAll();
         foreach (LibraryCopy copy in _copies.Values)
         {

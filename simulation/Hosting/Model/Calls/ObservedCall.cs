@@ -27,6 +27,8 @@ internal sealed record ObservedCall(string Name, string Text)
 
     public long Step { get; init; }
 
+    public TimeSpan At { get; init; }
+
     /// <summary>Whether it may change data, or commits.</summary>
     public bool Writes { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -10,12 +11,17 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
 {
     private const int ParametersMax = 100;
     private static readonly Statement Unknown = new("(unknown statement)", []);
-    private readonly Dictionary<string, Statement> _statements = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string Text, Request Request)> _portals = new(StringComparer.Ordinal);
     private (string Text, Request Request)? _unexecuted;
 
     /// <summary>The groups of requests after each of which the server reports that it is ready. The first one is the startup.</summary>
     public List<Batch> Batches { get; } = [new() { Requests = { new Request(messages.Count - 1, Unknown, []) } }, new()];
+
+    /// <summary>The prepared statements of the connection, by their names.</summary>
+    public Dictionary<string, Statement> Statements { get; init; } = new(StringComparer.Ordinal);
+
+    /// <summary>Rewrites the whole text of a statement before it is cut off.</summary>
+    public Func<string, string> Shorten { get; init; } = static sql => sql;
 
     public void Read(ref ByteReader reader)
     {
@@ -39,7 +45,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         switch (type)
         {
             case 'Q':
-                Prepare(new Statement(Text(ref body), []));
+                Prepare(ReadStatement(ref body));
                 if (!isCut)
                 {
                     Batches[^1].Described.Enqueue(Execute(end, _unexecuted!.Value));
@@ -55,7 +61,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
                 break;
             case 'D':
                 Batches[^1].Described.Enqueue(body.Number(1) == 'S'
-                    ? _statements.GetValueOrDefault(Text(ref body), Unknown)
+                    ? Statements.GetValueOrDefault(Text(ref body), Unknown)
                     : _portals.GetValueOrDefault(Text(ref body)).Request?.Statement ?? Unknown);
                 break;
             case 'E' when !isCut && _portals.TryGetValue(Text(ref body), out (string, Request) portal):
@@ -73,16 +79,22 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         }
     }
 
+    private Statement ReadStatement(ref ByteReader body)
+    {
+        string sql = Shorten(Encoding.UTF8.GetString(body.Until(0)));
+        return new Statement(sql[..Math.Min(sql.Length, MessageText.ExaminedMax)], []);
+    }
+
     private void Parse(ref ByteReader body)
     {
         string name = Text(ref body);
-        var statement = new Statement(Text(ref body), []);
+        Statement statement = ReadStatement(ref body);
         for (long count = body.Number(2); count > 0 && !body.IsCut; count--)
         {
             statement.Types.Add(body.Number(4));
         }
 
-        Prepare(_statements[name] = statement);
+        Prepare(Statements[name] = statement);
     }
 
     private void Prepare(Statement statement) => _unexecuted = (statement.Sql, new Request(-1, statement, []));
@@ -90,7 +102,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     private void Bind(ref ByteReader body)
     {
         string portal = Text(ref body);
-        Statement statement = _statements.GetValueOrDefault(Text(ref body), Unknown);
+        Statement statement = Statements.GetValueOrDefault(Text(ref body), Unknown);
         List<bool> formats = PostgresValue.ReadFormats(ref body);
         var values = new List<string>();
         for (long count = body.Number(2); values.Count < count && !body.IsCut;)

@@ -1,15 +1,15 @@
 // After an await, the real stack ends at the method that has resumed, and that is often a method of the framework. The callers that wait
 // for it are found through the continuations of its task.
 
+using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
-using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Guest.Running;
+namespace SimGraph.Hosting.Guest.Verdicts;
 
 /// <summary>Captures the frames of the programs' own code for the events of one run.</summary>
 internal sealed class ProgramStacks : IDisposable
@@ -18,6 +18,9 @@ internal sealed class ProgramStacks : IDisposable
 
     /// <summary>Returns null outside the threads of .NET programs, and if no frame belongs to the program's own code.</summary>
     public string? Capture() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Capture(process)) : null;
+
+    /// <summary>Returns the methods of those frames, however many they are.</summary>
+    public List<MethodBase> Methods() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Methods(process)) : [];
 
     public void Dispose() => _programs.ForEach(static code => code.Dispose());
 
@@ -56,7 +59,20 @@ internal sealed class ProgramStacks : IDisposable
             return _stacks.Join(frames);
         }
 
+        public List<MethodBase> Methods(HostedProcess process)
+        {
+            _stacks.Frames(out MethodBase? resumed);
+            IEnumerable<MethodBase?> running = new StackTrace().GetFrames().Select(static frame => frame.GetMethod())
+                .TakeWhile(static method => method?.DeclaringType?.Name.Contains("StateMachineBox", StringComparison.Ordinal) != true);
+            IEnumerable<MethodBase?> waiting =
+                StateMachines(process, resumed).Select(static machine => machine.GetType().GetMethod("MoveNext", Members.OfInstance));
+            return [.. running.Concat(waiting).OfType<MethodBase>().Where(method => _own.Contains(method.DeclaringType))];
+        }
+
         public void Dispose() => _lines.Dispose();
+
+        private static IEnumerable<object> StateMachines(HostedProcess process, MethodBase? resumed) =>
+            Waiting(process, resumed).Select(static task => Members.Read(task, "StateMachine")).OfType<object>();
 
         private static IEnumerable<object> Waiting(HostedProcess process, MethodBase? resumed)
         {

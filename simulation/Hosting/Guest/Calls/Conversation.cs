@@ -1,0 +1,63 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>The protocol of one connection: where its calls end, what they mean, and how its server refuses one.</summary>
+internal abstract class Conversation
+{
+    private const int PartsMax = 4;
+
+    public abstract CallKind Kind { get; }
+
+    /// <summary>Recognizes the first bytes of a client. Returns null for other protocols, such as TLS and HTTP/2.</summary>
+    public static Conversation? Of(byte[] first) => first switch
+    {
+        [0, 0, _, _, 0, 3, ..] or [0, 0, 0, 8, 4, 210, 22, ..] => new PostgresConversation(),
+        [(byte)'*', >= (byte)'1' and <= (byte)'9', ..] => new RedisConversation(),
+        _ => new Http1Protocol().Read(first, []) is null ? null : new HttpConversation(),
+    };
+
+    /// <summary>Whether the client has sent all that the server needs in order to answer.</summary>
+    public abstract bool IsComplete(ReadOnlySpan<byte> request);
+
+    /// <summary>Returns where the answer to a request ends, or null if more of it follows.</summary>
+    public abstract int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
+
+    /// <summary>Returns null for what a driver sends by itself. The request may be incomplete, and the answer empty.</summary>
+    public abstract ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
+
+    /// <summary>Receives every request after its answer, whatever its owner.</summary>
+    public virtual void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+    }
+
+    /// <summary>Returns what the server receives in place of the first bytes of a refused call; null if it receives no part.</summary>
+    public virtual byte[]? MakeFail(ReadOnlySpan<byte> request) => null;
+
+    /// <summary>Returns the transient error that the client receives in place of the server's answer.</summary>
+    public abstract byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
+
+    protected static CallFault[] FaultsOf(bool canBeRefused) => canBeRefused
+        ? [CallFault.RequestLost, CallFault.AnswerLost, CallFault.TransientError, CallFault.Hold]
+        : [CallFault.RequestLost, CallFault.AnswerLost, CallFault.Hold];
+
+    protected static bool IsCut(ProtocolMessage message) => message.Text.EndsWith(" (incomplete)", StringComparison.Ordinal);
+
+    /// <summary>Makes one call of the requests at some positions, with their answers.</summary>
+    protected ObservedCall Combine(IEnumerable<string> names, IReadOnlyList<ProtocolMessage> messages, int[] positions)
+    {
+        ProtocolMessage[] answers = [.. messages.Where(one => one.IsAnswer && (one.IsError || positions.Contains(one.Request)))];
+        ProtocolMessage? error = Array.Find(answers, static answer => answer.IsError);
+        IEnumerable<ProtocolMessage> results = answers.Where((answer, i) => !answer.IsRoutine || i == answers.Length - 1);
+        return new ObservedCall(Join(names.Distinct()), Join(positions.Select(position => messages[position].Text)))
+        {
+            Kind = Kind,
+            Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
+            IsError = error is not null,
+        };
+    }
+
+    private static string Join(IEnumerable<string> parts) =>
+        string.Join("; ", parts.Take(PartsMax + 1).Select(static (part, i) => i < PartsMax ? part : "..."));
+}

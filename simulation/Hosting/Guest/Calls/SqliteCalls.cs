@@ -1,0 +1,204 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Sqlite;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>Observes the statements of SQLite. Nothing can be lost on the way to a library, but its database can be locked.</summary>
+internal sealed class SqliteCalls(CallWatch watch)
+{
+    private const int Busy = 5, Locked = 6, Row = 100, Done = 101;
+    private const int RunningMax = 64;
+    private const int ColumnsMax = 8;
+
+    // Microsoft.Data.Sqlite and System.Data.SQLite retry for 30 seconds before the application sees the error.
+    private static readonly TimeSpan LockTime = TimeSpan.FromSeconds(31);
+
+    private readonly List<Execution> _running = [];
+
+    private SqliteLibraries Sqlite => watch.Process.Assemblies.Sqlite;
+
+    private World World => watch.Process.Machine.World;
+
+    /// <summary>Takes the place of <c>sqlite3_step</c>.</summary>
+    public int Step(nint statement)
+    {
+        Execution? execution = _running.Find(known => known.Statement == statement);
+        if (!Is("sqlite3_stmt_busy", statement))
+        {
+            execution = Begin(statement, execution);
+        }
+
+        if (execution?.Refusal is { } fault && World.Now < fault.At + LockTime)
+        {
+            watch.Process.Trails.OnFailure(watch.Process.Causes.OnLocalError(fault));
+            return Record(execution, Busy);
+        }
+
+        int result = (int)Sqlite.Call("sqlite3_step", statement);
+        return execution is null ? result : Record(execution, result);
+    }
+
+    private static ObservedCall? Describe(string sql, string expanded)
+    {
+        string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
+        string text = SqlText.Shorten(Secrets.AreMentionedIn(sql) ? SqlText.HideLiterals(expanded) : expanded);
+        bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
+            || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !SqlText.ReadsTable(shape));
+        return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text))
+        {
+            Kind = CallKind.Sqlite, Server = "sqlite", Writes = SqlText.Changes(shape) || SqlText.Commits(shape),
+        };
+    }
+
+    private Execution? Begin(nint statement, Execution? previous)
+    {
+        // The address of a statement may be reused, so a retry is recognized by its text. Addresses must not influence the run.
+        nint connection = Sqlite.Call("sqlite3_db_handle", statement);
+        string sql = Text("sqlite3_sql", statement);
+        int owner = watch.Owner.Value;
+        if (!Sqlite.Connections.Exists(known => known.Handle == connection))
+        {
+            Sqlite.Connections.Add((connection, owner));
+        }
+
+        previous?.Statement = 0;
+        if (_running.Find(known => known.Sql == sql && known.Owner == owner && World.Now < known.RetriesUntil) is { } retried)
+        {
+            retried.Statement = statement;
+            return retried;
+        }
+
+        ObservedCall? call = watch.Origins.MayOwn && Expand(statement) is { } text ? Caller.Unsimulated(() => Describe(sql, text)) : null;
+        if (call is null || watch.Add(call with { Faults = FaultsOf(call, statement, connection) }) is not { } entry)
+        {
+            return null;
+        }
+
+        FaultMark? fault = entry.Fault is null ? null : watch.Report(entry.Call);
+        if (entry.Fault is { Kind: CallFault.Hold } held)
+        {
+            bool isReleased = false;
+            held.Hold(() => isReleased = true);
+            watch.Process.WaitUntil(() => isReleased, "a delayed statement of SQLite");
+        }
+
+        World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
+        _running.RemoveRange(0, _running.Count < RunningMax ? 0 : 1);
+        _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = entry.Call.Fault == CallFault.Hold ? null : fault });
+        return _running[^1];
+    }
+
+    private List<CallFault> FaultsOf(ObservedCall call, nint statement, nint connection)
+    {
+        const int Reading = 1, Writing = 2;
+        int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : SqlText.ReadsTable(call.Name) ? Reading : 0;
+
+        // Before version 3.34, SQLite does not reveal the locks of a transaction.
+        int held = Sqlite.Find("sqlite3_txn_state") != 0 ? (int)Sqlite.Call("sqlite3_txn_state", connection)
+            : Is("sqlite3_get_autocommit", connection) ? 0 : Writing;
+        List<CallFault> faults = held < needed ? [CallFault.TransientError] : [];
+
+        // Tests keep a database in memory by giving one connection to all requests. Those must not overlap, unlike in production.
+        if (Text("sqlite3_db_filename", connection).Length > 0 || Sqlite.Connections.Contains((connection, watch.Owner.Value)))
+        {
+            faults.Add(CallFault.Hold);
+        }
+
+        return faults;
+    }
+
+    private int Record(Execution execution, int result)
+    {
+        if (result == Row && execution.Rows++ == 0)
+        {
+            execution.FirstRow = ReadRow(execution);
+        }
+
+        ObservedCall call = execution.Entry.Call;
+        nint connection = Sqlite.Call("sqlite3_db_handle", execution.Statement);
+        string verb = call.Name.Split(' ')[0].ToUpperInvariant();
+        string answer = result switch
+        {
+            Done when verb is "INSERT" or "UPDATE" or "DELETE" => $"{verb} {(int)Sqlite.Call("sqlite3_changes", connection)}",
+            Row or Done when Is("sqlite3_column_count", execution.Statement) =>
+                $"{MessageText.Count(execution.Rows, "row")}{execution.FirstRow}{(execution.Rows > 1 ? ", ..." : null)}",
+            Done => verb,
+            _ => $"error {result}: {Text("sqlite3_errstr", result)}",
+        };
+        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done) };
+
+        // The lowest byte of an extended result is the primary one.
+        execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + TimeSpan.FromMilliseconds(200) : default;
+        if (result == Done)
+        {
+            _running.Remove(execution);
+        }
+
+        return result;
+    }
+
+    // Reading a value as another type would convert it for the program too.
+    private unsafe string ReadRow(Execution execution)
+    {
+        const int Integer = 1, Real = 2, Characters = 3, Bytes = 4;
+        nint statement = execution.Statement;
+        var readReal = (delegate* unmanaged<nint, int, double>)Sqlite.Find("sqlite3_column_double");
+        int count = (int)Sqlite.Call("sqlite3_column_count", statement);
+        (List<string> values, string names) = ([], execution.Sql);
+        for (int i = 0; i < Math.Min(count, ColumnsMax); i++)
+        {
+            names += $" {Text("sqlite3_column_name", statement, i)}";
+            values.Add((int)Sqlite.Call("sqlite3_column_type", statement, i) switch
+            {
+                Integer => Sqlite.Call("sqlite3_column_int64", statement, i).ToString(CultureInfo.InvariantCulture),
+                Real => readReal(statement, i).ToString(CultureInfo.InvariantCulture),
+                Characters => $"'{Text("sqlite3_column_text", statement, i).Replace("'", "''", StringComparison.Ordinal)}'",
+                Bytes => "(bytes)",
+                _ => "NULL",
+            });
+        }
+
+        string row = values is [var only] ? $": {only}" : $": ({string.Join(", ", values)}{(count > ColumnsMax ? ", ..." : null)})";
+        return Caller.Unsimulated(() =>
+            MessageText.Line(Secrets.AreMentionedIn(names) ? SqlText.HideLiterals(row) : row, MessageText.ValueMax));
+    }
+
+    private string? Expand(nint statement)
+    {
+        nint text = Sqlite.Call("sqlite3_expanded_sql", statement);
+        string? expanded = Marshal.PtrToStringUTF8(text);
+        Sqlite.Call("sqlite3_free", text);
+        return expanded;
+    }
+
+    private bool Is(string function, nint subject) => (int)Sqlite.Call(function, subject) != 0;
+
+    private string Text(string function, nint subject, int column = 0) =>
+        Marshal.PtrToStringUTF8(Sqlite.Call(function, subject, column)) ?? string.Empty;
+
+    private sealed class Execution(LoggedCall entry, string sql, int owner)
+    {
+        public LoggedCall Entry => entry;
+
+        public string Sql => sql;
+
+        public int Owner => owner;
+
+        public nint Statement { get; set; }
+
+        public FaultMark? Refusal { get; init; }
+
+        /// <summary>Until this time, the same statement is the driver's next attempt, and no new call.</summary>
+        public TimeSpan RetriesUntil { get; set; }
+
+        public int Rows { get; set; }
+
+        public string? FirstRow { get; set; }
+    }
+}

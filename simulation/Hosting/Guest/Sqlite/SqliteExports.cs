@@ -1,0 +1,35 @@
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Guest.Processes;
+
+namespace SimGraph.Hosting.Guest.Sqlite;
+
+/// <summary>The functions of SQLite whose calls by the program pass through the simulator.</summary>
+internal static unsafe class SqliteExports
+{
+    private static SqliteLibraries Sqlite => Caller.Process!.Assemblies.Sqlite;
+
+    /// <summary>Returns the function that replaces an export, or 0.</summary>
+    public static nint Find(string name) => name switch
+    {
+        "sqlite3_step" => (nint)(delegate* unmanaged<nint, int>)&Step,
+        "sqlite3_close" => (nint)(delegate* unmanaged<nint, int>)&Close,
+        "sqlite3_close_v2" => (nint)(delegate* unmanaged<nint, int>)&CloseLater,
+        _ => 0,
+    };
+
+    [UnmanagedCallersOnly]
+    private static int Step(nint statement) =>
+        statement != 0 && Sqlite.Stepping is { } step ? step(statement) : (int)Sqlite.Call("sqlite3_step", statement);
+
+    [UnmanagedCallersOnly]
+    private static int Close(nint connection) => Forget("sqlite3_close", connection);
+
+    [UnmanagedCallersOnly]
+    private static int CloseLater(nint connection) => Forget("sqlite3_close_v2", connection);
+
+    private static int Forget(string close, nint connection)
+    {
+        Sqlite.Connections.RemoveAll(known => known.Handle == connection);
+        return (int)Sqlite.Call(close, connection);
+    }
+}

@@ -1,0 +1,13 @@
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Linux.Faults;
+
+/// <summary>Sees both directions of a TCP connection, as a proxy does.</summary>
+internal interface IConnectionTap
+{
+    /// <summary>Whether the server cannot read what has arrived.</summary>
+    bool HoldsRequests { get; }
+
+    /// <summary>Called once for all bytes, during the send. Returns true if they are not to be transmitted.</summary>
+    bool Intercepts(SimulatedConnection sender, ReadOnlySpan<byte> bytes);
+}
