@@ -8,4 +8,9 @@ internal interface IProgramOutput
     /// <param name="isError">Whether the text was written to standard error.</param>
     /// <param name="text">One or more lines, without the last line break.</param>
     void Write(TimeSpan time, string machine, bool isError, string text);
+
+    /// <summary>Receives the same output exactly as it is written, before it is divided into lines.</summary>
+    void OnBytes(bool isError, ReadOnlySpan<byte> bytes)
+    {
+    }
 }

@@ -16,6 +16,7 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
 
     public void Write(ReadOnlySpan<byte> text)
     {
+        output.OnBytes(isError, text);
         int end = text.LastIndexOf((byte)'\n');
         if (end >= 0)
         {

@@ -48,7 +48,9 @@ internal sealed class RunProcess : IDisposable
     /// Receives events and supplies choices, if the request enables them. Cancelling its token kills the process.
     /// </param>
     /// <param name="print">Receives each line of program output.</param>
-    public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
+    /// <param name="prepare">Prepares the containers that tests start.</param>
+    public RunResult Run(
+        HostedRequest request, ScenarioRequest caller, Action<string> print, Func<ContainerRequest, PreparedContainer>? prepare = null)
     {
         AcceptsMore = false;
 
@@ -69,6 +71,9 @@ internal sealed class RunProcess : IDisposable
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Choice, .. var content, ChannelMarks.Mark]:
                     Answer(content.Split(' ', 4), caller.Choices!);
+                    break;
+                case [ChannelMarks.Mark, ChannelMarks.Container, .. var content, ChannelMarks.Mark]:
+                    Send(RecordCodec.Encode(prepare!(RecordCodec.Decode<ContainerRequest>(content))));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);

@@ -37,6 +37,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     private readonly TestPaths _testPaths = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
+    private ContainerServices? _containers;
     private IReadOnlyList<string>? _probes;
 
     public IReadOnlyList<HostedPlan> Plans => plans;
@@ -199,7 +200,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             calls = plan.ListsCalls ? new ServiceCalls() : null;
             caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
-            return events.Judge(process.Run(run, caller, events.Add));
+            return events.Judge(process.Run(run, caller, events.Add, wish => _containers!.Prepare(wish, launcher, request.Abort)));
         }
 
         void Keep(string line)
@@ -283,6 +284,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
                 PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
                     : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, major: major);
+                _containers = new ContainerServices(_presets);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
             }
 

@@ -16,7 +16,8 @@ internal static class ProgramEnvironment
     public static bool IsPersonal(string name) =>
         name is "HOME" or "USER" or "USERNAME" or "LOGNAME" or "MAIL" or "HOSTNAME" or "PWD" or "OLDPWD" or "APPDATA" or "TMPDIR" or "TMP"
             or "TEMP" or "TZ" or "LANG" or "LANGUAGE"
-        || name.StartsWith("LC_", StringComparison.Ordinal) || name.StartsWith("XDG_", StringComparison.Ordinal);
+        || name.Split('_') is ["LC" or "XDG" or "TESTCONTAINERS", _, ..]
+            or ["DOCKER", "HOST" or "CONTEXT" or "CONFIG" or "TLS" or "CERT" or "AUTH" or "API", ..];
 
     /// <summary>A service whose volumes are in /root expects to run as root.</summary>
     public static string HomeOf(HostedService service)

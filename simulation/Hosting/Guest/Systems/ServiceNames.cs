@@ -9,15 +9,15 @@ internal sealed class ServiceNames(SystemMachines machines)
     /// <summary>Returns null unless the client is the workload, and a service publishes the port.</summary>
     public (Machine Server, int Port)? FindPublished(Machine client, int port)
     {
-        foreach (HostedService service in client.Name == machines.System.Workload ? machines.System.Services : [])
-        {
-            if (service.Ports.FirstOrDefault(one => one.Port == port) is { } published)
-            {
-                return (machines.Of(service.Name)[0], published.Target);
-            }
-        }
-
-        return null;
+        // A container may have the port of one that has stopped.
+        IEnumerable<(Machine, int)?> targets =
+            from service in client.Name == machines.System.Workload ? machines.System.Services : []
+            from published in service.Ports
+            where published.Port == port
+            let server = machines.Of(service.Name)[0]
+            orderby !server.IsOn
+            select ((Machine, int)?)(server, published.Target);
+        return targets.FirstOrDefault();
     }
 
     /// <summary>Returns no address if the name is unknown, or none of its machines is running.</summary>

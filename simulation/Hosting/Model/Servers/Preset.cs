@@ -36,6 +36,12 @@ internal abstract partial class Preset
     /// <summary>The programs that health checks use. <see cref="ProbeAsync"/> stands in for them.</summary>
     public virtual IEnumerable<string> Clients => [];
 
+    /// <summary>The variables with which those programs reach the server from inside its container, as <c>NAME=VALUE</c>.</summary>
+    public virtual IEnumerable<string> ClientVariables => [];
+
+    /// <summary>The lines for which tests wait, of those that the image prints while it creates the data folder.</summary>
+    public virtual string InitializationLog => string.Empty;
+
     /// <summary>Decodes requests and answers; null if reports show them as plain text.</summary>
     public virtual IProtocol? Protocol => null;
 

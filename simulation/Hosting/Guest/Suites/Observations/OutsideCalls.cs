@@ -19,7 +19,11 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}");
 
-    public void OnMissingSocket(string path) => _first ??= ("socket", $"it connects to the Unix socket {path}");
+    public void OnMissingSocket(string path) => _first ??= ("socket", $"it connects to the Unix socket {path}"
+        + (Path.GetFileName(path) == "docker.sock" ? ". The simulated engine is at DOCKER_HOST, so set no endpoint" : null));
+
+    /// <summary>Called when the container engine cannot do what a real one would.</summary>
+    public void OnRefused(string reason) => _first = _first is ("container", _) ? _first : ("container", reason);
 
     /// <summary>A port that the test binds at any time is its own: connecting too early or too late is a race.</summary>
     public void OnBound(int port) => _bound.Add(port);
@@ -54,7 +58,6 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     private (string Kind, string Reason)? Find(TestRunResult result) => _first
         ?? (_connected.FindIndex(port => !_bound.Contains(port)) is >= 0 and var index
             ? ("port", $"it connects to localhost:{_connected[index]}, on which it starts no server")
-        : Mentions(result, "Testcontainers") && Mentions(result, "Docker") ? ("container", "it needs a container engine")
         : Mentions(result, "An error occurred trying to start process") ? ("process", "it starts a child process")
         : Mentions(result, "System.DllNotFoundException") ? ("library", "it loads a native library")
         : null);

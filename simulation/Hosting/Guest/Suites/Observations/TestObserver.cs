@@ -1,5 +1,6 @@
 // The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
 
+using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Suites;
@@ -21,6 +22,7 @@ internal sealed class TestObserver
 
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
     private readonly AsyncLocal<object?> _singleton = new();
+    private readonly List<HostedThread> _applications = [];
     private StaticFields? _fieldsAfterEnd;
     private TestUsage _usage;
     private bool _hasBegun;
@@ -61,6 +63,11 @@ internal sealed class TestObserver
     /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
+        if (_applications.Contains(self))
+        {
+            _singleton.Value ??= _applications;
+        }
+
         if (self.Initializers == 0)
         {
             _fields.OnCall(call, subject);
@@ -105,11 +112,20 @@ internal sealed class TestObserver
     /// <param name="resource">A <see cref="HostedThread"/> that has been started, or the number of a new descriptor.</param>
     public void OnCreated(object resource)
     {
-        if (IsWorkOfTest)
+        if (IsWorkOfTest && resource is HostedThread thread && IsStartingApplication())
+        {
+            _applications.RemoveAll(static application => application.HasEnded);
+            _applications.Add(thread);
+        }
+        else if (IsWorkOfTest)
         {
             _leaks.OnCreated(resource);
         }
     }
+
+    // A WebApplicationFactory runs Main on a new thread when it is first used. Like a singleton, that work does not belong to that test.
+    private static bool IsStartingApplication() => Caller.Unsimulated(static () =>
+        OwnCode.CallerIn(new StackTrace())?.DeclaringType?.FullName?.Contains(".HostFactoryResolver", StringComparison.Ordinal) == true);
 
     private static bool UsesTime(ThreadCall call, int milliseconds) => call switch
     {

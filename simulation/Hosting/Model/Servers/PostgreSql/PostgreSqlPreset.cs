@@ -34,6 +34,11 @@ internal sealed class PostgreSqlPreset : Preset
 
     public override IEnumerable<string> Clients => ["pg_isready", "psql"];
 
+    public override IEnumerable<string> ClientVariables => ["PGHOST=localhost"];
+
+    public override string InitializationLog =>
+        "LOG:  database system is ready to accept connections\nPostgreSQL init process complete; ready for start up.\n";
+
     public override IProtocol Protocol => new PostgresProtocol();
 
     public override Failover Failover =>

@@ -1,0 +1,95 @@
+// A run waits for the answer without taking a step, and the answer depends only on the request. So a recording needs no list of
+// containers, and replays with an empty cache.
+
+using System.Text;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>Turns the containers that tests start into the services of presets. Thread-safe.</summary>
+internal sealed class ContainerServices(PresetServices presets)
+{
+    private const int KnownMax = 256;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, PreparedContainer> _known = new(StringComparer.Ordinal);
+
+    public PreparedContainer Prepare(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)
+    {
+        string key = ContentCache.KeyOf(Encoding.UTF8.GetBytes(RecordCodec.Encode(request)));
+        lock (_gate)
+        {
+            if (_known.TryGetValue(key, out PreparedContainer? known) && !HasLostData(known))
+            {
+                return known;
+            }
+
+            if (_known.Count == KnownMax)
+            {
+                _known.Clear();
+            }
+
+            try
+            {
+                return _known[key] = new PreparedContainer(Create(request, launcher, cancellation), Problem: null);
+            }
+            catch (Exception failure) when (failure is FormatException or IOException or UnauthorizedAccessException)
+            {
+                return _known[key] = new PreparedContainer(Service: null, failure.Message);
+            }
+        }
+    }
+
+    private static bool HasLostData(PreparedContainer known) =>
+        known.Service?.Volumes.Any(static volume => volume.Source is { } source && !Path.Exists(source)) == true;
+
+    private static HostedService Describe(ContainerRequest request)
+    {
+        Preset preset = Preset.Of(request.Image)!;
+        InstalledServer server = InstalledServer.Require(preset.Repository, request.Image);
+        HostedProgram program = ServerCommand.Find(server, request.Command)
+            ?? throw new FormatException($"its command {request.Command[0]} is neither {preset.Title} nor another installed program");
+        return new HostedService(preset.Repository, program with { Environment = request.Variables })
+        {
+            Image = request.Image,
+            WorkingFolder = request.WorkingFolder ?? preset.WorkingFolder,
+            StopSignal = preset.StopSignal,
+        };
+    }
+
+    // The real name is a number, because the path comes from a test.
+    private static ServiceVolume Store(ContainerFile file, string real)
+    {
+        File.WriteAllBytes(real, Convert.FromBase64String(file.Base64));
+        if (OperatingSystem.IsLinux())
+        {
+            File.SetUnixFileMode(
+                real, UnixFileMode.UserRead | UnixFileMode.UserWrite | ((UnixFileMode)file.Mode & UnixFileMode.UserExecute));
+        }
+
+        return new ServiceVolume(file.Path, real);
+    }
+
+    private HostedService Create(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-container-");
+        try
+        {
+            ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
+            HostedService service = Describe(request) with { Volumes = files };
+            var system = new HostedSystem([service], service.Name);
+            SystemValidation.Check(system);
+            service = presets.Prepare(new HostedPlan { System = system }, launcher, cancellation).System.Services[0];
+            bool IsTemporary(ServiceVolume volume) => volume.Source?.StartsWith(folder.FullName, StringComparison.Ordinal) == true;
+            return service with { Volumes = [.. service.Volumes.Where(volume => !IsTemporary(volume))] };
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+}

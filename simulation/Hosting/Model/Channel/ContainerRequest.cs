@@ -1,0 +1,22 @@
+namespace SimGraph.Hosting.Model.Channel;
+
+/// <summary>Asks the driver, during a run, for the service that stands in for a container.</summary>
+/// <param name="Image">An image that has a preset.</param>
+/// <param name="Command">The entry point and its arguments.</param>
+/// <param name="Variables">The environment variables.</param>
+/// <param name="WorkingFolder">Null for that of the image.</param>
+/// <param name="Files">The files that were copied or mounted before the start.</param>
+internal sealed record ContainerRequest(
+    string Image, IReadOnlyList<string> Command, IReadOnlyDictionary<string, string> Variables, string? WorkingFolder,
+    IReadOnlyList<ContainerFile> Files);
+
+/// <summary>A file of a container.</summary>
+/// <param name="Path">Its full path.</param>
+/// <param name="Mode">Its permissions.</param>
+/// <param name="Base64">Its content.</param>
+internal sealed record ContainerFile(string Path, int Mode, string Base64);
+
+/// <summary>The answer to a <see cref="ContainerRequest"/>.</summary>
+/// <param name="Service">The service with its data folder, but without the files; null if it cannot run.</param>
+/// <param name="Problem">Why it cannot run.</param>
+internal sealed record PreparedContainer(HostedService? Service, string? Problem);
