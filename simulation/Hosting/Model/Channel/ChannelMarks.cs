@@ -11,7 +11,7 @@ internal static class ChannelMarks
     public const char Stuck = 's';
     public const char Tests = 't';
     public const char TestBegan = 'b';
-    public const char Container = 'd';
+    public const char Container = 'n';
     public const char Loading = 'a';
     public const char Loaded = 'd';
 
