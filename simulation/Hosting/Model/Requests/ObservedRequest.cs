@@ -3,10 +3,13 @@ using SimGraph.Hosting.Model.Calls;
 namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>A request of a test to its application.</summary>
-/// <param name="Number">Its position in the run, from 0. Direct requests are counted separately.</param>
+/// <param name="Number">Its position in its test, from 0. Direct requests are counted separately.</param>
 /// <param name="Route">Such as <c>POST /orders/{id}/pay</c>, or <c>OrderService.PayAsync</c> for a direct request.</param>
 internal sealed record ObservedRequest(int Number, string Route)
 {
+    /// <summary>The name of its test.</summary>
+    public string Test { get; init; } = string.Empty;
+
     /// <summary>Whether the test calls a method of the application. That cannot be copied, so each trial needs a run.</summary>
     public bool IsDirect { get; init; }
 

@@ -2,11 +2,11 @@ namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>
 /// What a run does with the requests of its tests. Without a target, it only lists them. With a target and no trial, it screens: it tries
-/// every fault on copies of the request, and ends without the rest of the test. With both, it tries that fault on the request itself.
+/// every fault on copies of the request, and ends without the rest of the test. With both, it tries only that fault.
 /// </summary>
 internal sealed record RequestPlan
 {
-    /// <summary>The <see cref="ObservedRequest.Number"/> of a request.</summary>
+    /// <summary>The <see cref="ObservedRequest.Number"/> of a request of the run's last test.</summary>
     public int? Target { get; init; }
 
     /// <summary>See <see cref="ObservedRequest.IsDirect"/>.</summary>
@@ -20,7 +20,7 @@ internal sealed record RequestPlan
     /// <summary>Other requests, of any test. Screening overlaps the target with those that touch its rows.</summary>
     public IReadOnlyList<RequestMessage> Partners { get; init; } = [];
 
-    /// <summary>See <see cref="RequestReport.Settling"/>. Screening measures it itself.</summary>
+    /// <summary>See <see cref="RequestReport.Settling"/>. With zero, the run measures it.</summary>
     public TimeSpan Settling { get; init; }
 
     /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>

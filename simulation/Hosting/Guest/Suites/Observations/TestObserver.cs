@@ -34,17 +34,17 @@ internal sealed class TestObserver
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
-        var hangs = new TestHangs(session.Process);
+        Hangs = new TestHangs(session.Process);
         session.Began += _ =>
         {
             _hasBegun = true;
-            hangs.Restart();
+            Hangs.Restart();
         };
         session.Finished += () =>
         {
             if (_hasBegun)
             {
-                hangs.Restart();
+                Hangs.Restart();
                 _fieldsAfterEnd = new StaticFields();
                 threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
                 _leaks.NoteReadyMethods();
@@ -55,6 +55,11 @@ internal sealed class TestObserver
         session.Process.Descriptors.Added += number => OnCreated(number);
         session.Contribute(Complete);
     }
+
+    /// <summary>Raised for each call of <see cref="OnCall"/>, with its subject.</summary>
+    public event Action<ThreadCall, object?>? Called;
+
+    public TestHangs Hangs { get; }
 
     public OutsideCalls Outside { get; }
 
@@ -75,6 +80,7 @@ internal sealed class TestObserver
         }
 
         InformSchedule(self, call, subject, milliseconds);
+        Called?.Invoke(call, subject);
         switch (call)
         {
             case ThreadCall.UseClock:
@@ -188,7 +194,8 @@ internal sealed class TestObserver
 
     private TestRunResult Complete(TestRunResult result)
     {
-        if (result.Verdict == TestVerdict.Passed && _hasBegun)
+        // The trials of a request leave failed and unfinished work.
+        if (result.Verdict == TestVerdict.Passed && _hasBegun && _session.Run.Requests?.Target is null)
         {
             result = _failures.Judge(result) ?? _leaks.Judge(result, _fieldsAfterEnd?.Written() ?? []) ?? result;
         }

@@ -23,7 +23,7 @@ internal static class ProgrammingErrors
     public static bool IsAnswerOfFileSystem(Exception exception) => exception is FileNotFoundException or DirectoryNotFoundException
         or PathTooLongException or IOException { HResult: > 0 and <= ErrnoMax and not (ErrorNumber.InputOutput or ErrorNumber.NoSpace) };
 
-    private static bool IsMisuse(Exception exception) => exception is NullReferenceException or InvalidCastException
+    public static bool IsMisuse(Exception exception) => exception is NullReferenceException or InvalidCastException
         or IndexOutOfRangeException or ArgumentException or KeyNotFoundException or ArithmeticException or FormatException
         or ArrayTypeMismatchException or NotImplementedException or NotSupportedException or UnreachableException or MemberAccessException
         or TypeLoadException or SynchronizationLockException or LockRecursionException or SemaphoreFullException

@@ -1,0 +1,19 @@
+// The guest and the adapter in SimGraph.TestRunner both compile this file. Their load contexts share only the core library, so they
+// exchange tuples and delegates.
+
+// Relay gives the response of a copy to the client of the original request.
+global using WebAnswer = (int Status, System.Func<System.Threading.Tasks.Task> Relay);
+
+// Each header has the form "name:value".
+global using WebMessage = (string Method, string Url, string[] Headers, byte[] Body);
+
+// A request that has reached the middleware. A stream has no message. Continue passes the request to the application, and reports its route
+// and status. Send executes a copy, and calls the action in the execution context of its handler.
+global using WebArrival = (
+    (string Method, string Url, string[] Headers, byte[] Body)? Message,
+    System.Func<System.Action<string, int>, System.Threading.Tasks.Task> Continue,
+    System.Func<
+        (string Method, string Url, string[] Headers, byte[] Body), System.Action, System.Threading.CancellationToken,
+        System.Threading.Tasks.Task<(int Status, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
+    System.Threading.CancellationToken ClientLeft,
+    System.Threading.CancellationToken HostStopping);

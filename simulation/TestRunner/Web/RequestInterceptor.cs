@@ -1,0 +1,113 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Extensions;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Primitives;
+
+namespace SimGraph.TestRunner.Web;
+
+/// <summary>The first middleware of a host. It passes each request to the simulator, and sends the copies that this asks for.</summary>
+internal sealed class RequestInterceptor(
+    RequestDelegate application, IServiceProvider services, Func<HttpMessageHandler> connect, Func<WebArrival, Task> handle)
+{
+    private const string CopyHeader = "X-SimGraph-Copy";
+
+    private readonly CancellationToken _stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+    private readonly List<RequestDelegate> _copies = [];
+
+    public Action<string>? AddRoute { get; set; }
+
+    public async Task HandleAsync(HttpContext context)
+    {
+        if (context.Request.Headers.Remove(CopyHeader, out StringValues number))
+        {
+            await _copies[int.Parse(number.ToString(), CultureInfo.InvariantCulture)](context);
+            return;
+        }
+
+        if (AddRoute is { } add)
+        {
+            AddRoute = null;
+            RouteNames.Of(services).ForEach(add);
+        }
+
+        await handle((
+            IsStream(context) ? null : await ReadAsync(context.Request), report => ContinueAsync(context, report),
+            (message, enter, cancellation) => SendAsync(context.Response, message, enter, cancellation),
+            context.RequestAborted, _stopping));
+    }
+
+    // Its body or its response may last as long as the test.
+    private static bool IsStream(HttpContext context) => context.WebSockets.IsWebSocketRequest
+        || context.Request.ContentType?.StartsWith("application/grpc", StringComparison.Ordinal) == true
+        || context.Request.Headers.Accept == "text/event-stream";
+
+    private static async Task<WebMessage> ReadAsync(HttpRequest request)
+    {
+        using var body = new MemoryStream();
+        await request.Body.CopyToAsync(body);
+        byte[] bytes = body.ToArray();
+        request.Body = new MemoryStream(bytes, writable: false);
+        string[] headers = [.. request.Headers.SelectMany(static header => header.Value, static (one, value) => $"{one.Key}:{value}")];
+        return (request.Method, request.GetEncodedUrl(), headers, bytes);
+    }
+
+    private static async Task RelayAsync(HttpResponse original, HttpResponseMessage response, byte[] body)
+    {
+        original.StatusCode = (int)response.StatusCode;
+        foreach (var header in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated))
+        {
+            original.Headers[header.Key] = header.Value.ToArray();
+        }
+
+        await original.Body.WriteAsync(body);
+    }
+
+    private async Task ContinueAsync(HttpContext context, Action<string, int> report)
+    {
+        int status = StatusCodes.Status500InternalServerError;
+        try
+        {
+            await application(context);
+            status = context.Response.StatusCode;
+        }
+        finally
+        {
+            report(RouteNames.Of(context), status);
+        }
+    }
+
+    // The cancellation reaches only the handler, so that the task ends when the handler does.
+    private async Task<WebAnswer> SendAsync(HttpResponse original, WebMessage message, Action enter, CancellationToken cancellation)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(message.Method), message.Url);
+        request.Content = message.Body is [] ? null : new ByteArrayContent(message.Body);
+        request.Headers.Add(CopyHeader, _copies.Count.ToString(CultureInfo.InvariantCulture));
+        _copies.Add(context =>
+        {
+            context.Request.Headers.Clear();
+            foreach (string[] header in message.Headers.Select(static line => line.Split(':', 2)))
+            {
+                context.Request.Headers.Append(header[0], header[1]);
+            }
+
+            context.RequestAborted = cancellation;
+            enter();
+            return application(context);
+        });
+        try
+        {
+            using var client = new HttpMessageInvoker(connect());
+            using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
+            byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
+            return ((int)response.StatusCode, () => RelayAsync(original, response, body));
+        }
+#pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            return (StatusCodes.Status500InternalServerError, () => Task.FromException(exception));
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.AspNetCore.Routing.Patterns;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace SimGraph.TestRunner.Web;
+
+/// <summary>Names a route by its method and its pattern, such as <c>POST /orders/{id}</c>.</summary>
+internal static class RouteNames
+{
+    public static List<string> Of(IServiceProvider services) =>
+    [
+        .. from endpoint in services.GetService<EndpointDataSource>()?.Endpoints.OfType<RouteEndpoint>() ?? []
+           where !endpoint.Metadata.Any(static item => item.GetType().Name == "StaticAssetDescriptor")
+           from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []
+           select $"{method} {PathOf(endpoint.RoutePattern)}",
+    ];
+
+    public static string Of(HttpContext context)
+    {
+        Endpoint? endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
+        return $"{context.Request.Method} {(endpoint is RouteEndpoint route ? PathOf(route.RoutePattern) : context.Request.Path.Value)}";
+    }
+
+    // With conventional routing, all actions have the same pattern.
+    private static string PathOf(RoutePattern pattern) =>
+        pattern.GetParameter("action") is not null && pattern.RequiredValues.TryGetValue("action", out object? action)
+            ? $"/{pattern.RequiredValues.GetValueOrDefault("controller")}/{action}" : $"/{pattern.RawText?.Trim('/')}";
+}

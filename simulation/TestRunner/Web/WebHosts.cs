@@ -1,0 +1,56 @@
+using System.Diagnostics;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace SimGraph.TestRunner.Web;
+
+/// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that has a <c>TestServer</c>.</summary>
+internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? addRoute)
+    : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
+{
+    /// <summary>The subscriptions end with the process.</summary>
+    /// <param name="handle">Receives each request in place of the application.</param>
+    /// <param name="addRoute">Receives all routes of a host at its first request.</param>
+    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute) =>
+        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute));
+
+    public void OnNext(DiagnosticListener value)
+    {
+        if (value.Name == "Microsoft.Extensions.Hosting")
+        {
+            value.Subscribe(this);
+        }
+    }
+
+    public void OnNext(KeyValuePair<string, object?> value)
+    {
+        if (value is { Key: "HostBuilding", Value: IHostBuilder builder })
+        {
+            builder.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this)));
+        }
+    }
+
+    public void OnCompleted()
+    {
+    }
+
+    public void OnError(Exception error)
+    {
+    }
+
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
+    {
+        // The tests bring their own version of TestServer.
+        IServer server = app.ApplicationServices.GetRequiredService<IServer>();
+        if (server.GetType().GetMethod("CreateHandler", []) is { } method)
+        {
+            Func<HttpMessageHandler> connect = method.CreateDelegate<Func<HttpMessageHandler>>(server);
+            app.Use(inner => new RequestInterceptor(inner, app.ApplicationServices, connect, handle) { AddRoute = addRoute }.HandleAsync);
+        }
+
+        next(app);
+    };
+}
