@@ -18,6 +18,7 @@ internal sealed class SqliteCalls(CallWatch watch)
 
     // Microsoft.Data.Sqlite and System.Data.SQLite retry for 30 seconds before the application sees the error.
     private static readonly TimeSpan LockTime = TimeSpan.FromSeconds(31);
+    private static readonly TimeSpan RetryPauseMax = TimeSpan.FromMilliseconds(200);
 
     private readonly List<Execution> _running = [];
 
@@ -68,7 +69,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         }
 
         previous?.Statement = 0;
-        if (_running.Find(known => known.Sql == sql && known.Owner == owner && World.Now < known.RetriesUntil) is { } retried)
+        if (_running.Find(known => known.Sql == sql && known.Owner == owner && IsRetriedByDriver(known)) is { } retried)
         {
             retried.Statement = statement;
             return retried;
@@ -93,6 +94,10 @@ internal sealed class SqliteCalls(CallWatch watch)
         _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = entry.Call.Fault == CallFault.Hold ? null : fault });
         return _running[^1];
     }
+
+    // After an exception, the next attempt is the application's.
+    private bool IsRetriedByDriver(Execution execution) => World.Now < execution.RetriesUntil
+        && (execution.Refusal is null || watch.Process.Trails.Current is { HasFailed: true, Handled: null });
 
     private List<CallFault> FaultsOf(ObservedCall call, nint statement, nint connection)
     {
@@ -134,7 +139,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done) };
 
         // The lowest byte of an extended result is the primary one.
-        execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + TimeSpan.FromMilliseconds(200) : default;
+        execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + RetryPauseMax : default;
         if (result == Done)
         {
             _running.Remove(execution);

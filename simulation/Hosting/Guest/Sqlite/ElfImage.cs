@@ -62,7 +62,8 @@ internal sealed class ElfImage(byte[] bytes)
     private Section SectionAt(int index)
     {
         long header = Read<long>(0x28) + (index * SectionHeaderBytes);
-        return new(Read<int>(header + 4), Read<long>(header + 16), Read<long>(header + 24), Read<long>(header + 32), Read<int>(header + 40));
+        return new Section(
+            Read<int>(header + 4), Read<long>(header + 16), Read<long>(header + 24), Read<long>(header + 32), Read<int>(header + 40));
     }
 
     private string TextAt(int offset) => Encoding.UTF8.GetString(bytes, offset, bytes.AsSpan(offset).IndexOf((byte)0));

@@ -63,16 +63,15 @@ internal sealed class ProgramStacks : IDisposable
         {
             _stacks.Frames(out MethodBase? resumed);
             IEnumerable<MethodBase?> running = new StackTrace().GetFrames().Select(static frame => frame.GetMethod())
-                .TakeWhile(static method => method?.DeclaringType?.Name.Contains("StateMachineBox", StringComparison.Ordinal) != true);
-            IEnumerable<MethodBase?> waiting =
-                StateMachines(process, resumed).Select(static machine => machine.GetType().GetMethod("MoveNext", Members.OfInstance));
+                .TakeWhile(static method => !Resumes(method?.DeclaringType));
+            IEnumerable<MethodBase> waiting = Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(static frame => frame.Method);
             return [.. running.Concat(waiting).OfType<MethodBase>().Where(method => _own.Contains(method.DeclaringType))];
         }
 
         public void Dispose() => _lines.Dispose();
 
-        private static IEnumerable<object> StateMachines(HostedProcess process, MethodBase? resumed) =>
-            Waiting(process, resumed).Select(static task => Members.Read(task, "StateMachine")).OfType<object>();
+        private static bool Resumes(Type? type) =>
+            AsyncFrame.IsRuntimeTask(type) || type?.Name.Contains("StateMachineBox", StringComparison.Ordinal) == true;
 
         private static IEnumerable<object> Waiting(HostedProcess process, MethodBase? resumed)
         {

@@ -1,0 +1,117 @@
+using System.Text;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Model.Calls;
+using Xunit;
+using static SimGraph.Hosting.Guest.Calls.PostgresFrames;
+
+namespace SimGraph.Tests.Hosting.Calls;
+
+public sealed class ConversationTests
+{
+    private const string Serializable = "BEGIN TRANSACTION ISOLATION LEVEL SERIALIZABLE";
+    private const string Insert = "INSERT INTO t VALUES ($1)";
+    private const string Update = "UPDATE t SET n = $1";
+
+    [Theory]
+    [InlineData("SELECT n FROM t1 WHERE id IN (1, -2, 3) AND name = 'it''s';\n", "SELECT n FROM t1 WHERE id IN (?) AND name = ?")]
+    [InlineData("-- tag\nINSERT INTO t\nVALUES (@p0, @p1), (@p2, @p3)", "INSERT INTO t VALUES (?)")]
+    [InlineData("SELECT t.first_name, t.last_name, t.street, t.city\nFROM t WHERE id = $1", "SELECT ... FROM t WHERE id = ?")]
+    [InlineData("SELECT t.first_name, t.last_name, t.password, t.city FROM t", "SELECT t.password, ... FROM t")]
+    public void The_name_of_a_statement_has_no_values(string sql, string name) => Assert.Equal(name, SqlText.ShapeOf(SqlText.Shorten(sql)));
+
+    [Fact]
+    public void A_call_has_the_same_name_on_a_pooled_connection_and_when_it_is_prepared()
+    {
+        var conversation = new PostgresConversation();
+        byte[] pooled = [.. Create('Q', "DISCARD ALL\0"), .. Execute(Update)];
+        byte[] answers = [.. Answer("DISCARD ALL", 'I'), .. Answer("UPDATE 1", 'I')];
+        conversation.OnAnswered([.. Create('P', $"p\0{Update}\0\0\0"), .. Create('S', "")], Create('Z', "I"));
+
+        ObservedCall call = conversation.Describe(pooled, answers)!;
+
+        Assert.Equal(("UPDATE t SET n = ?", "UPDATE t SET n = 30", "UPDATE 1", true), (call.Name, call.Text, call.Answer, call.Writes));
+        Assert.Equal(call.Name, conversation.Describe(Bind("p"), [])!.Name);
+        Assert.Null(conversation.Describe(Create('Q', "DISCARD ALL\0"), []));
+        AssertEndsOnlyWhenComplete(conversation, pooled, answers);
+    }
+
+    [Theory]
+    [InlineData(null, "SELECT n FROM t")]
+    [InlineData(null, Insert)]
+    [InlineData(null, "SELECT n FROM t FOR UPDATE SKIP LOCKED")]
+    [InlineData(null, "COMMIT", "BEGIN", Update)]
+    [InlineData("40P01", Update)]
+    [InlineData("40P01", "SELECT n FROM t FOR UPDATE", "BEGIN")]
+    [InlineData("40P01", Insert, "BEGIN", Update)]
+    [InlineData("40001", Update, "BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ")]
+    [InlineData("40001", Insert, Serializable)]
+    [InlineData("40001", "COMMIT", Serializable, Insert)]
+    public void PostgreSQL_refuses_only_what_another_transaction_can_make_fail(string? code, string sql, params string[] earlier)
+    {
+        var conversation = new PostgresConversation();
+        Array.ForEach(earlier, statement => conversation.OnAnswered(Execute(statement), Answer("OK", 'T')));
+        bool commits = sql == "COMMIT";
+        byte[] request = commits ? Create('Q', "COMMIT\0") : Execute(sql);
+
+        Assert.Equal(code is not null, conversation.Describe(request, [])!.Faults.Contains(CallFault.TransientError));
+        if (code is not null)
+        {
+            byte[] failing = conversation.MakeFail(request);
+            byte[] real = commits ? Answer("ROLLBACK", 'I') : [.. Create('E', "SERROR\0C34000\0\0"), .. Create('Z', "E")];
+            byte[] refusal = conversation.Refuse(request, real);
+            Assert.Equal(commits ? "Q" : "PBEES", string.Concat(In(failing).Select(static frame => frame.Type)));
+            Assert.DoesNotContain("COMMIT", Encoding.ASCII.GetString(failing), StringComparison.Ordinal);
+            Assert.StartsWith($"ERROR {code}:", conversation.Describe(request, refusal)!.Answer, StringComparison.Ordinal);
+            Assert.Equal(real[^1], refusal[^1]);
+        }
+    }
+
+    [Fact]
+    public void Redis_refuses_each_command_of_a_call_but_none_within_a_transaction()
+    {
+        byte[] request = [.. "*1\r\n$4\r\nPING\r\n*2\r\n$3\r\nDEL\r\n$7\r\nprice:1\r\n"u8];
+        Conversation conversation = Conversation.Of(request)!;
+
+        ObservedCall call = conversation.Describe(request, "+PONG\r\n:1\r\n"u8)!;
+
+        Assert.Equal(("DEL", "DEL price:1", "1", true), (call.Name, call.Text, call.Answer, call.Writes));
+        Assert.Contains(CallFault.TransientError, call.Faults);
+        AssertEndsOnlyWhenComplete(conversation, request, conversation.Refuse(request, []));
+        conversation.OnAnswered("*1\r\n$5\r\nMULTI\r\n"u8, "+OK\r\n"u8);
+        Assert.DoesNotContain(CallFault.TransientError, conversation.Describe(request, [])!.Faults);
+    }
+
+    [Theory]
+    [InlineData("POST /v1/orders/17/pay?x=1", "Accept: */*", 200, 2)]
+    [InlineData("POST /v1/orders/17/pay", "Idempotency-Key: 17", 200, 1)]
+    [InlineData("POST /v1/orders/17/pay", "Accept: */*", 409, 0)]
+    [InlineData("PUT /v1/orders/17/pay", "Accept: */*", 200, 0)]
+    [InlineData("POST /connect/token", "Accept: */*", 200, 0)]
+    public void A_repeated_HTTP_call_has_one_effect_for_each_key(string start, string header, int status, int effects)
+    {
+        const string Body = "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n";
+        byte[] request = Encoding.ASCII.GetBytes($"{start} HTTP/1.1\r\n{header}\r\n{Body}");
+        byte[] answer = Encoding.ASCII.GetBytes($"HTTP/1.1 {status} Text\r\n{Body}");
+        Conversation conversation = Conversation.Of(request)!;
+
+        ObservedCall call = conversation.Describe(request, answer)!;
+
+        Assert.Equal(Enumerable.Repeat("POST /v1/orders/*/pay", effects), CallWatch.EffectsOf([call, call]));
+        AssertEndsOnlyWhenComplete(conversation, request, answer);
+    }
+
+    private static void AssertEndsOnlyWhenComplete(Conversation conversation, byte[] request, byte[] answer)
+    {
+        Assert.True(conversation.IsComplete(request));
+        Assert.False(conversation.IsComplete(request.AsSpan(..^1)));
+        Assert.All(Enumerable.Range(1, answer.Length - 1), cut => Assert.Null(conversation.EndOfAnswer(request, answer.AsSpan(..cut))));
+        Assert.Equal(answer.Length, conversation.EndOfAnswer(request, answer));
+    }
+
+    private static byte[] Execute(string sql) => [.. Create('P', $"\0{sql}\0\0\0"), .. Bind(string.Empty)];
+
+    private static byte[] Bind(string statement) =>
+        [.. Create('B', $"\0{statement}\0\0\0\0\u0001\0\0\0\u000230\0\0"), .. Create('E', "\0\0\0\0\0"), .. Create('S', string.Empty)];
+
+    private static byte[] Answer(string tag, char state) => [.. Create('C', $"{tag}\0"), .. Create('Z', $"{state}")];
+}
