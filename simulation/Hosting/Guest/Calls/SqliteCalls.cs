@@ -66,6 +66,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         if (!Sqlite.Connections.Exists(known => known.Handle == connection))
         {
             Sqlite.Connections.Add((connection, owner));
+            watch.OpeningDatabase?.Invoke();
         }
 
         previous?.Statement = 0;

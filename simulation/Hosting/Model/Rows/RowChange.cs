@@ -2,5 +2,14 @@ namespace SimGraph.Hosting.Model.Rows;
 
 /// <summary>A committed change of one row.</summary>
 /// <param name="Table">The name of its table.</param>
-/// <param name="Key">The text of its primary key.</param>
-internal sealed record RowChange(string Table, string Key);
+/// <param name="Key">The text of its primary key; empty if the table has none.</param>
+internal sealed record RowChange(string Table, string Key)
+{
+    public RowChangeKind Kind { get; init; }
+
+    /// <summary>All columns of an inserted row, and the changed ones of an updated row.</summary>
+    public IReadOnlyList<ColumnChange> Columns { get; init; } = [];
+
+    /// <summary>Whether a foreign key refers to the table.</summary>
+    public bool IsReferenced { get; init; }
+}
