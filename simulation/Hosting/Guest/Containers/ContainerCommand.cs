@@ -15,15 +15,15 @@ internal sealed class ContainerCommand(Container container, JsonObject config, M
 {
     private readonly string[] _words =
         config["Cmd"].Texts() is [_, ..] words ? words : throw EngineException.BadRequest("no command is given");
-    private Task<int>? _process;
-    private int _exitCode;
+    private bool _hasStarted;
+    private int? _exitCode;
 
     public JsonObject Inspect(string id) => new()
     {
         ["ID"] = id,
         ["ContainerID"] = container.Id,
-        ["Running"] = _process is { IsCompleted: false },
-        ["ExitCode"] = _exitCode,
+        ["Running"] = _hasStarted && _exitCode is null,
+        ["ExitCode"] = _exitCode ?? 0,
     };
 
     public Task StartAsync(EngineCall call, TaskScope tasks)
@@ -34,10 +34,11 @@ internal sealed class ContainerCommand(Container container, JsonObject config, M
         }
 
         var output = new ContainerOutput(host, config["Tty"].IsTrue());
-        _process = _process is null ? RunAsync(output, tasks.Stopping) : throw EngineException.Conflict("the command has already run");
-        tasks.Run("exec", async _ =>
+        container.RequireProgram();
+        _hasStarted = _hasStarted ? throw EngineException.Conflict("the command has already run") : true;
+        tasks.Run("exec", async token =>
         {
-            _exitCode = await _process;
+            _exitCode = await RunAsync(output, token);
             output.End();
         });
         return call.Json["Detach"].IsTrue() ? call.AnswerAsync(HttpStatusCode.OK)
@@ -47,7 +48,11 @@ internal sealed class ContainerCommand(Container container, JsonObject config, M
     /// <summary>Returns the exit code. Cancellation kills the process.</summary>
     public Task<int> RunAsync(ContainerOutput output, CancellationToken cancellationToken)
     {
-        NativeProgram program = container.RequireProgram();
+        if (container.Program is not { } program)
+        {
+            return Task.FromResult(ContainerMachines.KilledCode);
+        }
+
         IEnumerable<string> variables = Preset.OfServer(container.Replica!.Service)?.ClientVariables ?? [];
         NativeCommand command = program.Command with
         {

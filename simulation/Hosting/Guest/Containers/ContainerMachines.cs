@@ -22,7 +22,8 @@ namespace SimGraph.Hosting.Guest.Containers;
 internal sealed class ContainerMachines(
     EngineObjects objects, SystemMachines machines, Func<ContainerRequest, PreparedContainer> prepare, TaskScope tasks, TimeProvider clock)
 {
-    private const int KilledCode = 128 + Signals.Kill;
+    public const int KilledCode = 128 + Signals.Kill;
+
     private const int StopSeconds = 10;
     private const int ReadableNameMax = 24;
 
@@ -54,8 +55,7 @@ internal sealed class ContainerMachines(
 
         Replica replica = container.Replica ??= AddService(container);
         container.OnStart();
-        Task<int?> running = machines.RunAsync(replica.Machine, program: null, tasks.Stopping);
-        tasks.Run("container", async _ => OnExit(container, await running ?? KilledCode));
+        tasks.Run("container", async token => OnExit(container, await machines.RunAsync(replica.Machine, null, token) ?? KilledCode));
         await WaitUntilReadyAsync(container, replica);
         if (ContainerHealth.Of(container, objects.Host, clock) is { } health)
         {
