@@ -1,0 +1,131 @@
+using System.Reflection;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Requests;
+
+/// <summary>
+/// Treats a method of the application that a test calls as a request. The request begins with its first call to a server. It has ended
+/// when the test resumes, makes a call from another statement, or ends.
+/// </summary>
+internal sealed class DirectRequests(RequestRun run)
+{
+    private Invocation? _open;
+    private ArmedFault? _fault;
+    private bool _hasEnded;
+
+    private RequestTrial Trial => run.Plan.Trial ?? new RequestTrial(TrialKind.Once);
+
+    /// <summary>Whether the calls repeat exactly. A loop of the test around a synchronous method looks like one request.</summary>
+    public static bool MayBeLoop(IReadOnlyList<ObservedCall> calls) => Enumerable.Range(1, calls.Count / 2).Any(period =>
+        calls.Count % period == 0
+        && calls.Zip(calls.Skip(period)).All(static pair => (pair.First.Name, pair.First.Stack) == (pair.Second.Name, pair.Second.Stack)));
+
+    public void Watch()
+    {
+        run.Calls.Attribute = OwnerOf;
+        run.Session.Ended += _ => End(hasFailed: false);
+        run.Session.Process.Observer!.Called += OnCall;
+    }
+
+    private int OwnerOf(IReadOnlyList<MethodBase> methods)
+    {
+        if (_hasEnded || !run.Session.IsInTest)
+        {
+            return 0;
+        }
+
+        MethodBase[] stack = [.. methods];
+        int entry = Caller.Unsimulated(() => run.Code.EntryIn(stack, run.Session.Current!));
+        if (entry < 0)
+        {
+            if (_open is not null && stack.Contains(_open.Callers[^1]))
+            {
+                End(hasFailed: false);
+            }
+
+            return 0;
+        }
+
+        // After an await, the callers are not on the stack of the thread.
+        MethodBase[] callers = stack[(entry + 1)..];
+        (string name, string positions) =
+            Caller.Unsimulated(() => (ApplicationCode.NameOf(stack[entry]), ApplicationCode.PositionsOf(callers)));
+        if (_open is null || _open.Request.Route != name || (positions.Length > 0 && positions != _open.Positions))
+        {
+            End(hasFailed: false);
+            ObservedRequest request = run.Begin(name, isDirect: true);
+            _open = new Invocation(request, Begin(request), stack[entry], callers, positions, run.World.Scheduler.Steps);
+        }
+
+        return _open.Owner;
+    }
+
+    /// <summary>Returns the owner of the request's calls.</summary>
+    private int Begin(ObservedRequest request)
+    {
+        run.Errors.Clear();
+        if (!run.IsTarget(request))
+        {
+            return run.NewOwner();
+        }
+
+        run.Rows.Mark();
+        run.Calls.Begin();
+        _fault = run.Arm(Trial);
+        return CallOwners.Request;
+    }
+
+    // A method that is suspended for the first time makes this call too, before its task has a status.
+    private void OnCall(ThreadCall call, object? subject)
+    {
+        if (call == ThreadCall.Resume && _open is { } open && subject is Task { Status: not TaskStatus.Created } task
+            && Caller.Unsimulated(() => AsyncFrame.In(task) is [var frame, ..] && open.Callers.Contains(frame.Method)))
+        {
+            End(Caller.Unsimulated(() => AsyncFrame.AwaitedIn(task) is Task { IsCompletedSuccessfully: false }));
+        }
+    }
+
+    private void End(bool hasFailed)
+    {
+        if (_open is not { } open)
+        {
+            return;
+        }
+
+        _open = null;
+        RequestError? error = run.Errors.Leaving(open.Method, hasFailed);
+        int status = hasFailed || error is not null ? RequestOutcome.Threw : RequestOutcome.Returned;
+        if (open.Owner != CallOwners.Request)
+        {
+            run.List(open.Owner, open.Request with { Status = status });
+            return;
+        }
+
+        _hasEnded = true;
+        run.Calls.Disarm();
+        new BackgroundWork(run).AwaitQuiet();
+        Add(run.Observe(status, open.Step) with { Errors = error is null ? [] : [error] });
+        run.Session.Abandon();
+    }
+
+    private void Add(RequestOutcome outcome)
+    {
+        var result = new TrialResult(Trial, outcome) { HasStruck = _fault is { HasStruck: true } };
+        if (run.Plan.Trial is not null)
+        {
+            run.Trials.Add(result);
+            return;
+        }
+
+        run.References.Add(result);
+        run.Remaining.AddRange(TrialList.Failures(outcome, CallOwners.Request).Where(trial => !run.Plan.Skipped.Contains(trial)));
+    }
+
+    private sealed record Invocation(
+        ObservedRequest Request, int Owner, MethodBase Method, MethodBase[] Callers, string Positions, long Step);
+}

@@ -1,0 +1,77 @@
+using System.Diagnostics;
+using System.Reflection;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Requests;
+
+/// <summary>
+/// Finds the exception that has failed a request. Applications turn exceptions into answers in many ways, so it takes the last one of the
+/// request that has passed the user's code.
+/// </summary>
+internal sealed class RequestErrors
+{
+    private const int KeptMax = 256;
+
+    private readonly HostedProcess _process;
+    private readonly List<(Exception Exception, int Owner)> _thrown = [];
+
+    public RequestErrors(HostedProcess process, AsyncLocal<int> owner)
+    {
+        _process = process;
+        process.Observer!.Called += (call, subject) =>
+        {
+            if (call is ThreadCall.CreateException or ThreadCall.Rethrow)
+            {
+                Add((Exception)subject!, owner.Value);
+            }
+        };
+    }
+
+    public void Clear() => _thrown.Clear();
+
+    public RequestError? Of(int owner) => Last(one => one.Owner == owner && MethodsIn(one.Exception).Any(_process.OwnCode.Contains));
+
+    /// <summary>The exception that has ended a background service.</summary>
+    public RequestError? OfHost() =>
+        Last(static one => EscapedException.OfRethrown(one.Exception)?.Check == HostedChecks.BackgroundException);
+
+    /// <summary>The exception that has left a method, which is a <c>MoveNext</c> if it is asynchronous.</summary>
+    /// <param name="method">The method.</param>
+    /// <param name="hasFailed">Whether its task has failed. The exception has then not yet reached its caller.</param>
+    public RequestError? Leaving(MethodBase method, bool hasFailed) =>
+        Last(one => MethodsIn(one.Exception).SkipWhile(other => other != method).Any(other => hasFailed || IsOwnCaller(other, method)));
+
+    private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
+        new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
+
+    private static RequestError Describe(Exception exception)
+    {
+        (string signature, string text) = TestFailureText.Of(exception);
+        return new RequestError([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text)
+        {
+            IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
+        };
+    }
+
+    private bool IsOwnCaller(MethodBase other, MethodBase method) => other != method && _process.OwnCode.Contains(other);
+
+    private void Add(Exception exception, int owner)
+    {
+        _thrown.RemoveAll(known => known.Exception == exception);
+        if (_thrown.Count == KeptMax)
+        {
+            _thrown.RemoveAt(0);
+        }
+
+        _thrown.Add((exception, owner));
+    }
+
+    private RequestError? Last(Predicate<(Exception Exception, int Owner)> matches) =>
+        Caller.Unsimulated(() => _thrown.FindLast(matches).Exception is { } exception ? Describe(exception) : null);
+}
