@@ -67,6 +67,11 @@ internal sealed class SoakArguments(TextWriter notes)
         DefaultValueFactory = static _ => [],
     };
 
+    private readonly Option<bool> _faults = new("--faults")
+    {
+        Description = "With --tests: first let each request meet faults, as `test --faults` does.",
+    };
+
     private readonly Option<string[]> _scenario = new("--scenario")
     {
         Description = "Explore only this scenario. Repeat it for more. A checkout of SimGraph also has the suites coyote, coyote-memory "
@@ -122,7 +127,7 @@ internal sealed class SoakArguments(TextWriter notes)
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
-        _planted, _build, _method, _tests, .. _hosted.SystemOptions,
+        _planted, _build, _method, _tests, _faults, .. _hosted.SystemOptions,
     ];
 
     public bool NeedsHosting(ParseResult parsed) => IsHosted(parsed) || parsed.GetRequiredValue(_tests) is not [];
@@ -181,6 +186,7 @@ internal sealed class SoakArguments(TextWriter notes)
             ComposeFiles = compose,
             HostOptions = _hosted.WordsOf(parsed),
             Tests = tests,
+            InjectsFaults = parsed.GetValue(_faults),
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
@@ -213,6 +219,11 @@ internal sealed class SoakArguments(TextWriter notes)
     private string[] TestsOf(ParseResult parsed, bool isFleet)
     {
         string[] paths = parsed.GetRequiredValue(_tests);
+        if (paths is [] && parsed.GetValue(_faults))
+        {
+            throw new UsageException("--faults needs --tests; scenarios and Compose files always have faults");
+        }
+
         Option[] others = [_assembly, _compose, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];
         string? error = paths is [] ? null
             : paths.FirstOrDefault(static path => !Path.Exists(path)) is { } missing ? $"--tests: there is no file or folder '{missing}'"

@@ -48,7 +48,8 @@ internal sealed class TestArguments
 
     private readonly Option<bool> _faults = new("--faults")
     {
-        Description = "With --compose: lose the request and the answer of each distinct call to a service, and then inject random faults.",
+        Description = "Repeat each distinct request with every fault at each of its calls, and check what it has committed. "
+            + "This runs to its end and replaces the seeds, unless you set a limit.",
     };
 
     private readonly Option<TimeSpan?> _cpuTime = CampaignArguments.CpuTime();
@@ -143,17 +144,14 @@ internal sealed class TestArguments
 
     public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
     {
-        if (parsed.GetValue(_faults) && parsed.GetValue(_compose) is null or [])
-        {
-            throw new UsageException("--faults needs --compose FILE with the services that the tests call");
-        }
-
+        bool hasLimit = parsed.GetValue(_seeds) is not null || (parsed.GetValue(_time) ?? parsed.GetValue(_cpuTime)) is not null;
         return new SuiteOptions
         {
             Seeds = parsed.GetValue(_seeds),
-            Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null && parsed.GetValue(_cpuTime) is null ? defaultTime : null),
+            Time = hasLimit ? parsed.GetValue(_time) : defaultTime,
             CpuTime = parsed.GetValue(_cpuTime),
             InjectsFaults = parsed.GetValue(_faults),
+            OnlySweeps = parsed.GetValue(_faults) && !hasLimit,
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,

@@ -30,7 +30,8 @@ internal static class TestCommand
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
         new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
-        new("simgraph test --compose compose.yaml --faults", "tests that need servers, with a fault at each call"),
+        new("simgraph test --faults", "integration tests, with every fault at each call of each request"),
+        new("simgraph test --compose compose.yaml --faults", "the same for tests that expect servers on localhost"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
         new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
     ];
@@ -74,7 +75,8 @@ internal static class TestCommand
             }
 
             var early = new EarlyRecordings(outputs.FolderOf(parsed));
-            SuiteReport report = Explore(Build(), options with { Selects = Selects, Found = early.Save }, terminal);
+            options = options with { Selects = Selects, Found = early.Save, AcceptedTables = outputs.AcceptedTables };
+            SuiteReport report = Explore(Build(), options, terminal);
             if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
             {
                 IEnumerable<string> skipped = report.Skipped.Select(static one => TestText.Line($"{one.Name} was skipped: {one.Reason}"));

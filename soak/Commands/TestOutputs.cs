@@ -14,6 +14,9 @@ internal sealed class TestOutputs
 
     public IEnumerable<Option> Options => [.. _results.Options, .. _loggers.Options, _artifacts];
 
+    /// <summary>The tables that the baseline accepts, after <see cref="Open"/>.</summary>
+    public IReadOnlyList<string> AcceptedTables { get; private set; } = [];
+
     /// <exception cref="UsageException">The value is malformed.</exception>
     public Shard ShardOf(ParseResult parsed) => _results.ShardOf(parsed);
 
@@ -25,6 +28,7 @@ internal sealed class TestOutputs
     public Func<SuiteReport, SuiteReport> Open(ParseResult parsed, TextWriter output)
     {
         ResultFiles files = _results.Open(parsed, logged: _loggers.FilesOf(parsed));
+        AcceptedTables = files.Baseline.Tables;
         TestFinding Marked(TestFinding finding) => finding with { IsAccepted = files.Baseline.Accepts(TestOutcome.EntryOf(finding)) };
         return report =>
         {

@@ -47,6 +47,9 @@ internal sealed record SoakOptions
     /// <summary>The test projects or solutions to explore instead of scenarios, relative to the current folder.</summary>
     public IReadOnlyList<string> Tests { get; init; } = [];
 
+    /// <summary>Whether the requests of <see cref="Tests"/> meet faults.</summary>
+    public bool InjectsFaults { get; init; }
+
     /// <summary>The system of the Compose files or machines; null if there are none.</summary>
     public ComposeSystem? Compose { get; init; }
 

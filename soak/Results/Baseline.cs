@@ -8,6 +8,8 @@ namespace SimGraph.Soak.Results;
 internal sealed class Baseline
 {
     private const string Header = "# SimGraph baseline 1";
+    private const string TablePrefix = "table ";
+    private const string RoutePrefix = "route ";
 
     private static readonly Dictionary<FindingRank, string> Ranks = new()
     {
@@ -21,6 +23,10 @@ internal sealed class Baseline
     private string _lastComments = string.Empty;
 
     public bool IsEmpty => _entries.Count == 0;
+
+    /// <summary>The tables that the sweep of requests must not compare.</summary>
+    public IReadOnlyList<string> Tables =>
+        [.. _entries.Keys.Where(static line => IsShort(line, TablePrefix)).Select(static line => line[TablePrefix.Length..].Trim())];
 
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
@@ -42,14 +48,15 @@ internal sealed class Baseline
             }
 
             string[] fields = line.Split('\t', StringSplitOptions.TrimEntries);
-            if (fields is not [not "", not "", { } rank, not ""] || !Ranks.ContainsValue(rank))
+            string entry = string.Join('\t', fields);
+            bool isFinding = fields is [not "", not "", { } rank, not ""] && Ranks.ContainsValue(rank);
+            if (!isFinding && !IsShort(entry, TablePrefix) && !IsShort(entry, RoutePrefix))
             {
                 throw new UsageException(
                     $"{path}:{index + 1}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, "
-                    + "separated by tabs");
+                    + "separated by tabs; or 'table NAME'; or 'route METHOD /PATH'");
             }
 
-            string entry = string.Join('\t', fields);
             baseline._entries[entry] = baseline._entries.GetValueOrDefault(entry) + comments;
             comments.Clear();
         }
@@ -61,6 +68,7 @@ internal sealed class Baseline
     /// <summary>An accepted error also covers the same failure as a warning. An accepted warning does not cover the error.</summary>
     public bool Accepts(Entry finding) => Ranks.ContainsKey(finding.Rank)
         && (_entries.ContainsKey(LineOf(finding))
+            || (finding.Routes is not [] && finding.Routes.All(route => _entries.ContainsKey(RoutePrefix + Field(route))))
             || (finding.Rank == FindingRank.Warning && Accepts(finding with { Rank = FindingRank.Error })));
 
     /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
@@ -85,6 +93,9 @@ internal sealed class Baseline
         }
     }
 
+    private static bool IsShort(string line, string prefix) =>
+        line.StartsWith(prefix, StringComparison.Ordinal) && !line.Contains('\t', StringComparison.Ordinal);
+
     private static string LineOf(Entry finding) => string.Join(
         '\t', Field(finding.Suite), Field(finding.Subject), Ranks[finding.Rank], Field(finding.Signature));
 
@@ -93,6 +104,9 @@ internal sealed class Baseline
     /// <summary>Identifies a finding of a test or of a scenario.</summary>
     internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature)
     {
+        /// <summary>The routes that have shown it. If the baseline accepts them all, it accepts the finding.</summary>
+        public IReadOnlyList<string> Routes { get; init; } = [];
+
         /// <summary>A data race names no test, because chance decides which test shows it first.</summary>
         public static Entry OfRace(string suite, string subject) => new(suite, "-", FindingRank.Warning, $"DataRace {subject}");
     }

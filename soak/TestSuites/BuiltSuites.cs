@@ -93,7 +93,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
-        SuiteDeadline? deadline = options is { StopsSlowRuns: true, Time: { } time } ? new(time, TimeProvider.System) : null;
+        SuiteDeadline? deadline =
+            options is { StopsSlowRuns: true, OnlySweeps: false, Time: { } time } ? new(time, TimeProvider.System) : null;
 
         // An assembly that earlier commands have not reached comes first.
         string[] paths = [.. Assemblies.OrderBy(path => SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? []))];

@@ -12,7 +12,13 @@ internal static class FindingText
 
     /// <param name="finding">The finding.</param>
     /// <param name="linesMax">Limits the message and the explanation, each by itself.</param>
-    public static IEnumerable<string> Lines(TestFinding finding, int linesMax) =>
+    public static IEnumerable<string> Lines(TestFinding finding, int linesMax) => finding.Result.RequestVerdict is { } verdict ?
+    [
+        .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
+        .. TestText.Lines(verdict.Explanation, linesMax),
+        .. TestText.Lines($"Repair: {verdict.Repair}", linesMax),
+        .. TestText.Lines($"Test: {finding.Result.Test}", 1),
+    ] :
     [
         .. TestText.Lines(finding.Result.Message, linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
@@ -20,8 +26,8 @@ internal static class FindingText
         .. new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines(),
     ];
 
-    public static string List(IReadOnlyList<string> names) =>
-        $"{string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : string.Empty)}";
+    public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
+        $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
 
     private static IEnumerable<string> Conditions(TestFinding finding)
     {

@@ -38,6 +38,7 @@ internal static class SuiteProgressView
     private static string Describe(SuiteProgress progress) => progress switch
     {
         { IsExplaining: true } => "shrinking and confirming the findings",
+        { Requests: var (finished, all) } => $"faults in {Quantity.Count(finished)} of {Quantity.Count(all, "distinct request")}",
         _ when progress.Runs <= progress.Tests =>
             $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
         _ => $"{Quantity.Count(progress.Runs, "run")}, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",

@@ -22,9 +22,9 @@ internal static class SuiteView
                     + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")
                     + (finding.Run.Faults.Count > 0 ? " under faults" : null) + MarginOf(finding);
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
-            if (finding.OtherTests.Count > 0)
+            if (finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others)
             {
-                terminal.Out.WriteLine($"  Also: {TestText.Line(FindingText.List(finding.OtherTests))}");
+                terminal.Out.WriteLine($"  Also: {TestText.Line(FindingText.List(others))}");
             }
 
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
@@ -47,6 +47,10 @@ internal static class SuiteView
         {
             terminal.Out.WriteLine($"Inconclusive: {shortcoming}.");
         }
+        else if (report is { CallsDatabase: true, Sweep: null, IsInterrupted: false })
+        {
+            terminal.Out.WriteLine("These tests use a database. Add --faults to see what each request leaves behind if a call fails.");
+        }
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
@@ -67,10 +71,11 @@ internal static class SuiteView
             (report.Unfinished.Count(static test => !test.IsSlow), "not reached"),
         ];
         string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
-        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Sweep?.Runs ?? 0);
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
-        Array.ForEach(ExerciseText.Sentences(report.Counters), terminal.Out.WriteLine);
+        bool isOnlySwept = report.Sweep is { Trials: > 0 } && report.Tests.All(static test => test.Faults.Aimed == 0);
+        Array.ForEach([.. isOnlySwept ? [] : ExerciseText.Sentences(report.Counters), .. SweepText.Lines(report)], terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
         WriteNotes(report, terminal.Out);
         terminal.Out.WriteLine(
@@ -124,7 +129,7 @@ internal static class SuiteView
     private static void WriteFaults(IReadOnlyList<TestTotals> tests, TextWriter output)
     {
         FaultTotals[] listed = [.. tests.Select(static test => test.Faults).Where(static faults => faults.Runs > 0)];
-        if (listed.Length == 0)
+        if (listed.All(static faults => faults.Aimed == 0))
         {
             return;
         }
@@ -145,7 +150,8 @@ internal static class SuiteView
         };
         terminal.Out.WriteLine();
         terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
-        terminal.Out.WriteLine($": {TestText.Line(NameOf(finding))} {VerbOf(finding.Result.Verdict)} {frequency}");
+        string title = finding.Result.RequestVerdict?.Title ?? $"{NameOf(finding)} {VerbOf(finding.Result.Verdict)} {frequency}";
+        terminal.Out.WriteLine($": {TestText.Line(title)}");
         foreach (string line in FindingText.Lines(finding, linesMax))
         {
             terminal.Out.WriteLine($"  {line}");

@@ -14,9 +14,14 @@ internal static class TestOutcome
     /// <summary>The name of the test that a finding is about.</summary>
     public static string TestOf(TestFinding finding) => finding.Result.Test ?? (finding.Run.Tests is [.., { } last] ? last.Name : "-");
 
-    public static Baseline.Entry EntryOf(TestFinding finding) => finding.Result.Verdict == TestVerdict.DataRace
-        ? Baseline.Entry.OfRace(finding.Assembly, finding.Result.Signature)
-        : new(finding.Assembly, TestOf(finding), finding.Rank, $"{finding.Result.Verdict} {finding.Result.Signature}");
+    public static Baseline.Entry EntryOf(TestFinding finding) => finding.Result.Verdict switch
+    {
+        TestVerdict.DataRace => Baseline.Entry.OfRace(finding.Assembly, finding.Result.Signature),
+
+        // Many tests send the same request, and filters and shards decide which of them shows the finding.
+        TestVerdict.Request => new(finding.Assembly, "-", finding.Rank, $"Request {finding.Result.Signature}") { Routes = finding.Routes },
+        var verdict => new(finding.Assembly, TestOf(finding), finding.Rank, $"{verdict} {finding.Result.Signature}"),
+    };
 
     /// <summary>A finding that belongs to no listed test gets a row of its own, so that no report hides it.</summary>
     public static ResultRow[] Of(SuiteReport report)
@@ -41,7 +46,8 @@ internal static class TestOutcome
     }
 
     /// <summary>The failure, its explanation and its story.</summary>
-    public static string Describe(TestFinding finding) => SafeText.Of(string.Join('\n', FindingText.Lines(finding, int.MaxValue)));
+    public static string Describe(TestFinding finding) => SafeText.Of(
+        string.Join('\n', FindingText.Lines(finding, int.MaxValue).Prepend(finding.Result.RequestVerdict?.Title).OfType<string>()));
 
     private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)
     {
@@ -56,7 +62,8 @@ internal static class TestOutcome
     }
 
     private static string Describe(IEnumerable<TestFinding> some) => string.Join("\n\n", some.Select(static finding =>
-        $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} runs: {Describe(finding)}"
+        $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} "
+        + $"{(finding.Result.Verdict == TestVerdict.Request ? "trials" : "runs")}: {Describe(finding)}"
         + $"\nRepeat it: {finding.Command}"
         + (finding.Recording is { } recording ? $"\nRecording: {recording}" : null)
         + (finding.Page is { } page ? $"\nPage: {page}" : null)));

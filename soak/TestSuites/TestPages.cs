@@ -22,7 +22,7 @@ internal static class TestPages
         {
             foreach ((int index, TestFinding finding) in report.Findings.Index().Where(static one => !one.Item.IsAccepted))
             {
-                string name = NameOf(finding.Result.Test ?? finding.Assembly, finding.Run.Seed);
+                string name = NameOf(finding);
                 string path = Path.Join(folder, names.Add(name) ? name : $"{name}-{index + 1}");
                 findings[index] = WithRecording(finding, path);
                 if (finding is { Rank: FindingRank.Error, Result.Timeline.Count: > 0 } && pages++ < PagesMax)
@@ -42,11 +42,19 @@ internal static class TestPages
     }
 
     /// <summary>The file name of a failure, without an extension.</summary>
-    public static string NameOf(string test, ulong seed)
+    public static string NameOf(TestFinding finding)
     {
-        IEnumerable<char> name = test.TakeLast(NameLengthMax)
+        if (finding.Result.RequestVerdict is { } verdict)
+        {
+            string route = finding.Run.Requests!.Trial!.IsBackground ? "background" : finding.Run.Requests.Route;
+            string words = string.Concat($"{route} {verdict.Name}".TakeLast(NameLengthMax)
+                .Select(static one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : ' '));
+            return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        }
+
+        IEnumerable<char> name = TestOutcome.TestOf(finding).TakeLast(NameLengthMax)
             .Select(static one => char.IsAsciiLetterOrDigit(one) || one == '.' ? one : '_');
-        return FormattableString.Invariant($"test-{string.Concat(name)}-{seed}");
+        return FormattableString.Invariant($"test-{string.Concat(name)}-{finding.Run.Seed}");
     }
 
     private static TestFinding WithRecording(TestFinding finding, string path)

@@ -46,7 +46,10 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         {
             long share = (options.Time - before - clock.Elapsed).Ticks / (unexplored > 0 ? unexplored : waiting.Count);
             BuiltSuites next = waiting.Dequeue();
-            if (Explore(next, new TimeSpan(Math.Clamp(share, 1, CampaignMax.Ticks))))
+
+            // A sweep has the same runs every time, so a session needs one, and must not cut it into campaigns.
+            bool sweeps = options.InjectsFaults && unexplored > 0;
+            if (Explore(next, new TimeSpan(Math.Clamp(share, 1, sweeps ? long.MaxValue : CampaignMax.Ticks)), sweeps) || sweeps)
             {
                 waiting.Enqueue(next);
             }
@@ -72,21 +75,24 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     }
 
     // Returns false if the campaign has ended early, because no run is left that could show anything.
-    private bool Explore(BuiltSuites suite, TimeSpan time)
+    private bool Explore(BuiltSuites suite, TimeSpan time, bool sweeps)
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
         ulong seed = state.History.NextSeed(scenario, profile: null, options.FirstSeed, options.LastSeed);
         var early = new EarlyRecordings(options.Folder);
         var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0, Found = early.Save };
+        campaign = sweeps ? campaign with { InjectsFaults = true, Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
         SuiteReport report = suite.Explore(campaign, progress: null, terminal.Interrupted);
 
         // The findings of an interrupted campaign may lack their final rank.
         terminal.Interrupted.ThrowIfCancellationRequested();
+        report = sweeps ? TestPages.Write(report, options.Folder, terminal.Out) : report;
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns);
         early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
             + $"errors: {report.Findings.Count(TestOutcome.Fails)}");
+        SweepText.Lines(report).ToList().ForEach(terminal.Out.WriteLine);
         return report.Elapsed >= time;
     }
 }

@@ -11,10 +11,17 @@ internal static class TestTurns
     /// <summary>The profile of shuffled orders and parallel pairs.</summary>
     public const string Together = "several tests";
 
+    /// <summary>The profile of the sweep of requests.</summary>
+    public const string Requests = "requests";
+
     public static List<(Turn Turn, TurnResult Result)> Of(SuiteReport report, string scenario, ulong fromSeed)
     {
-        ILookup<string, TestFinding> failures = report.Findings.Where(TestOutcome.Fails)
-            .ToLookup(static finding => finding.Run.Tests is [{ } only] ? only.Name : Together);
+        ILookup<string, TestFinding> failures = report.Findings.Where(TestOutcome.Fails).ToLookup(static finding => finding switch
+        {
+            { Result.RequestVerdict: not null } => Requests,
+            { Run.Tests: [{ } only] } => only.Name,
+            _ => Together,
+        });
         (Turn, TurnResult) TurnOf(string profile, long runs, TimeSpan time) => (new Turn(scenario, profile, fromSeed), TurnResult.Empty with
         {
             Runs = runs,
@@ -24,6 +31,7 @@ internal static class TestTurns
         (Turn together, TurnResult combined) = TurnOf(Together, report.CombinedRuns, TimeSpan.Zero);
         return
         [
+            .. report.Sweep is { } sweep ? new[] { TurnOf(Requests, sweep.Trials, sweep.Elapsed) } : [],
             .. report.Tests.Select(test => TurnOf(test.Test.Name, test.Runs, test.Elapsed)),
             (together, combined with { Counters = Premises.Sum(report.CountersWithPremises().Concat(SessionWarnings.Of(report))) }),
         ];

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
@@ -15,6 +16,10 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
 {
     private const string ScenarioPrefix = "tests:";
 
+    /// <summary>Whether the failure is one of a request that the tests send.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSwept { get; init; }
+
     public static string ScenarioOf(string assembly) => ScenarioPrefix + Path.GetFileNameWithoutExtension(assembly);
 
     /// <summary>Null if the failure is not one of a test.</summary>
@@ -29,8 +34,10 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         Message = TestOutcome.Describe(finding),
         Seed = finding.Run.Seed,
         Runs = finding.Failures,
-        Artifact = JsonSerializer.Serialize(
-            new StoredTestRun([.. finding.Run.Tests.Select(static test => test.Name)], finding.Run.IsParallel, finding.Command)),
+        Artifact = JsonSerializer.Serialize(new StoredTestRun(TestsOf(finding), finding.Run.IsParallel, finding.Command)
+        {
+            IsSwept = finding.Result.Verdict == TestVerdict.Request,
+        }),
     };
 
     /// <summary>Runs the seeds of a turn with a build of any commit, until the failure occurs.</summary>
@@ -45,8 +52,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         for (long done = 0; done < seeds; done++)
         {
             var run = new TestRun(tests, turn.FromSeed + (ulong)done) { IsParallel = IsParallel };
-            TestRunResult result = assembly.Run(run, cancellation);
-            if (result.IsFailure && NameOf(new TestFinding(FindingRank.Error, string.Empty, run, result)) == failure.Name)
+            if (FindingsOf(run, assembly, cancellation).Any(finding => finding.Result.IsFailure && NameOf(finding) == failure.Name))
             {
                 var violation = new RunSummaryViolation
                 {
@@ -64,5 +70,23 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         return TurnResult.Empty with { Runs = seeds };
     }
 
-    private static string NameOf(TestFinding finding) => $"{TestOutcome.TestOf(finding)} ({finding.Result.Signature})";
+    private static string[] TestsOf(TestFinding finding) =>
+        [.. finding.Run.Tests.Append(finding.Partner).OfType<TestMethod>().Select(static test => test.Name).Distinct()];
+
+    private static string NameOf(TestFinding finding) =>
+        finding.Result.RequestVerdict?.Cause ?? $"{TestOutcome.TestOf(finding)} ({finding.Result.Signature})";
+
+    // Another build may have other calls and other effects, so its requests are swept again.
+    private IEnumerable<TestFinding> FindingsOf(TestRun run, ITestAssembly assembly, CancellationToken cancellation)
+    {
+        if (!IsSwept)
+        {
+            return [new TestFinding(FindingRank.Error, string.Empty, run, assembly.Run(run, cancellation))];
+        }
+
+        var options = new SuiteOptions { Selects = run.Tests.Contains, InjectsFaults = true, Seeds = 0, Confirmations = 0 };
+        SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return report.Findings.Where(static finding => finding.FailsCommand);
+    }
 }

@@ -26,7 +26,6 @@ public sealed class TestCommandTests
     [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
     [InlineData("--fail-on races", "there is no 'races'")]
     [InlineData("--fail-on margin=5", "'5' is not a margin")]
-    [InlineData("--faults", "--faults needs --compose")]
     [InlineData("-p:X", "'X' is not NAME=VALUE")]
     [InlineData("--logger html", "there are: trx, junit, console")]
     [InlineData("--settings missing.runsettings", "'missing.runsettings' cannot be read")]

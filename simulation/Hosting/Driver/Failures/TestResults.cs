@@ -27,7 +27,7 @@ internal static class TestResults
         }
 
         TestRunResult tests = world.Workload is TestRunResult result ? result with { Events = events } : OfLostSession(world, run);
-        return outcome with { Result = Judge(world, tests) };
+        return outcome with { Result = Judge(world, RequestResults.Judge(run, tests)) };
 
         void Keep(TraceRecord happened)
         {

@@ -32,7 +32,7 @@ internal sealed class SuiteCampaign(
     /// <exception cref="FormatException">The tests cannot be listed.</exception>
     public SuiteReport Run(CancellationToken cancellation)
     {
-        if (_options.InjectsFaults)
+        if (_options.InjectsFaults && assembly.Plan.System.Services.Count > 1)
         {
             SystemSwarm.Checked(assembly.Plan);
         }
@@ -68,11 +68,14 @@ internal sealed class SuiteCampaign(
         CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
         source.IncludeVariants();
         Remember(listed, tests, known);
-        TestFinding[] findings = Review(SuiteFindings.Of(Name, tests, source.Further, source.Fields), source, cancellation);
+        TestFinding[] findings = [.. source.Sweeps.Findings(Name), .. SuiteFindings.Of(Name, tests, source.Further, source.Fields)];
+        findings = Review(findings, source, cancellation);
         return new SuiteReport(TotalsOf(tests, source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
             CombinedRuns = source.Further.Where(static trial => trial is not FaultTrial).Sum(static trial => (long)trial.Runs),
             Counters = explored.CountersAndFaults(),
+            Sweep = _options.InjectsFaults ? source.Sweeps.Totals() : null,
+            CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };
     }
@@ -84,7 +87,7 @@ internal sealed class SuiteCampaign(
         {
             Faults = faults.GetValueOrDefault(one.Test),
             IsSetAside = one.IsSlow,
-            LacksSeeds = one is { Runs: 1, HasMore: true },
+            LacksSeeds = !source.OmitsSeeds && one is { Runs: 1, HasMore: true },
         };
         return [.. tests.Where(static test => test.Quiet is not null).Select(Of)];
     }

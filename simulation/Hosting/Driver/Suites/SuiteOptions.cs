@@ -31,8 +31,14 @@ internal sealed record SuiteOptions
 
     public FailPolicy FailOn { get; init; } = new();
 
-    /// <summary>Whether the tests that call services also run under faults.</summary>
+    /// <summary>Whether the requests of the tests meet faults. That sweep comes before the seeds.</summary>
     public bool InjectsFaults { get; init; }
+
+    /// <summary>Whether the first runs and the sweep ignore the limits of time, and the sweep replaces the seeds of passing tests.</summary>
+    public bool OnlySweeps { get; init; }
+
+    /// <summary>The tables that the sweep does not compare.</summary>
+    public IReadOnlyList<string> AcceptedTables { get; init; } = [];
 
     /// <summary>The share of the passing runs that are repeated to check determinism.</summary>
     public int RunTwicePercent { get; init; }

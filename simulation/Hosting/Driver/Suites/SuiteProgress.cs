@@ -7,6 +7,9 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <param name="IsExplaining">Whether the exploration has ended, and the findings are being shrunk and confirmed.</param>
 internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsExplaining)
 {
+    /// <summary>The distinct requests, while they are being swept.</summary>
+    public (int Finished, int All)? Requests { get; init; }
+
     /// <summary>The tests whose current run is slow.</summary>
     public IReadOnlyList<string> Slow { get; init; } = [];
 }

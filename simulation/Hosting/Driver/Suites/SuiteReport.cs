@@ -23,6 +23,12 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public IReadOnlyList<UnfinishedTest> Unfinished { get; init; } = [];
 
+    /// <summary>Null unless faults were injected.</summary>
+    public SweepTotals? Sweep { get; init; }
+
+    /// <summary>Whether a test has used a database or another server.</summary>
+    public bool CallsDatabase { get; init; }
+
     public bool IsInterrupted { get; init; }
 
     /// <summary>Why the absence of errors proves too little; null if it does not, or if there are errors.</summary>
@@ -35,6 +41,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     {
         CombinedRuns = CombinedRuns + next.CombinedRuns,
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
+        Sweep = Sweep?.Plus(next.Sweep) ?? next.Sweep,
+        CallsDatabase = CallsDatabase || next.CallsDatabase,
         Skipped = [.. Skipped, .. next.Skipped],
         Unfinished = [.. Unfinished, .. next.Unfinished],
     };
@@ -53,6 +61,13 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
                 Unfinished is not [] || Skipped.Any(static project => project.IsLate) ? "no test passed in time. Allow more with --time"
                     : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
+            .. Sweep is null || IsShard ? [] : new[] { PremiseOf(Sweep) },
         ];
     }
+
+    private KeyValuePair<string, long> PremiseOf(SweepTotals sweep) => Premises.Of(
+        sweep.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
+        sweep.Unfinished is not [] || Unfinished is not [] ? "no fault was injected in time. Allow more with --time"
+            : "no fault was injected, because no passing test makes its application call PostgreSQL, SQLite, Redis or HTTP. "
+                + "Select integration tests, or start their servers with --compose");
 }

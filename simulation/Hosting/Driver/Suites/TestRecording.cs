@@ -42,7 +42,8 @@ internal static class TestRecording
             Repeat = finding.Command,
             Break = breakCommand,
             Protocols = Preset.Protocols,
-            Story = new TestStory(trace, finding).Select(violation),
+            Story = result is { Verdict: TestVerdict.Request, Requests.Trials: [var trial, ..] }
+                ? new RequestStory(trial).Over(trace.Events) : new TestStory(trace, finding).Select(violation),
             Similar = finding.Passing is { } passing ? Compare(title, trace.Events, passing, showsClock) : null,
         };
     }

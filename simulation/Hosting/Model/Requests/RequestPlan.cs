@@ -26,6 +26,12 @@ internal sealed record RequestPlan
     /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>
     public IReadOnlyList<TrialResult> References { get; init; } = [];
 
+    /// <summary>The route of the target, which a verdict names.</summary>
+    public string Route { get; init; } = string.Empty;
+
+    /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
+    public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
     /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
     public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with
     {

@@ -29,4 +29,7 @@ internal enum TestVerdict
 
     /// <summary>The test passes with a data race. Only a finding has this verdict, and no run.</summary>
     DataRace,
+
+    /// <summary>A request of the test has a wrong effect or answer under a fault.</summary>
+    Request,
 }

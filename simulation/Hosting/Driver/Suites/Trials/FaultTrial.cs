@@ -8,8 +8,8 @@ using SimGraph.Simulation.Exploration;
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
 /// <summary>
-/// Runs a passing test under faults. The first run lists its calls. Then each distinct call loses its answer, then its request, and finally
-/// seeds draw faults. Threads are not interrupted, so that a failure is caused by the faults.
+/// Injects faults between the services of a passing test. The first run lists the calls. Then each distinct call loses its answer, then its
+/// request, and finally seeds draw faults. Threads are not interrupted, so that a failure is caused by the faults.
 /// </summary>
 internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteOptions options) : Trial(runsMax: 1)
 {

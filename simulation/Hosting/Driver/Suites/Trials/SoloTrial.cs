@@ -58,8 +58,9 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
         return new TestMemory { Cost = Cost, IsSlow = isStillSlow, Yield = isFlaky ? 1 : memory.Yield / 2, Campaign = campaign };
     }
 
-    protected override TestRun RunAt(long number) =>
-        new([test], number == 0 ? TestRun.QuietSeed : unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
+    protected override TestRun RunAt(long number) => number == 0
+        ? new([test], TestRun.QuietSeed) { Requests = options.InjectsFaults ? new() : null }
+        : new([test], unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
 
     protected override void Count(TestRun run, TestRunResult result)
     {

@@ -36,6 +36,9 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
         (_end, _overAt) = ((Elapsed + (_budget.Value.Time * part), _cpu?.Elapsed + (_budget.Value.Cpu * part)), null);
     }
 
+    /// <summary>Ends a stage that could use all the time for further runs. The later stages divide what it has left.</summary>
+    public void KeepRest() => _budget = (_end.Time - Elapsed, _end.Cpu - _cpu?.Elapsed);
+
     // The later stages get at least half of a limit.
     private static TimeSpan? Left(TimeSpan? limit, TimeSpan? used) => used > limit / 2 ? limit / 2 : limit - used;
 }

@@ -21,7 +21,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     private readonly StageClock _time = new(options, clock);
     private readonly RunPatience _patience = new(options, startUp);
-    private readonly FirstRuns _first = new(tests, RunPatience.LeastOf(options));
+    private readonly FirstRuns _first = new(tests, options.OnlySweeps ? null : RunPatience.LeastOf(options));
     private readonly ILookup<TestMethod, SoloTrial> _solos = tests.ToLookup(static test => test.Test);
     private readonly TrialShare _seeds = new(SoloShare, []);
     private readonly TrialShare _margins = new(MarginShare, []);
@@ -37,6 +37,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private enum Stage
     {
         Quiet,
+        Sweeping,
         Exploring,
         Suspects,
     }
@@ -56,6 +57,11 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     /// <summary>The trials of several tests, and those with faults.</summary>
     public Trial[] Further { get; private set; } = [];
 
+    public RequestSweeps Sweeps { get; private set; } = new([], options);
+
+    /// <summary>Whether the sweep has replaced the seeds of the passing tests.</summary>
+    public bool OmitsSeeds => options.OnlySweeps && Sweeps.Count > 0;
+
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
     /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
@@ -63,9 +69,10 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
     {
+        Requests = _stage == Stage.Sweeping ? (Sweeps.Finished, Sweeps.Count) : null,
         Slow =
         [
-            .. _running.Where(run => run.Tests.Tests is [_] && run.WarmAge >= RunPatience.Slow + startUp)
+            .. _running.Where(run => run is { Tests.Tests: [_], Trial: not RequestSweep } && run.WarmAge >= RunPatience.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
     };
@@ -122,7 +129,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
             Admit(test);
         }
 
-        if (result.IsFailure)
+        if (tried.Trial is RequestSweep ? result.Verdict == TestVerdict.Request : result.IsFailure)
         {
             _failing.Add(result.Test);
             if (result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
@@ -175,6 +182,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         _ when _time.IsOver => null,
         Stage.Quiet => Start(_first.Next()),
+        Stage.Sweeping => Start(Sweeps.Next()),
         Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
         Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
         _ => NextOfShares(),
@@ -189,6 +197,23 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private void BeginStage(Stage stage)
     {
         _stage = stage;
+        bool isSweepTimed = options is { InjectsFaults: true, OnlySweeps: false };
+        if (stage == Stage.Sweeping)
+        {
+            Sweeps = new RequestSweeps(tests, options);
+            if (isSweepTimed)
+            {
+                _time.Begin(1);
+            }
+
+            return;
+        }
+
+        if (stage == Stage.Exploring && isSweepTimed)
+        {
+            _time.KeepRest();
+        }
+
         _shares = stage == Stage.Exploring ? PlanExploration() : PlanSuspects();
         _time.Begin(stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare);
     }
@@ -200,10 +225,15 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         Trial[] faults =
         [
             .. tests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
+                .Where(test => Sweeps.LeavesOut(test.Test, assembly.Plan.System))
                 .Select(test => new FaultTrial(test.Test, assembly, options)),
         ];
         (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
-        return [new(FaultShare, faults), _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
+
+        // Only further runs show whether a test that has failed is flaky.
+        IEnumerable<Trial> failing = orders.OfType<PrerequisiteTrial>().SelectMany(trial => _solos[trial.Test].Prepend<Trial>(trial));
+        return OmitsSeeds ? [new(FaultShare, faults), new(SoloShare, failing)]
+            : [new(FaultShare, faults), _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
     }
 
     // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
@@ -213,7 +243,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         var victims = Further.SelectMany(static trial => trial.Failures).Select(static failure => failure.Result.Test).ToHashSet();
         ReversalTrial[] reversals =
         [
-            .. tests.Where(static test => !test.AlwaysFails).Concat<Trial>(Further.OfType<CombinedTrial>())
+            .. tests.Where(test => !test.AlwaysFails && !OmitsSeeds).Concat<Trial>(Further.OfType<CombinedTrial>())
                 .Where(static trial => trial.RacingPairs.Count > 0 && !trial.Failures.Any(static failure => failure.IsError))
                 .Select(static trial => new ReversalTrial(trial)),
         ];
@@ -238,7 +268,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         if (run.Share is null)
         {
-            return _stage == Stage.Quiet && tests.Length > 1 ? _patience.TakeForFirstRun() : null;
+            return _stage == Stage.Quiet && tests.Length > 1 && !options.OnlySweeps ? _patience.TakeForFirstRun() : null;
         }
 
         return _patience.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
