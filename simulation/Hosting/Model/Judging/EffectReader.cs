@@ -26,7 +26,8 @@ internal sealed class EffectReader
         _generated.UnionWith(VaryingColumnsOf(orders).Except(own));
 
         Effect[] effects = Array.ConvertAll(alone, Read);
-        _unsteady.UnionWith(effects.SelectMany(one => one.DifferenceTo(effects[0]).Parts).Select(static one => one.Row?.Table ?? one.Place));
+        _unsteady.UnionWith(
+            effects.SelectMany(one => one.DifferenceTo(effects[0]).Parts).Select(static one => one.Row?.Table ?? one.Place));
     }
 
     /// <summary>The tables and calls that are omitted, because their changes differ even without a fault.</summary>
@@ -68,7 +69,8 @@ internal sealed class EffectReader
             // A single execution does not reveal which values of a new row are generated.
             IEnumerable<ColumnChange> compared = columns.Where(column => _comparesNewValues || Conventions.IsState(column.Name));
             string values = string.Join('\0', compared.Select(column => ValueOf(row, column)));
-            return [new EffectPart(place, values, row) { Columns = Array.FindAll(columns, one => ValueOf(row, one) != Conventions.AnyValue) }];
+            ColumnChange[] steady = Array.FindAll(columns, column => ValueOf(row, column) != Conventions.AnyValue);
+            return [new EffectPart(place, values, row) { Columns = steady }];
         }
 
         return from column in columns

@@ -20,7 +20,8 @@ internal static class EffectText
             other.Parts.SelectMany(static part => part.Columns, static (part, column) => (part.Place, column))
                 .ToLookup(static cell => cell.Place, static cell => cell.column);
         string[] texts = [.. effect.Parts.OrderBy(part => effect.Parts.Count > PartsMax && !differing.Contains(part.Place))
-            .CountBy(part => Describe(part, others[part.Place])).Select(static one => one.Value > 1 ? $"{one.Value} × {one.Key}" : one.Key)];
+            .CountBy(part => Describe(part, others[part.Place]))
+            .Select(static one => one.Value > 1 ? $"{one.Value} × {one.Key}" : one.Key)];
         string? rest = texts.Length > PartsMax ? $" and {texts.Length - PartsMax} more" : null;
         return texts is [] ? "nothing" : string.Join(", ", texts.Take(PartsMax)) + rest;
     }

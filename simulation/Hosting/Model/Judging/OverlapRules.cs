@@ -64,8 +64,9 @@ internal sealed class OverlapRules(Expectation expected, TrialResult trial)
         // Two deletions of one row may both succeed. But if each request excludes the other, one client has been misled.
         if (AcceptsTooMany && !usual.Contains(Statuses.NotFound))
         {
-            bool hasWinner = IsPair && !expected.Reader.Read(expected.Orders[0].Second!).Is(expected.Reader.Read(expected.Orders[1].Second!));
-            return hasWinner ? Error(RequestRule.Overlap) : Unless(RequestRule.OverlapStatus, "both clients may believe that they were first");
+            bool hasWinner = IsPair && !expected.Orders.All(order => expected.Reader.Read(order.Second!).Is(_effect));
+            return hasWinner ? Error(RequestRule.Overlap)
+                : Unless(RequestRule.OverlapStatus, "both clients may believe that they were first");
         }
 
         bool isSerializable = trial.First.Calls.Any(static call =>

@@ -90,5 +90,5 @@ internal sealed class RequestJudge(
     }
 
     private Expectation? Expect(int? partner) => !references.Any(static one => one.Trial.Partner is null) ? null
-        : new(route, [.. references.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)], partner, acceptedTables ?? []);
+        : new(route, [.. references.Where(one => (one.Trial.Partner ?? partner) == partner)], partner, acceptedTables ?? []);
 }

@@ -1,0 +1,174 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
+using Xunit;
+using static SimGraph.Tests.Hosting.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Hosting.Judging;
+
+public sealed class FaultVerdictTests
+{
+    private const string Debit = "accounts#1:balance=100>70", Credit = "accounts#2:balance=0>30", Transfer = $"{Debit} {Credit}";
+    private const string DebitedTwice = $"accounts#1:balance=100>40 {Credit}";
+    private const string Paid = "orders#1:paid=f>t";
+
+    [Theory]
+    [InlineData("sound", $"200 {Transfer}", null)]
+    [InlineData("sound", "500", $"200 {Transfer}")]
+    [InlineData("sound", "409", $"200 {Transfer}")]
+    [InlineData("sound", $"499 {Transfer}", null)]
+    [InlineData("sound", $"500 {Transfer}", "200 accounts#1:balance=100>40 accounts#2:balance=0>60")]
+    [InlineData("sound", "200 ?", null)]
+    [InlineData("partial", $"500 {Debit}", $"200 {DebitedTwice}")]
+    [InlineData("partial", $"499 {Debit}", $"200 {DebitedTwice}")]
+    [InlineData("partial", $"500 {Debit}", $"409 {Debit}")]
+    [InlineData("partial?", $"500 {Debit}", $"200 {Transfer}")]
+    [InlineData("repeated", $"200 {DebitedTwice}", null)]
+    [InlineData("lost", $"200 {Debit}", null)]
+    [InlineData("lost", "200", null)]
+    [InlineData("status?", "404", $"200 {Transfer}")]
+    [InlineData("hang", "0", null)]
+    [InlineData("no-recovery", "500", "0")]
+    [InlineData("no-recovery", "500", "500")]
+    [InlineData("no-recovery", "500", "409")]
+    [InlineData("no-recovery", "500", "200")]
+    [InlineData("no-recovery?", "500", "503")]
+    public void A_transfer_is_applied_once_or_not_at_all(string verdict, string first, string? retry) =>
+        Assert.Equal(verdict, new JudgedRequest($"200 {Transfer}").VerdictOf(Trial(first, retry)));
+
+    [Theory]
+    [InlineData("repeated", "201 +reviews:id=1", "201 +reviews:id=2 +reviews:id=3", null)]
+    [InlineData("sound", $"200 {Paid} /charges", "500 /charges", $"200 {Paid} /charges")]
+    [InlineData("sound", $"200 {Paid} +LoginAttempts", "500 +LoginAttempts", $"200 {Paid} +LoginAttempts +LoginAttempts")]
+    [InlineData("sound", $"200 {Paid} +app.audit_log", $"200 {Paid}", null)]
+    [InlineData("partial?", $"200 {Paid} +visits", "500 +visits", $"200 {Paid} +visits +visits")]
+    [InlineData("partial", $"200 {Paid} +outbox", $"500 {Paid}", $"409 {Paid}")]
+    [InlineData("partial", $"200 {Paid} +ledger:amount=5", "500 +ledger:amount=5", $"200 {Paid} +ledger:amount=5 +ledger:amount=5")]
+    [InlineData("partial", "200 +carts +lines:cart_id=1", "500 +carts", "200 +carts +carts +lines:cart_id=1")]
+    [InlineData("partial", $"200 {Paid} +checkouts", "500 +checkouts", $"200 {Paid} +checkouts +checkouts")]
+    [InlineData("sound", "200 +jobs:status=done", "502 +jobs:status=Failed", "200 +jobs:status=Failed +jobs:status=done")]
+    [InlineData("partial?", "200 +jobs:status=done", "500 +jobs:status=open", "200 +jobs:status=open +jobs:status=done")]
+    [InlineData("sound", "200 +jobs:retry_count=0", "200 +jobs:retry_count=1", null)]
+    [InlineData("sound", $"200 {Paid},version=1>2", $"200 {Paid},version=1>3", null)]
+    [InlineData("sound", $"302 {Paid}", "200", null)]
+    [InlineData("lost", "200 tokens#1:revoked=2030-01-01T10:00:00", "200", null)]
+    public void Sound_designs_are_told_from_similar_bugs(string verdict, string once, string first, string? retry) =>
+        Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(Trial(first, retry)));
+
+    [Theory]
+    [InlineData("id=1", "id=1", "id=3")]
+    [InlineData("code=a", "code=b", "code=c")]
+    [InlineData("at=2030-01-01T10:00:00", "at=2030-01-01T10:00:00", "at=2030-01-01T10:00:07")]
+    [InlineData("created=1900000000", "created=1900000000", "created=1900000007")]
+    public void Generated_values_are_not_compared(string once, string again, string trial)
+    {
+        var request = new JudgedRequest($"201 +users:{once}") { Again = $"201 +users:{again}" };
+
+        Assert.Equal("sound", request.VerdictOf(Trial($"201 +users:{trial}")));
+        Assert.Equal("repeated", request.VerdictOf(Trial($"201 +users:{trial} +users:{trial}")));
+    }
+
+    [Theory]
+    [InlineData("sound", Transfer, "200")]
+    [InlineData("sound", Transfer, "500")]
+    [InlineData("sound", "+users:code=a", "200 +users:code=b")]
+    [InlineData("partial", Transfer, $"500 {Debit}")]
+    [InlineData("partial", Transfer, $"200 {Debit}")]
+    [InlineData("partial?", "-lines#1 -orders#1", "500 -lines#1")]
+    [InlineData("repeated", Transfer, $"200 {DebitedTwice}")]
+    public void A_method_is_judged_without_a_status(string verdict, string once, string first) =>
+        Assert.Equal(verdict, new JudgedRequest($"200 {once}") { IsDirect = true }.VerdictOf(Trial(first)));
+
+    [Theory]
+    [InlineData("sound", "+outbox:sent=t,attempts=2 /mails")]
+    [InlineData("resent?", "+outbox:sent=t /mails /mails")]
+    [InlineData("lost?", "+outbox:sent=f")]
+    [InlineData("lost", "+outbox:sent=t")]
+    public void An_outbox_delivers_at_least_once(string verdict, string effect)
+    {
+        ObservedCall send = Call("POST /mails", CallKind.Http, CallOwners.Background);
+        var request = new JudgedRequest($"200 {Paid} +outbox:sent=t,attempts=1 /mails")
+        {
+            Calls = [Call("INSERT INTO outbox"), send, Call("UPDATE outbox", owner: CallOwners.Background)],
+        };
+
+        Assert.Equal(verdict, request.VerdictOf(At(Trial($"200 {Paid} {effect}"), send)));
+    }
+
+    [Theory]
+    [InlineData("ignored", "PUT /price", $"200 {Paid}", "DEL price")]
+    [InlineData("ignored", "PUT /price", $"200 {Paid}", "SET price")]
+    [InlineData("sound", "GET /price", "200", "SET price")]
+    [InlineData("sound", "GET /price", "200", "GET price")]
+    public void A_cache_may_be_empty_but_not_stale(string verdict, string route, string outcome, string command)
+    {
+        ObservedCall call = Call(command, CallKind.Redis);
+        var request = new JudgedRequest(outcome) { Route = route, Calls = [call] };
+        TrialResult trial = At(Trial(outcome), call);
+
+        Assert.True(request.Judge.IsIgnored(trial));
+        Assert.False(request.Judge.IsIgnored(trial with { First = trial.First with { Calls = [call, call] } }));
+        Assert.Equal("sound", request.VerdictOf(trial));
+        Assert.Equal("sound", request.VerdictOf(At(Trial("500", outcome), call), "Expected 200"));
+        Assert.Equal(verdict, request.VerdictOf(trial, "Expected 7"));
+    }
+
+    [Theory]
+    [InlineData(false, false, null)]
+    [InlineData(true, false, "exception Shop.Load")]
+    [InlineData(false, true, "host-stops Shop.Load")]
+    public void An_exception_is_one_cause_for_all_routes(bool isUnrelated, bool stops, string? cause)
+    {
+        var error = new RequestError([], "Shop.Load", "text") { IsUnrelated = isUnrelated };
+        var outcome = new RequestOutcome(500) { HasHostStopped = stops, Errors = [error] };
+
+        Assert.Equal(cause, new JudgedRequest("200").Judge.Judge(Trial("500", "200") with { First = outcome })?.Cause);
+    }
+
+    [Fact]
+    public void A_missing_idempotency_key_is_one_cause()
+    {
+        const string Double = $"{Paid} /charges /charges";
+        RequestJudge judge = new JudgedRequest($"200 {Paid} /charges").Judge;
+
+        Assert.All(
+            [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Trial($"200/200 {Double}", kind: TrialKind.Overlap)],
+            trial => Assert.True(judge.Judge(trial) is { IsError: true, Cause: "resent POST /checkout" }));
+    }
+
+    [Fact]
+    public void A_doubtful_table_can_be_accepted()
+    {
+        var request = new JudgedRequest($"200 {Paid} +visits");
+        TrialResult trial = Trial($"200 {Paid} +visits +visits");
+
+        Assert.Equal("table visits", request.Judge.Judge(trial)!.Cause);
+        Assert.Equal("sound", (request with { Accepted = ["Visits"] }).VerdictOf(trial));
+        Assert.Equal("repeated", (request with { Calls = [Call("SELECT count(*) FROM visits")] }).VerdictOf(trial));
+    }
+
+    [Theory]
+    [InlineData("409", "depends on more than the rows")]
+    [InlineData("200", "vary without a fault: orders")]
+    public void What_does_not_repeat_is_noted_and_not_judged(string again, string note)
+    {
+        var request = new JudgedRequest($"200 {Paid}") { Again = again };
+
+        Assert.Equal("sound", request.VerdictOf(Trial("200")));
+        Assert.Contains(note, request.Judge.Note, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_verdict_shows_the_committed_rows()
+    {
+        RequestVerdict verdict = new JudgedRequest($"200 {Transfer}").Judge.Judge(Trial($"500 {Debit}", $"200 {DebitedTwice}"))!;
+
+        Assert.Equal("POST /checkout is applied in part if the database connection breaks", verdict.Title);
+        Assert.Equal(
+            """
+            The answer is 500. Committed: accounts 1 balance -30. Without the fault: accounts 1 balance -30, accounts 2 balance +30.
+            A retry gets 200. Committed by both: accounts 1 balance -60, accounts 2 balance +30.
+            """,
+            verdict.Explanation);
+    }
+}

@@ -1,0 +1,27 @@
+using SimGraph.Hosting.Model.Rows;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Judging;
+
+public sealed class TableLayoutTests
+{
+    [Fact]
+    public void Rows_are_paired_by_their_key()
+    {
+        List<RowChange> changes = Table("name").Compare([["1", "a"], ["2", null], ["3", "c"]], [["4", "d"], ["2", "NULL"], ["1", "a"]]);
+
+        Assert.Equal(["Updated 2", "Deleted 3", "Inserted 4"], changes.Select(static row => $"{row.Kind} {row.Key}"));
+        Assert.Equal([new ColumnChange("name", null, "NULL")], changes[0].Columns);
+    }
+
+    [Fact]
+    public void Rows_without_a_key_are_counted() => Assert.Equal(
+        RowChangeKind.Inserted, Assert.Single(Table("name", hasKey: false).Compare([["1", "a"]], [["1", "a"], ["1", "a"]])).Kind);
+
+    [Fact]
+    public void A_changed_secret_is_seen_but_not_shown() => Assert.Equal(
+        [new ColumnChange("password", "*", "*")], Assert.Single(Table("password").Compare([["1", "sesame"]], [["1", "hunter2"]])).Columns);
+
+    private static TableLayout Table(string column, bool hasKey = true) =>
+        new("users", "users", IsReferenced: false) { Columns = { ("id", hasKey, false), (column, false, false) } };
+}
