@@ -13,8 +13,12 @@ internal sealed class TimedPoints
     private const int LatestMax = 8;
     private const int RecordedMax = 4096;
 
+    /// <summary>Each point costs a run, so a test that spins gets only as many as fit into this number of accesses.</summary>
+    private const int AccessBudget = 5_000_000;
+
     private readonly Dictionary<string, (int Order, long First, long Last)> _places = new(StringComparer.Ordinal);
     private readonly List<long> _unnamed = [];
+    private long _accesses;
     private bool _usesTime;
     private bool _awaitsAccess = true;
     private bool _followsUseOfTime;
@@ -31,6 +35,7 @@ internal sealed class TimedPoints
     /// <param name="label">Null in a package, and before a use of the clock.</param>
     public void OnAccess(Strand strand, string? label)
     {
+        _accesses++;
         if (label is null && _followsUseOfTime)
         {
             AddUnnamed(strand);
@@ -51,7 +56,8 @@ internal sealed class TimedPoints
         (int Order, long First, long Last)[] places = [.. Spread([.. _places.Values.OrderBy(static place => place.Order)], PlacesMax)];
         IEnumerable<long> points = places.Select(static place => place.Last).Concat(_unnamed.TakeLast(LatestMax))
             .Concat(Spread(_unnamed, UnnamedMax)).Concat(places.Select(static place => place.First));
-        return _usesTime ? [.. points.Distinct()] : [];
+        int affordable = 1 + (int)(AccessBudget / (1 + _accesses));
+        return _usesTime ? [.. points.Distinct().Take(affordable)] : [];
     }
 
     // Begins at the end, because a test sets up first and asserts last.
