@@ -52,9 +52,14 @@ internal static class TestPages
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         }
 
-        IEnumerable<char> name = TestOutcome.TestOf(finding).TakeLast(NameLengthMax)
+        return NameOf(TestOutcome.TestOf(finding), finding.Run.Seed);
+    }
+
+    public static string NameOf(string test, ulong seed)
+    {
+        IEnumerable<char> name = test.TakeLast(NameLengthMax)
             .Select(static one => char.IsAsciiLetterOrDigit(one) || one == '.' ? one : '_');
-        return FormattableString.Invariant($"test-{string.Concat(name)}-{finding.Run.Seed}");
+        return FormattableString.Invariant($"test-{string.Concat(name)}-{seed}");
     }
 
     private static TestFinding WithRecording(TestFinding finding, string path)
