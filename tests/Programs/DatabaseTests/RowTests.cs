@@ -1,0 +1,81 @@
+using System.Data.Common;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
+using Xunit;
+
+namespace SimGraph.DatabaseTests;
+
+/// <summary>Changes rows that are hard to compare and to restore: with triggers, cascades, computed columns, and without a key.</summary>
+public sealed class RowTests
+{
+    private const string Rows = """
+        CREATE TABLE notes (body text);
+        INSERT INTO notes VALUES ('same');
+        INSERT INTO "Odd items" (name, stock) VALUES ('it''s; a, \b', 5), (NULL, 6), ('untouched', 7);
+        INSERT INTO parts VALUES (2, 'x');
+        """;
+
+    private const string PostgresSchema = $"""
+        CREATE TABLE "Odd items" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, name text, stock int, tags text[] DEFAULT ARRAY['a"'],
+          twice int GENERATED ALWAYS AS (2 * stock) STORED);
+        CREATE TABLE parts (item int REFERENCES "Odd items" ON DELETE CASCADE, name text, PRIMARY KEY (item, name));
+        {Rows}
+        CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO notes VALUES (''same''); RETURN NULL; END';
+        CREATE TRIGGER noted AFTER DELETE ON "Odd items" FOR EACH ROW EXECUTE FUNCTION note();
+        CREATE UNLOGGED TABLE large WITH (fillfactor = 10) AS SELECT repeat('x', 500) FROM generate_series(0, 2100);
+        """;
+
+    private const string SqliteSchema = $"""
+        CREATE TABLE "Odd items" (id integer PRIMARY KEY, name text, stock int, tags blob DEFAULT x'00ff', twice int AS (2 * stock));
+        CREATE TABLE parts (item int REFERENCES "Odd items" ON DELETE CASCADE, name text, PRIMARY KEY (item, name)) WITHOUT ROWID;
+        {Rows}
+        CREATE TRIGGER noted AFTER DELETE ON "Odd items" BEGIN INSERT INTO notes VALUES ('same'); END;
+        CREATE TABLE large AS WITH n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 20000) SELECT i FROM n;
+        """;
+
+    private const string Change = """
+        UPDATE "Odd items" SET stock = stock - 1 WHERE id = 1; DELETE FROM "Odd items" WHERE id = 2; INSERT INTO parts VALUES (3, 'y')
+          ON CONFLICT DO NOTHING
+        """;
+
+    [Fact]
+    public Task PostgreSql() => ChangeAsync(static () => new NpgsqlConnection("Host=db;Username=postgres;Password=secret"));
+
+    [Fact]
+    public Task SqliteFile() => ChangeAsync(static () => new SqliteConnection("Data Source=/tmp/rows.db;Pooling=false"));
+
+    [Fact]
+    public Task SqliteMemory() => ChangeAsync(static () => new SqliteConnection("Data Source=rows;Mode=Memory;Cache=Shared"));
+
+    private static async Task ChangeAsync(Func<DbConnection> create)
+    {
+        await using DbConnection first = create();
+        await first.OpenAsync();
+        await using DbCommand schema = first.CreateCommand();
+#pragma warning disable CA2100 // Both are constants.
+        schema.CommandText = first is SqliteConnection ? SqliteSchema : PostgresSchema;
+#pragma warning restore CA2100
+        await schema.ExecuteNonQueryAsync();
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseTestServer();
+        builder.Services.AddRouting();
+        await using WebApplication app = builder.Build();
+        app.MapPost("/rows", async _ =>
+        {
+            await using DbConnection connection = create();
+            await connection.OpenAsync(CancellationToken.None);
+            await using DbCommand command = connection.CreateCommand();
+            command.CommandText = Change;
+            await command.ExecuteNonQueryAsync(CancellationToken.None);
+        });
+        await app.StartAsync();
+        using HttpClient client = app.GetTestClient();
+
+        using HttpResponseMessage response = await client.PostAsync(new Uri("/rows", UriKind.Relative), content: null);
+
+        Assert.True(response.IsSuccessStatusCode);
+    }
+}
