@@ -20,7 +20,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task A_retry_after_a_lost_answer_to_COMMIT_is_found_recorded_shrunk_and_replayed()
+    public async Task Bugs_of_a_route_a_method_and_a_test_are_found_recorded_and_replayed()
     {
         InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
         string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
@@ -28,16 +28,21 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
 
-        // The repaired test has the same faults, and both tests fail with the injected error when they read the balance.
+        // The test with a reference has the same faults, and fails under some of them.
         string report = await RunAsync(2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1");
-        Assert.Matches(@"(?s)error: \S+\.Deposits fails .*Actual: +60.*happened.*COMMIT.*FAULT.*INSERT INTO deposits.* repro ", report);
-        Assert.Matches(@"Faults in 2 of 2 tests: (\d\d) of \1 lost .*\n.*: 1 error, 0 warnings\.", report);
+        Assert.Matches(@"error: POST /transfers is applied in part.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
+        Assert.Matches(@"error: Account.DepositAsync is applied twice.*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);
+        Assert.Matches(@"(?s)error: \S+\.Retries_without_an_application fails .*Actual: +60.*happened.*FAULT.*UPDATE.* repro ", report);
+        Assert.Matches(@"(?s)reaches \(1 route\): GET /untested.*Faults in 1 of 4 tests: (\d+) of \1 lost .*: 3 errors, 0 warn", report);
+        string request = await RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");
+        Assert.Contains("every step is as recorded", request, StringComparison.Ordinal);
 
         // The campaign has shrunk its finding, so the command gets a further fault to remove.
-        string path = Assert.Single(Directory.GetFiles(Path.Join(_folder.Path, "artifacts"), "*.simgraph"));
+        string path = Assert.Single(Directory.GetFiles(Path.Join(_folder.Path, "artifacts"), "test-*.simgraph"));
         RunArtifact found = RunArtifact.Load(path);
         HostedFault lost = Assert.Single(PlanOf(found).Faults);
-        Assert.Equal((MachineFaultKind.LoseInFlight, "answer", "COMMIT"), (lost.Kind, lost.Event, lost.Containing));
+        Assert.Equal((MachineFaultKind.LoseInFlight, "answer"), (lost.Kind, lost.Event));
+        Assert.Contains("UPDATE", lost.Containing, StringComparison.Ordinal);
         HostedFault needless = new(MachineFaultKind.Pause, "db", TimeSpan.FromMilliseconds(50));
         (found with { Plan = PlanText.Write(PlanOf(found) with { Faults = [needless, lost] }) }).SaveAs(path);
         await RunAsync(0, "shrink", path, "--jobs", "1", "--time", "1h");

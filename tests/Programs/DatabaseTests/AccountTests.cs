@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.DatabaseTests;
 
-/// <summary>Both tests pass without faults. One reaches the server through its published port, and the other by its name.</summary>
+/// <summary>All tests pass without faults. One reaches the server through its published port, and the others by its name.</summary>
 public sealed class AccountTests
 {
     [Fact]
@@ -15,6 +15,23 @@ public sealed class AccountTests
         await account.DepositAsync(30, reference: null);
 
         Assert.Equal(30, await account.ReadBalanceAsync());
+    }
+
+    [Fact]
+    public async Task Retries_without_an_application()
+    {
+        await using var database = NpgsqlDataSource.Create("Host=db;Username=postgres;Password=secret");
+        await using NpgsqlCommand credit =
+            database.CreateCommand("UPDATE accounts SET balance = balance + 30 WHERE id = 2 RETURNING balance");
+        try
+        {
+            Assert.Equal(30, await credit.ExecuteScalarAsync());
+        }
+        catch (NpgsqlException error) when (error.IsTransient)
+        {
+            await using NpgsqlCommand again = database.CreateCommand(credit.CommandText);
+            Assert.Equal(30, await again.ExecuteScalarAsync());
+        }
     }
 
     [Fact]
