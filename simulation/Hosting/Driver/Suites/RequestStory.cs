@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Reports;
@@ -7,7 +8,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Hosting.Driver.Suites;
 
 /// <summary>The calls of a trial around its fault, with their source lines.</summary>
-internal sealed class RequestStory
+internal sealed partial class RequestStory
 {
     private const string FaultLabel = "FAULT";
     private const int CallsMax = 12;
@@ -16,23 +17,34 @@ internal sealed class RequestStory
 
     private readonly List<(ObservedCall Call, string Label, string Text)> _lines = [];
     private readonly RequestTrial _trial;
+    private readonly ObservedCall[] _calls;
 
     public RequestStory(TrialResult result)
     {
         _trial = result.Trial;
-        ObservedCall[] calls =
-            [.. result.First.Calls.Where(call => call.Owner != CallOwners.Background || call.Fault is not null || _trial.IsBackground)];
-        int fault = Array.FindIndex(calls, static call => call.Fault is not null);
+        _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
+            ? _trial.IsBackground : !(_trial.IsBackground && result.First.HasHostStopped))];
+        int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
         int previous = -1;
-        foreach (int index in Enumerable.Range(0, calls.Length)
-            .OrderBy(index => (Math.Abs(index - fault) > 1, !calls[index].Writes, Math.Abs(index - fault))).Take(CallsMax).Order())
+        foreach (int index in Enumerable.Range(0, _calls.Length)
+            .OrderBy(index => (Math.Abs(index - fault) > 1, !_calls[index].Writes, Math.Abs(index - fault))).Take(CallsMax).Order())
         {
-            AddGap(calls[(previous + 1)..index]);
-            Add(calls[previous = index]);
+            AddGap(_calls[(previous + 1)..index]);
+            Add(_calls[previous = index]);
         }
 
-        AddGap(calls[(previous + 1)..]);
+        AddGap(_calls[(previous + 1)..]);
+        if (_trial.Kind == TrialKind.Overlap && fault >= 0)
+        {
+            MoveToArrival(_calls[fault]);
+        }
     }
+
+    [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
+    private static partial Regex Columns { get; }
+
+    [GeneratedRegex(@"(?<=\()[^()\n]+:[0-9]+(?=\))")]
+    private static partial Regex Source { get; }
 
     public IEnumerable<string> Lines() =>
         _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
@@ -46,6 +58,23 @@ internal sealed class RequestStory
         return new Story(lines, lines.ElementAtOrDefault(_lines.FindIndex(static line => line.Label == FaultLabel))?.Event ?? 0);
     }
 
+    // The tables and the conditions of a query matter more than its columns.
+    private static string Shortened(string text) =>
+        StoryText.Printable(text.Length <= TextLengthMax ? text : Columns.Replace(text, "…"), TextLengthMax);
+
+    private void MoveToArrival(ObservedCall held)
+    {
+        int sent = _lines.FindLastIndex(line => ReferenceEquals(line.Call, held));
+        int overtaking = _lines.Skip(sent + 1)
+            .TakeWhile(line => line.Call.Owner != held.Owner && line.Call.At < held.At + RequestTrial.HoldTime).Count();
+        _lines.Insert(sent + overtaking + 1, _lines[sent]);
+        _lines.RemoveAt(sent);
+    }
+
+    // The line in a shared method, such as a repository, does not say which step of the request this is.
+    private static string SourceOf(ObservedCall call) => call.Stack is null ? $"{call.Source}" : string.Join(
+        " ← ", Source.Matches(call.Stack).Select(static one => one.Value).DistinctBy(static one => one.Split(':')[0]).Take(2));
+
     private void AddGap(ObservedCall[] omitted)
     {
         if (omitted is [var first, ..])
@@ -58,7 +87,7 @@ internal sealed class RequestStory
     {
         string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
         string outcome = call.Fault == CallFault.RequestLost ? " (never arrives)" : answer;
-        string line = $"{StoryText.Printable(call.Text, TextLengthMax)}{outcome}    {call.Source}";
+        string line = $"{Shortened(call.Text)}{outcome}    {SourceOf(call)}";
         _lines.Add((call, $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (call.Fault is not null)
         {
@@ -79,6 +108,6 @@ internal sealed class RequestStory
         TrialKind.AnswerLost => $"the answer is lost, but {call.Server} has received the call",
         TrialKind.TransientError => $"{call.Server} refuses the next call with a transient error",
         TrialKind.Cancellation => "the client cancels its request during the next call",
-        _ => "the next call is delayed, and the second request overtakes it",
+        _ => "a call of the first request is delayed, and the second request begins",
     };
 }

@@ -52,7 +52,7 @@ internal sealed class RequestErrors
 
     private static RequestError Describe(Exception exception)
     {
-        (string signature, string text) = TestFailureText.Of(exception);
+        (string signature, string text) = TestFailureText.Of(exception, omitsPackages: true);
         return new RequestError([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text)
         {
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),

@@ -47,6 +47,13 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
         string routes = string.Join(" and ", new SortedSet<string>(StringComparer.Ordinal) { expected.Route, other });
         bool isOfException = verdict.Rule is RequestRule.HostStops or RequestRule.UnrelatedException;
         string place = (isOfException ? exception?.Signature : null) ?? (trial.Trial.IsBackground ? BackgroundPlace() : routes);
+
+        // One missing catch in a worker lets the exceptions of all its calls escape.
+        if (verdict.Rule == RequestRule.HostStops && exception?.Text.Split('\n')[^1].Trim() is ['a', 't', ' ', ..] outermost)
+        {
+            place = outermost.Split('(')[0];
+        }
+
         string subject = expected.Route;
         if (trial.Trial.IsBackground)
         {

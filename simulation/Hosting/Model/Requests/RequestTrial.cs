@@ -3,6 +3,9 @@ namespace SimGraph.Hosting.Model.Requests;
 /// <summary>One execution of a request, with at most one fault. Unlike a position, the name of a call survives new connections.</summary>
 internal sealed record RequestTrial(TrialKind Kind)
 {
+    /// <summary>Long enough for a request that does not wait for the held one, and shorter than the usual timeouts of a call.</summary>
+    public static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(800);
+
     /// <summary>The <see cref="Calls.ObservedCall.Name"/> of the call; empty for a reference.</summary>
     public string Call { get; init; } = string.Empty;
 

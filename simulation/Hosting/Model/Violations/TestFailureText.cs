@@ -26,12 +26,13 @@ internal static class TestFailureText
         Array.Exists(TestLibraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
 
     /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
-    public static (string Signature, string Message) Of(Exception exception)
+    public static (string Signature, string Message) Of(Exception exception, bool omitsPackages = false)
     {
         Exception cause = exception.GetBaseException();
-        return cause == exception ? Of(exception.GetType().FullName, exception.Message, exception.StackTrace) : Of(
-            exception.GetType().FullName, $"{exception.Message}\n ---> {cause.GetType().FullName}: {cause.Message}",
-            $"{cause.StackTrace}\n{exception.StackTrace}");
+        (string message, string? stack) = cause == exception ? (exception.Message, exception.StackTrace)
+            : ($"{exception.Message}\n ---> {cause.GetType().FullName}: {cause.Message}", $"{cause.StackTrace}\n{exception.StackTrace}");
+        string[] own = [.. $"{stack}".Split('\n').Where(frame => omitsPackages && HasOwnSource(frame))];
+        return Of(exception.GetType().FullName, message, own is [] ? stack : string.Join('\n', own));
     }
 
     /// <summary>The signature consists of the exception's type and the user's innermost method.</summary>
@@ -87,8 +88,10 @@ internal static class TestFailureText
     // The user's own code may be in a namespace such as Microsoft.Extensions. It has a source file, and that of a package is elsewhere.
     private static bool IsUserFrame(string line) => line.StartsWith("at ", StringComparison.Ordinal)
         && (!Array.Exists(Libraries, library => line.AsSpan(3).StartsWith(library, StringComparison.Ordinal))
-            || (line.Split('.')[0] is "at System" or "at Microsoft" && line.Contains(":line ", StringComparison.Ordinal)
-                && !line.Contains(" in /_/", StringComparison.Ordinal)));
+            || (line.Split('.')[0] is "at System" or "at Microsoft" && HasOwnSource(line)));
+
+    private static bool HasOwnSource(string frame) =>
+        frame.Contains(":line ", StringComparison.Ordinal) && !frame.Contains(" in /_/", StringComparison.Ordinal);
 
     // The compiler numbers lambdas and closures by their position in the class.
     private static string WithoutOrdinals(string method) => method.Contains('<', StringComparison.Ordinal)

@@ -55,6 +55,7 @@ internal sealed class RequestSweeps
     public IEnumerable<TestFinding> Findings(string assembly) =>
         from sweep in _sweeps
         from failure in sweep.Confirmed
+        where !IsExplainedByCopies(failure)
         orderby !failure.IsError
         group (Sweep: sweep, Failure: failure) by failure.Result.Signature into cause
         let first = cause.First().Failure
@@ -80,4 +81,12 @@ internal sealed class RequestSweeps
         Runs = _sweeps.Sum(static sweep => sweep.Runs),
         Elapsed = new TimeSpan(_sweeps.Sum(static sweep => sweep.Elapsed.Ticks)),
     };
+
+    // A request that loses the update of its own copy also loses that of any other request.
+    private bool IsExplainedByCopies(FailureTally pair) => pair.Run.Requests is { Trial.Partner: { } partner } plan
+        && _sweeps.Where(sweep => sweep.Route == plan.Route || sweep.Route == plan.Partners[partner].Route)
+            .SelectMany(static sweep => sweep.Confirmed)
+            .Where(copies => copies.Run.Requests!.Trial is { Kind: TrialKind.Overlap, Partner: null } && (copies.IsError || !pair.IsError))
+            .Any(copies => copies.Result.RequestVerdict!.Rule == pair.Result.RequestVerdict!.Rule
+                && !pair.Result.RequestVerdict.Tables.Except(copies.Result.RequestVerdict.Tables).Any());
 }
