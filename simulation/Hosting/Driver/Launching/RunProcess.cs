@@ -73,7 +73,10 @@ internal sealed class RunProcess : IDisposable
                     Answer(content.Split(' ', 4), caller.Choices!);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Container, .. var content, ChannelMarks.Mark]:
+                    // Like loading, this is no sign of a slow test.
+                    caller.LoadListener?.Invoke(true);
                     Send(RecordCodec.Encode(prepare!(RecordCodec.Decode<ContainerRequest>(content))));
+                    caller.LoadListener?.Invoke(false);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);

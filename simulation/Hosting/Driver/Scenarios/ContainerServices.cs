@@ -13,24 +13,24 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 /// <summary>Turns the containers that tests start into the services of presets. Thread-safe.</summary>
 internal sealed class ContainerServices(PresetServices presets)
 {
-    private const int KnownMax = 256;
+    private const int KnownMax = 16;
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, PreparedContainer> _known = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, PreparedContainer> _known = new(StringComparer.Ordinal);
 
     public PreparedContainer Prepare(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)
     {
         string key = ContentCache.KeyOf(Encoding.UTF8.GetBytes(RecordCodec.Encode(request)));
         lock (_gate)
         {
-            if (_known.TryGetValue(key, out PreparedContainer? known) && !HasLostData(known))
+            if (_known.Remove(key, out PreparedContainer? known) && !HasLostData(known))
             {
-                return known;
+                return _known[key] = known;
             }
 
             if (_known.Count == KnownMax)
             {
-                _known.Clear();
+                ForgetOldest();
             }
 
             try
@@ -72,6 +72,17 @@ internal sealed class ContainerServices(PresetServices presets)
         }
 
         return new ServiceVolume(file.Path, real);
+    }
+
+    // With a random password or name, each seed has another data folder, so the cache must be able to remove them.
+    private void ForgetOldest()
+    {
+        foreach (string source in _known.GetAt(0).Value.Service?.Volumes.Select(static volume => volume.Source).OfType<string>() ?? [])
+        {
+            CachedFolder.Release(Path.GetDirectoryName(source)!);
+        }
+
+        _known.RemoveAt(0);
     }
 
     private HostedService Create(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)

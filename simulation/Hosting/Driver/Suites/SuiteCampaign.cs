@@ -83,11 +83,11 @@ internal sealed class SuiteCampaign(
     private TestTotals[] TotalsOf(SoloTrial[] tests, TrialSource source)
     {
         var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
-        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.Verdict, one.Runs, one.Elapsed)
+        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.Verdict, Math.Max(1, one.Runs), one.Elapsed)
         {
             Faults = faults.GetValueOrDefault(one.Test),
             IsSetAside = one.IsSlow,
-            LacksSeeds = !source.OmitsSeeds && one is { Runs: 1, HasMore: true },
+            LacksSeeds = !source.OmitsSeeds && one is { Runs: <= 1, HasMore: true },
         };
         return [.. tests.Where(static test => test.Quiet is not null).Select(Of)];
     }

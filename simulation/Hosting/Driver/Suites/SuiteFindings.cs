@@ -69,6 +69,7 @@ internal static class SuiteFindings
 
         TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };
         string[] differences = test.PassesAbroad ? [KnownDifferences.Region] : [];
+        prerequisites ??= test.Predecessors is [_, ..] ? test.Predecessors : null;
         return prerequisites is null ? [always with { Rank = FindingRank.AlwaysFails, Differences = differences }]
             : test.Test.IsOrdered ? []
             : [always with { Rank = FindingRank.Error, Prerequisites = [.. prerequisites.Select(static other => other.Name)] }];

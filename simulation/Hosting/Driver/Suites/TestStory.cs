@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -59,9 +60,13 @@ internal sealed class TestStory
         long[] tests = [.. _trace.Events.Where(static one => one.Kind is TraceKind.Phase).Select(static one => one.Number)];
         bool hasEnded = _finding.Result.Verdict is TestVerdict.Leak or TestVerdict.UnobservedException;
         (long first, long last) = (tests.FirstOrDefault(), hasEnded ? tests.LastOrDefault() : long.MaxValue);
+        long[] toEngine =
+            [.. _trace.Events.Where(static one => one is { Kind: TraceKind.Connect, Second: TestPlan.EnginePort })
+                .Select(static one => one.First)];
         bool IsHidden(TraceRecord one) => one.Kind switch
         {
             TraceKind.Violation => false,
+            TraceKind.Connect or TraceKind.Send or TraceKind.Close => toEngine.Contains(one.First),
             TraceKind.Output => one.Number < first || one.Number > last,
             _ => one.Kind == TraceKind.ClockJump || _trace.SourceOf(one) is not null,
         };

@@ -8,6 +8,7 @@ using SimGraph.Hosting.Guest.Systems;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -20,7 +21,7 @@ namespace SimGraph.Hosting.Guest.Containers;
 /// <summary>Serves the Docker Engine API to the tests of a run.</summary>
 internal sealed class ContainerEngine
 {
-    private const int ApiPort = 2375;
+    private const int ApiPort = TestPlan.EnginePort;
     private const int ReaperPort = 8080;
 
     private readonly EngineObjects _objects;
@@ -44,9 +45,6 @@ internal sealed class ContainerEngine
                 ListenAsync(platform, tasks, ReaperPort, AcknowledgeAsync));
         });
     }
-
-    /// <summary>Whether a container with a server is running.</summary>
-    public bool HasServers => _objects.Containers.Exists(static container => container.Program is not null);
 
     /// <summary>Gives the tests the address of the engine.</summary>
     public HostedCommand Announce(Machine machine, HostedCommand command) =>

@@ -53,6 +53,16 @@ internal static partial class CachedFolder
         RemoveOld(Path.GetDirectoryName(folder)!, bytesMax);
     }
 
+    /// <summary>Allows the removal of a folder that this process has used.</summary>
+    public static void Release(string folder)
+    {
+        lock (OpenManifests)
+        {
+            OpenManifests.Remove(FolderManifest.PathIn(folder), out FileStream? manifest);
+            manifest?.Dispose();
+        }
+    }
+
     private static void KeepOpen(string manifest)
     {
         lock (OpenManifests)

@@ -5,7 +5,13 @@ internal sealed class FirstRuns
 {
     private const double RecentYield = 0.25;
 
+    // A run that the time limit stops has no result for any of its tests.
+    private const int SharingMax = 32;
+
     private readonly Queue<SoloTrial> _aside;
+    private readonly HashSet<string?> _sharingGroups = [];
+    private readonly HashSet<string> _sharingClasses = [];
+    private readonly HashSet<SoloTrial> _alone = [];
     private Queue<SoloTrial> _waiting;
 
     /// <param name="tests">The tests.</param>
@@ -21,6 +27,45 @@ internal sealed class FirstRuns
     }
 
     public SoloTrial? Next() => _waiting.TryDequeue(out SoloTrial? test) ? test : null;
+
+    /// <summary>Returns null unless the next test probably shares its servers with other waiting tests.</summary>
+    public SharedTrial? NextShared()
+    {
+        if (!_waiting.TryPeek(out SoloTrial? next) || _alone.Contains(next)
+            || !(_sharingClasses.Contains(next.Test.Class) || _sharingGroups.Contains(next.Test.ParallelGroup)))
+        {
+            return null;
+        }
+
+        SoloTrial[] members =
+        [
+            .. _waiting.Except(_alone).Where(one => one.Test.Class == next.Test.Class || one.Test.ParallelGroup == next.Test.ParallelGroup)
+                .GroupBy(static one => one.Test.Class).SelectMany(static same => same).Take(SharingMax),
+        ];
+        if (members is [_])
+        {
+            return null;
+        }
+
+        _waiting = new(_waiting.Except(members));
+        return new SharedTrial(members);
+    }
+
+    /// <summary>Learns from the quiet run of a test whether its class and its collection have a fixture with servers.</summary>
+    public void Observe(SoloTrial test)
+    {
+        if (test.Quiet is { PassedOnSharedServers: [_, ..] })
+        {
+            _sharingClasses.Add(test.Test.Class);
+            _sharingGroups.Add(test.Test.ParallelGroup);
+        }
+    }
+
+    public void RunAlone(SoloTrial test)
+    {
+        _alone.Add(test);
+        _waiting.Enqueue(test);
+    }
 
     public SoloTrial? NextAside() => _aside.TryDequeue(out SoloTrial? test) ? test : null;
 

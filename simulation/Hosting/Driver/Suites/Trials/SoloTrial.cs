@@ -23,10 +23,15 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
 
     public TestMethod Test => test;
 
-    /// <summary>Null until the quiet run has completed.</summary>
+    /// <summary>The result of its quiet run; until that has completed, null or its part of a <see cref="SharedTrial"/>.</summary>
     public TestRunResult? Quiet { get; private set; }
 
-    public bool AlwaysFails { get; private set; } = true;
+    /// <summary>The tests after which it has passed in a <see cref="SharedTrial"/>; null if it has not.</summary>
+    public IReadOnlyList<TestMethod>? Predecessors { get; private set; }
+
+    public TestRun QuietRun => new([test], TestRun.QuietSeed) { Requests = options.InjectsFaults ? new() : null };
+
+    public bool AlwaysFails { get => field && Runs > 0; private set; } = true;
 
     /// <summary>Whether it has passed in the time zone or culture of a seed.</summary>
     public bool PassesAbroad { get; private set; }
@@ -46,6 +51,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
     protected override double Promise =>
         !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
 
+    public void PassAfter(IReadOnlyList<TestMethod> others, TestRunResult result) => (Predecessors, Quiet) = (others, result);
+
     public TestMemory MemoryAfter(long campaign)
     {
         if (Quiet is null)
@@ -58,14 +65,13 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
         return new TestMemory { Cost = Cost, IsSlow = isStillSlow, Yield = isFlaky ? 1 : memory.Yield / 2, Campaign = campaign };
     }
 
-    protected override TestRun RunAt(long number) => number == 0
-        ? new([test], TestRun.QuietSeed) { Requests = options.InjectsFaults ? new() : null }
-        : new([test], unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
+    protected override TestRun RunAt(long number) =>
+        number == 0 ? QuietRun : new([test], unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
 
     protected override void Count(TestRun run, TestRunResult result)
     {
         base.Count(run, result);
-        Quiet ??= result;
+        Quiet = Runs == 1 ? result : Quiet;
         _hasFailed |= result is { IsFailure: true, Verdict: not TestVerdict.Leak };
 
         // Every seed has the faults of a script, so a failure under them is a finding even if no seed passes.

@@ -129,7 +129,11 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
             Admit(test);
         }
 
-        if (tried.Trial is RequestSweep ? result.Verdict == TestVerdict.Request : result.IsFailure)
+        if (tried.Trial is SharedTrial shared)
+        {
+            Separate(shared);
+        }
+        else if (tried.Trial is RequestSweep ? result.Verdict == TestVerdict.Request : result.IsFailure)
         {
             _failing.Add(result.Test);
             if (result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
@@ -164,12 +168,31 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         {
             _first.SetAside(test);
         }
+        else if (run.Trial is SharedTrial shared)
+        {
+            Separate(shared);
+        }
+    }
+
+    // A test that has passed has its own quiet run among the seeds, as time permits.
+    private void Separate(SharedTrial shared)
+    {
+        foreach (SoloTrial test in shared.Tests)
+        {
+            Action<SoloTrial> schedule = test.Quiet is null ? _first.RunAlone : _seeds.Add;
+            schedule(test);
+        }
     }
 
     private void Admit(SoloTrial test)
     {
         test.IsSlow = false;
-        _seeds.Add(test);
+        _first.Observe(test);
+        if (test.Predecessors is null)
+        {
+            _seeds.Add(test);
+        }
+
         if (test.Quiet is { Verdict: TestVerdict.Passed or TestVerdict.Leak, TimedPoints.Count: > 0 })
         {
             var margin = new MarginTrial(test, options);
@@ -181,7 +204,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private TrialCase? NextOfStage() => _stage switch
     {
         _ when _time.IsOver => null,
-        Stage.Quiet => Start(_first.Next()),
+        Stage.Quiet => Start(_first.NextShared()) ?? Start(_first.Next()),
         Stage.Sweeping => Start(Sweeps.Next()),
         Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
         Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
@@ -268,7 +291,8 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         if (run.Share is null)
         {
-            return _stage == Stage.Quiet && tests.Length > 1 && !options.OnlySweeps ? _patience.TakeForFirstRun() : null;
+            return _stage == Stage.Quiet && run.Trial is SoloTrial && tests.Length > 1 && !options.OnlySweeps
+                ? _patience.TakeForFirstRun() : null;
         }
 
         return _patience.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
