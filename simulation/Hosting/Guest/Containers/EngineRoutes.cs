@@ -34,7 +34,8 @@ internal sealed class EngineRoutes(EngineObjects objects, ContainerRoutes contai
         ("GET", ["networks", var id]) => call.AnswerAsync(objects.NetworkOf(id)),
         ("DELETE", ["networks", var id]) => RemoveNetworkAsync(call, objects.NetworkOf(id)),
         ("POST", ["networks", var id, "connect"]) => ConnectAsync(call, id),
-        ("GET", ["volumes"]) => call.AnswerAsync(new JsonObject { ["Volumes"] = Filter(call, objects.Volumes) }),
+        ("GET", ["volumes"]) => call.AnswerAsync(
+            new JsonObject { ["Volumes"] = Filter(call, objects.Volumes), ["Warnings"] = new JsonArray() }),
         ("POST", ["volumes", "create"]) => CreateVolumeAsync(call),
         ("GET", ["volumes", var name]) => call.AnswerAsync(objects.VolumeOf(name)),
         ("DELETE", ["volumes", var name]) => RemoveAsync(call, objects.Volumes, objects.VolumeOf(name)),

@@ -16,6 +16,10 @@ internal sealed class RunExercise(HostedPlan plan, SystemMachines machines, RunT
 
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
 
+    // Containers are left out, because the tests themselves decide whether they use them.
+    private readonly Replica[] _replicas =
+        [.. machines.Replicas.Where(replica => plan.System.Services.Any(service => service.Name == replica.Service.Name))];
+
     public RunResult AddTo(RunResult result)
     {
         foreach (MachineTraffic pair in traffic.Pairs)
@@ -23,7 +27,7 @@ internal sealed class RunExercise(HostedPlan plan, SystemMachines machines, RunT
             CountRequests(pair);
         }
 
-        foreach (Replica server in machines.Replicas.Where(one => !SystemPlan.IsTest(plan.System, one.Service)))
+        foreach (Replica server in _replicas.Where(one => !SystemPlan.IsTest(plan.System, one.Service)))
         {
             CheckServer(server);
         }
@@ -42,7 +46,7 @@ internal sealed class RunExercise(HostedPlan plan, SystemMachines machines, RunT
         // A service checks its health through its own ports, but a workload that fails at localhost probably means another machine.
         if (pair.Client == pair.Server)
         {
-            bool isLost = IsWorkload(pair.Client) && machines.Replicas.Count > 1 && !pair.HasData;
+            bool isLost = IsWorkload(pair.Client) && _replicas.Length > 1 && !pair.HasData;
             Count("localhost", Invariant($"failed connects to port {pair.FailedPort}"), isLost ? pair.FailedConnects : 0);
             return;
         }
@@ -99,7 +103,7 @@ internal sealed class RunExercise(HostedPlan plan, SystemMachines machines, RunT
         }
     }
 
-    private string? ServiceOf(Machine machine) => machines.Replicas.FirstOrDefault(one => one.Machine == machine)?.Service.Name;
+    private string? ServiceOf(Machine machine) => _replicas.FirstOrDefault(one => one.Machine == machine)?.Service.Name;
 
     private bool IsWorkload(Machine machine) => ServiceOf(machine) == plan.System.Workload;
 
