@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Rows;
+
 namespace SimGraph.Hosting.Model.Judging;
 
 /// <summary>The lasting changes of an execution, as a multiset.</summary>
@@ -8,6 +10,8 @@ internal sealed class Effect(IEnumerable<EffectPart> parts)
     public bool IsEmpty => Parts.Count == 0;
 
     public bool HasOnlyCalls => !IsEmpty && Parts.TrueForAll(static part => part.IsCall);
+
+    public bool Deletes => Parts.Exists(static part => part.Row?.Kind == RowChangeKind.Deleted);
 
     public string[] Tables => [.. Parts.Select(static part => part.Row?.Table).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
 

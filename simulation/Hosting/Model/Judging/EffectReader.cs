@@ -56,9 +56,10 @@ internal sealed class EffectReader
     private static decimal? GrowthOf(ColumnChange column) =>
         Conventions.IsCode(column.Name) ? null : NumberOf(column.New) - NumberOf(column.Old);
 
-    // A time that replaces another may equal it by chance. One that replaces null is a change of state, such as a revocation.
-    private static bool IsTouch(ColumnChange column) => Conventions.IsVersion(column.Name)
-        || (Conventions.IsTime(column.Name, column.Old) && Conventions.IsTime(column.Name, column.New));
+    // The current time in place of an earlier one only records an access. In place of null, it is a new state, such as a revocation.
+    private bool IsTouch(RowChange row, ColumnChange column) => Conventions.IsVersion(column.Name)
+        || (Conventions.IsTime(column.Name, column.Old) && Conventions.IsTime(column.Name, column.New)
+            && (!_comparesNewValues || _generated.Contains((row.Table, row.Kind, column.Name))));
 
     private IEnumerable<EffectPart> PartsOf(RowChange row)
     {
@@ -74,7 +75,7 @@ internal sealed class EffectReader
         }
 
         return from column in columns
-               where !IsTouch(column)
+               where !IsTouch(row, column)
                let value = ValueOf(row, column)
                select new EffectPart($"{place} {column.Name}", value, row)
                {

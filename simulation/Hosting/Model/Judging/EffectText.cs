@@ -35,7 +35,7 @@ internal static class EffectText
 
         if (part.IsInsertion)
         {
-            string[] values = [.. part.Columns.OrderBy(others.Contains).ThenBy(static column => column.New is null).Select(Describe)];
+            string[] values = [.. part.Columns.Where(static column => column.New is not null).OrderBy(others.Contains).Select(Describe)];
             string? rest = values.Length > ColumnsMax ? ", ..." : null;
             return $"new {row.Table}" + (values is [] ? null : $" ({string.Join(", ", values.Take(ColumnsMax))}{rest})");
         }
@@ -51,5 +51,11 @@ internal static class EffectText
         };
     }
 
-    private static string Describe(ColumnChange column) => $"{column.Name} = {MessageText.Line(column.New ?? "NULL", ValueLengthMax)}";
+    // Every output hides the text after the name of a secret and an equals sign.
+    private static string Describe(ColumnChange column) => column.New switch
+    {
+        null => $"{column.Name} cleared",
+        _ when Secrets.AreMentionedIn(column.Name) => $"{column.Name} set",
+        var value => $"{column.Name} = {MessageText.Line(value, ValueLengthMax)}",
+    };
 }

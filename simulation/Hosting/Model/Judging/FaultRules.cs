@@ -68,7 +68,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
     private RequestVerdict? JudgeLoss()
     {
         (Effect missing, Effect unusual) = (_once.Without(_effect), _effect.Without(_once));
-        if (missing.IsEmpty || RecordsFailure(unusual))
+        if ((missing.IsEmpty && !unusual.Deletes) || RecordsFailure(unusual))
         {
             return null;
         }
@@ -81,6 +81,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
             _ when expected.IsBackground(missing) => Later,
             _ when _call?.Kind is CallKind.Http or CallKind.Redis => Optional,
             _ when Conventions.Mentions(expected.Route, "graphql") => "the body reports the error",
+            _ when unusual.Deletes => null,
             _ when _once.Beyond(_effect).IsEmpty && missing.Parts.TrueForAll(static part => part.Growth is null) => "both values are valid",
             _ => null,
         };
@@ -171,7 +172,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
             return "other work completes or removes the rows that are left in this state";
         }
 
-        if (missing.IsEmpty)
+        if (missing.IsEmpty && !unusual.Deletes)
         {
             return "the additional changes only record the failure";
         }

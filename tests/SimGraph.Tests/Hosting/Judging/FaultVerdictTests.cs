@@ -52,6 +52,8 @@ public sealed class FaultVerdictTests
     [InlineData("sound", $"200 {Paid},version=1>2", $"200 {Paid},version=1>3", null)]
     [InlineData("sound", $"302 {Paid}", "200", null)]
     [InlineData("lost", "200 tokens#1:revoked=2030-01-01T10:00:00", "200", null)]
+    [InlineData("lost", "200 visits#1:start=2030-01-01T10:00:00>2030-01-02T10:00:00", "200", null)]
+    [InlineData("lost", $"200 {Paid}", $"200 {Paid} -tags#1", null)]
     public void Sound_designs_are_told_from_similar_bugs(string verdict, string once, string first, string? retry) =>
         Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(Trial(first, retry)));
 
