@@ -174,6 +174,7 @@ internal sealed class TestSchedule
         Interruptions = _occurred,
         Behavior = _behavior,
         TimedPoints = _timed?.Choose() ?? [],
+        Accesses = _timed?.Accesses ?? 0,
 
         // Any interruption or order in the failing test may be the deciding one, so a debugger stops before that test.
         Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step

@@ -18,10 +18,11 @@ internal sealed class TimedPoints
 
     private readonly Dictionary<string, (int Order, long First, long Last)> _places = new(StringComparer.Ordinal);
     private readonly List<long> _unnamed = [];
-    private long _accesses;
     private bool _usesTime;
     private bool _awaitsAccess = true;
     private bool _followsUseOfTime;
+
+    public long Accesses { get; private set; }
 
     public void OnUseOfTime() => _usesTime = _awaitsAccess = _followsUseOfTime = true;
 
@@ -35,7 +36,7 @@ internal sealed class TimedPoints
     /// <param name="label">Null in a package, and before a use of the clock.</param>
     public void OnAccess(Strand strand, string? label)
     {
-        _accesses++;
+        Accesses++;
         if (label is null && _followsUseOfTime)
         {
             AddUnnamed(strand);
@@ -56,7 +57,7 @@ internal sealed class TimedPoints
         (int Order, long First, long Last)[] places = [.. Spread([.. _places.Values.OrderBy(static place => place.Order)], PlacesMax)];
         IEnumerable<long> points = places.Select(static place => place.Last).Concat(_unnamed.TakeLast(LatestMax))
             .Concat(Spread(_unnamed, UnnamedMax)).Concat(places.Select(static place => place.First));
-        int affordable = 1 + (int)(AccessBudget / (1 + _accesses));
+        int affordable = 1 + (int)(AccessBudget / (1 + Accesses));
         return _usesTime ? [.. points.Distinct().Take(affordable)] : [];
     }
 

@@ -26,7 +26,7 @@ internal sealed class MarginTrial : Trial
         TestRunResult quiet = origin.Quiet!;
 
         // A command with few seeds is meant to be short.
-        long? pointsMax = quiet.World!.Steps > CheapStepsMax ? options.Seeds / 2 : null;
+        long? pointsMax = quiet.World!.Steps + quiet.Accesses > CheapStepsMax ? options.Seeds / 2 : null;
         _points = new(quiet.TimedPoints.Where((_, index) => pointsMax is null || index < pointsMax));
         _fails = 1 + (int)Math.Max(StallMax.TotalMilliseconds, options.FailOn.Margin?.TotalMilliseconds ?? 0);
         RunsMax = Math.Min(1, _points.Count);
