@@ -235,14 +235,15 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     [InlineData(0, 0, false, 50, null, false)]
     [InlineData(0, 0, false, 51, "has been blocked", false)]
     [InlineData(0, 0, true, 100_000, null, false)]
+    [InlineData(0, 100, false, 100_000, null, false, true)]
     public void The_run_limit_counts_CPU_time_without_progress(
-        int stepsEach, int millisecondsEach, bool waitsForParent, int samples, string? stuck, bool isOverrun)
+        int stepsEach, int millisecondsEach, bool waitsForParent, int samples, string? stuck, bool isOverrun, bool isLoading = false)
     {
         TimeSpan start = TimeSpan.FromHours(1);
         var limits = new RunLimits(TimeSpan.FromSeconds(1), start);
         for (int i = 1; i <= samples; i++)
         {
-            limits.Sample(i * stepsEach, start + TimeSpan.FromMilliseconds(i * millisecondsEach), waitsForParent);
+            limits.Sample(i * stepsEach, start + TimeSpan.FromMilliseconds(i * millisecondsEach), waitsForParent, isLoading);
         }
 
         Assert.Equal((stuck, isOverrun), (limits.StuckReason?[..(stuck?.Length ?? 0)], limits.Overrun is not null));

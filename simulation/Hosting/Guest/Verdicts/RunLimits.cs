@@ -21,13 +21,13 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     // A process that uses less CPU time between two samples is blocked, and does not merely share its processor.
     private static readonly TimeSpan IdleCpuMax = TimeSpan.FromMilliseconds(1);
 
-    private readonly TimeSpan _start = start;
+    private TimeSpan _start = start;
     private long _steps;
     private TimeSpan _cpu = start;
     private TimeSpan _cpuAtProgress = start;
     private TimeSpan _blocked;
 
-    /// <summary>Whether the run is a single test. Its total must still cover the first rewriting and compiling of its code.</summary>
+    /// <summary>Whether the run is a single test. Its total must still cover the first compiling of its code.</summary>
     public bool IsShort { get; init; }
 
     /// <summary>Says why the current step must be ended; null while it may continue.</summary>
@@ -47,13 +47,15 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     /// <param name="steps">The steps of the run so far.</param>
     /// <param name="cpu">The CPU time of the process.</param>
     /// <param name="waitsForParent">Whether the process is reading from or writing to its parent, which may take any time.</param>
-    public void Sample(long steps, TimeSpan cpu, bool waitsForParent)
+    /// <param name="isLoading">Whether an assembly is being rewritten. If that were ended, each later run would begin it again.</param>
+    public void Sample(long steps, TimeSpan cpu, bool waitsForParent, bool isLoading = false)
     {
+        _start += isLoading ? cpu - _cpu : TimeSpan.Zero;
         if (steps != _steps)
         {
             (_steps, _cpuAtProgress, _blocked) = (steps, cpu, TimeSpan.Zero);
         }
-        else if (cpu - _cpu < IdleCpuMax && waitsForParent)
+        else if (cpu - _cpu < IdleCpuMax ? waitsForParent : isLoading)
         {
             // The sampling itself uses CPU time.
             _cpuAtProgress += cpu - _cpu;

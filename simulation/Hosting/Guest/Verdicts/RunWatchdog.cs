@@ -83,7 +83,7 @@ internal static partial class RunWatchdog
         /// <summary>Returns false if the process is ending.</summary>
         public bool Sample()
         {
-            limits.Sample(world.Scheduler.Steps, CpuTime() + natives.SampleCpuTime(), parent.IsWaiting);
+            limits.Sample(world.Scheduler.Steps, CpuTime() + natives.SampleCpuTime(), parent.IsWaiting, parent.IsLoading);
             _overrun ??= limits.Overrun;
             if (limits.StuckReason is not { } reason)
             {
