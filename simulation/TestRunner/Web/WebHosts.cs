@@ -4,18 +4,20 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Http;
 
 namespace SimGraph.TestRunner.Web;
 
 /// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that has a <c>TestServer</c>.</summary>
-internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? addRoute)
+internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? addRoute, StubbedClients clients)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
 {
     /// <summary>The subscriptions end with the process.</summary>
     /// <param name="handle">Receives each request in place of the application.</param>
     /// <param name="addRoute">Receives all routes of a host at its first request.</param>
-    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute) =>
-        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute));
+    /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
+    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute, Func<string, string, StubCall> beginCall) =>
+        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, new StubbedClients(beginCall)));
 
     public void OnNext(DiagnosticListener value)
     {
@@ -29,7 +31,11 @@ internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? ad
     {
         if (value is { Key: "HostBuilding", Value: IHostBuilder builder })
         {
-            builder.ConfigureServices((_, services) => services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this)));
+            builder.ConfigureServices((_, services) =>
+            {
+                services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
+                services.Insert(0, ServiceDescriptor.Singleton<IHttpMessageHandlerBuilderFilter>(clients));
+            });
         }
     }
 

@@ -3,7 +3,7 @@ using SimGraph.Hosting.Model.Calls;
 namespace SimGraph.Hosting.Guest.Calls;
 
 /// <summary>A fault that waits for its call. See <see cref="CallWatch.Arm"/>.</summary>
-internal sealed class ArmedFault(int owner, string name, int occurrence, CallFault kind, Action? onHeld)
+internal sealed class ArmedFault(int owner, string name, int occurrence, CallFault kind)
 {
     private int _seen;
     private Action? _resume;
@@ -21,11 +21,7 @@ internal sealed class ArmedFault(int owner, string name, int occurrence, CallFau
     }
 
     /// <summary>Reports that the call is held, and how it continues.</summary>
-    public void Hold(Action resume)
-    {
-        _resume = resume;
-        onHeld?.Invoke();
-    }
+    public void Hold(Action resume) => _resume = resume;
 
     /// <summary>Lets the call continue, if it is held.</summary>
     public void Release()

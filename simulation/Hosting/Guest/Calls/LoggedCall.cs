@@ -8,4 +8,8 @@ internal sealed class LoggedCall(ObservedCall call, ArmedFault? fault)
     public ObservedCall Call { get; set; } = call;
 
     public ArmedFault? Fault => fault;
+
+    /// <summary>Adds what is known only after the answer. The name remains that of the first bytes.</summary>
+    public void Complete(ObservedCall? whole) => Call = whole is null ? Call
+        : Call with { Text = whole.Text, Answer = whole.Answer, IsError = whole.IsError, Effect = whole.Effect };
 }

@@ -23,6 +23,10 @@ internal sealed class ApplicationCode(HostedProcess process)
     public static string PositionsOf(IReadOnlyList<MethodBase> methods) => string.Join(
         ' ', new StackTrace().GetFrames().Where(frame => methods.Contains(frame.GetMethod())).Select(static frame => frame.GetILOffset()));
 
+    /// <summary>Whether the outermost method of a stack belongs to the class of a test, to a base class or to a fixture.</summary>
+    public static bool BeginsInClassOf(MethodBase test, MethodBase[] stack) =>
+        stack is [.., var outermost] && Supports(Outermost(test.DeclaringType!), outermost);
+
     /// <summary>Returns the index of the application's method that the method of a test has called, or -1.</summary>
     /// <param name="stack">The user's methods on a logical stack, innermost first.</param>
     /// <param name="test">The running test.</param>

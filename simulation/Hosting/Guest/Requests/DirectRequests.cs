@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Guest.Requests;
 
 /// <summary>
 /// Treats a method of the application that a test calls as a request. The request begins with its first call to a server. It has ended
-/// when the test resumes, makes a call from another statement, or ends.
+/// when the test resumes, makes a call from another statement, closes its database, or ends.
 /// </summary>
 internal sealed class DirectRequests(RequestRun run)
 {
@@ -18,16 +18,20 @@ internal sealed class DirectRequests(RequestRun run)
     private ArmedFault? _fault;
     private bool _hasEnded;
 
+    // The calls and rows of methods that a test runs together cannot be separated.
+    private bool _isConcurrent;
+
     private RequestTrial Trial => run.Plan.Trial ?? new RequestTrial(TrialKind.Once);
 
-    /// <summary>Whether the calls repeat exactly. A loop of the test around a synchronous method looks like one request.</summary>
-    public static bool MayBeLoop(IReadOnlyList<ObservedCall> calls) => Enumerable.Range(1, calls.Count / 2).Any(period =>
-        calls.Count % period == 0
-        && calls.Zip(calls.Skip(period)).All(static pair => (pair.First.Name, pair.First.Stack) == (pair.Second.Name, pair.Second.Stack)));
+    /// <summary>Whether the first call recurs. A loop of the test around a synchronous method looks like one request.</summary>
+    public static bool MayBeLoop(IReadOnlyList<ObservedCall> calls) =>
+        calls.Skip(1).Any(call => (call.Name, call.Stack) == (calls[0].Name, calls[0].Stack));
 
     public void Watch()
     {
         run.Calls.Attribute = OwnerOf;
+        run.Session.Process.Assemblies.Sqlite.Closing = OnClosing;
+        run.Session.Began += _ => _isConcurrent = false;
         run.Session.Ended += _ => End(hasFailed: false);
         run.Session.Process.Observer!.Called += OnCall;
     }
@@ -43,26 +47,41 @@ internal sealed class DirectRequests(RequestRun run)
         int entry = Caller.Unsimulated(() => run.Code.EntryIn(stack, run.Session.Current!));
         if (entry < 0)
         {
-            if (_open is not null && stack.Contains(_open.Callers[^1]))
-            {
-                End(hasFailed: false);
-            }
-
+            EndIfTestContinues(stack);
             return 0;
         }
 
-        // After an await, the callers are not on the stack of the thread.
+        // After an await, the callers are not on the stack of the thread, and a method that only returns the task of another is gone.
         MethodBase[] callers = stack[(entry + 1)..];
         (string name, string positions) =
             Caller.Unsimulated(() => (ApplicationCode.NameOf(stack[entry]), ApplicationCode.PositionsOf(callers)));
-        if (_open is null || _open.Request.Route != name || (positions.Length > 0 && positions != _open.Positions))
+        if (_open is null || !(positions.Length == 0 ? _open.Methods.Contains(stack[entry])
+            : (name, positions) == (_open.Request.Route, _open.Positions)))
         {
             End(hasFailed: false);
             ObservedRequest request = run.Begin(name, isDirect: true);
-            _open = new Invocation(request, Begin(request), stack[entry], callers, positions, run.World.Scheduler.Steps);
+            _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions, run.World.Scheduler.Steps);
         }
 
         return _open.Owner;
+    }
+
+    private void OnClosing()
+    {
+        if (_open is not null)
+        {
+            EndIfTestContinues([.. run.Calls.Origins.MethodsOfCaller()]);
+        }
+    }
+
+    // The test itself, or its cleanup, which may delete the rows.
+    private void EndIfTestContinues(MethodBase[] stack)
+    {
+        if (_open is { } open && Caller.Unsimulated(() =>
+            run.Code.EntryIn(stack, run.Session.Current!) < 0 && ApplicationCode.BeginsInClassOf(open.Callers[^1], stack)))
+        {
+            End(hasFailed: false);
+        }
     }
 
     /// <summary>Returns the owner of the request's calls.</summary>
@@ -86,7 +105,9 @@ internal sealed class DirectRequests(RequestRun run)
         if (call == ThreadCall.Resume && _open is { } open && subject is Task { Status: not TaskStatus.Created } task
             && Caller.Unsimulated(() => AsyncFrame.In(task) is [var frame, ..] && open.Callers.Contains(frame.Method)))
         {
-            End(Caller.Unsimulated(() => AsyncFrame.AwaitedIn(task) is Task { IsCompletedSuccessfully: false }));
+            object? awaited = Caller.Unsimulated(() => AsyncFrame.AwaitedIn(task));
+            _isConcurrent |= Caller.Unsimulated(() => awaited?.GetType().Name is "WhenAllPromise" or "WhenAllPromise`1");
+            End(hasFailed: awaited is Task { IsCompletedSuccessfully: false });
         }
     }
 
@@ -98,11 +119,16 @@ internal sealed class DirectRequests(RequestRun run)
         }
 
         _open = null;
-        RequestError? error = run.Errors.Leaving(open.Method, hasFailed);
+        RequestError? error = run.Errors.Leaving(open.Methods[^1], hasFailed);
         int status = hasFailed || error is not null ? RequestOutcome.Threw : RequestOutcome.Returned;
         if (open.Owner != CallOwners.Request)
         {
-            run.List(open.Owner, open.Request with { Status = status });
+            _isConcurrent |= run.Calls.IsBusy;
+            if (!_isConcurrent)
+            {
+                run.List(open.Owner, open.Request with { Status = status });
+            }
+
             return;
         }
 
@@ -127,5 +153,5 @@ internal sealed class DirectRequests(RequestRun run)
     }
 
     private sealed record Invocation(
-        ObservedRequest Request, int Owner, MethodBase Method, MethodBase[] Callers, string Positions, long Step);
+        ObservedRequest Request, int Owner, MethodBase[] Methods, MethodBase[] Callers, string Positions, long Step);
 }

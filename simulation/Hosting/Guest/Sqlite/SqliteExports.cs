@@ -29,6 +29,7 @@ internal static unsafe class SqliteExports
 
     private static int Forget(string close, nint connection)
     {
+        Sqlite.Closing?.Invoke();
         Sqlite.Connections.RemoveAll(known => known.Handle == connection);
         return (int)Sqlite.Call(close, connection);
     }

@@ -21,6 +21,9 @@ internal sealed class SqliteLibraries
     /// <summary>Receives the program's calls of <c>sqlite3_step</c> in the first library.</summary>
     public Func<nint, int>? Stepping { get; set; }
 
+    /// <summary>Called before the program closes a connection, with which a database in memory may vanish. It may block.</summary>
+    public Action? Closing { get; set; }
+
     /// <summary>The open connections that <see cref="Stepping"/> has seen, each with the owner of its first statement.</summary>
     public List<(nint Handle, int Owner)> Connections { get; } = [];
 
@@ -67,7 +70,7 @@ internal sealed class SqliteLibraries
     /// <summary>Discards all state of the previous process, which must have ended.</summary>
     public void Reset()
     {
-        Stepping = null;
+        (Stepping, Closing) = (null, null);
         Connections.Clear();
         Heap.FreeAll();
         foreach (LibraryCopy copy in _copies.Values)

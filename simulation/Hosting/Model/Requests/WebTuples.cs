@@ -17,3 +17,7 @@ global using WebArrival = (
         System.Threading.Tasks.Task<(int Status, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
     System.Threading.CancellationToken ClientLeft,
     System.Threading.CancellationToken HostStopping);
+
+// What happens to an HTTP call whose handler a test has replaced. It waits for Released, and reports the status of its answer.
+global using StubCall = (
+    bool LosesRequest, bool LosesAnswer, bool IsRefused, System.Threading.Tasks.Task Released, System.Action<int> Answered);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers.Nats;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
@@ -44,6 +45,13 @@ internal abstract partial class Preset
 
     /// <summary>Decodes requests and answers; null if reports show them as plain text.</summary>
     public virtual IProtocol? Protocol => null;
+
+    /// <summary>The state of a new connection, for faults at single calls; null if its calls are not observed.</summary>
+    public virtual Conversation? NewConversation => null;
+
+    /// <summary>Recognizes the first bytes of a client. Returns null for other protocols, such as TLS and HTTP/2.</summary>
+    public static Conversation? ConversationOf(byte[] first) => All.Select(static preset => preset.NewConversation)
+        .Append(new HttpConversation()).FirstOrDefault(conversation => conversation?.Recognizes(first) == true);
 
     /// <summary>Null if the server cannot have standbys.</summary>
     public virtual Failover? Failover => null;

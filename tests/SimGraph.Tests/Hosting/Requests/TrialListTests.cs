@@ -54,5 +54,6 @@ public sealed class TrialListTests
 
         Assert.False(DirectRequests.MayBeLoop([debit, credit]));
         Assert.True(DirectRequests.MayBeLoop([debit, credit, debit, credit]));
+        Assert.True(DirectRequests.MayBeLoop([debit, debit, credit, credit]));
     }
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -17,6 +18,8 @@ internal sealed class RedisPreset : Preset
     public override IEnumerable<string> Clients => ["redis-cli"];
 
     public override IProtocol Protocol => new RedisProtocol();
+
+    public override Conversation NewConversation => new RedisConversation();
 
     public override string WorkingFolder => "/data";
 

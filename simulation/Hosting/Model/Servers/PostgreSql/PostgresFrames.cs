@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>The messages of PostgreSQL after the startup: a type, a length and a body.</summary>
 internal static class PostgresFrames

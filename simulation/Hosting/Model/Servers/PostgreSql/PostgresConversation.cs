@@ -2,10 +2,9 @@
 // the statement. It aborts the transaction, releases its locks and skips the rest of the batch; only the text of its error is replaced.
 
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>A connection to PostgreSQL. A refused call gets a deadlock or a serialization failure.</summary>
 internal sealed class PostgresConversation : Conversation
@@ -20,8 +19,9 @@ internal sealed class PostgresConversation : Conversation
 
     public override CallKind Kind => CallKind.PostgreSql;
 
-    /// <summary>Returns null unless the bytes are a startup message.</summary>
-    public static (string User, string Database)? SessionIn(ReadOnlySpan<byte> request)
+    public override bool Recognizes(ReadOnlySpan<byte> first) => new PostgresProtocol().Read(first, []) is not null;
+
+    public override (string User, string Database)? SessionIn(ReadOnlySpan<byte> request)
     {
         if (request is not [0, 0, _, _, 0, 3, _, _, .. var body])
         {
@@ -103,11 +103,13 @@ internal sealed class PostgresConversation : Conversation
         return false;
     }
 
+    private static string Shorten(string sql) => sql == "BEGIN TRANSACTION ISOLATION LEVEL READ COMMITTED" ? "BEGIN" : SqlText.Shorten(sql);
+
     private static bool Has(string shape, string words) => shape.Contains(words, StringComparison.OrdinalIgnoreCase);
 
     private Statement[] Decode(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages)
     {
-        var requests = new PostgresRequests(messages = []) { Statements = _prepared, Shorten = SqlText.Shorten };
+        var requests = new PostgresRequests(messages = []) { Statements = _prepared, Shorten = Shorten };
         var reader = new ByteReader(HasStatements(request) ? request : []);
         requests.Read(ref reader);
         List<PostgresRequests.Batch> batches = requests.Batches[1..];

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Calls;
 
 /// <summary>A connection with HTTP/1. A refused call gets status 503, as from a proxy in front of the server.</summary>
 internal sealed partial class HttpConversation : Conversation
@@ -11,6 +10,8 @@ internal sealed partial class HttpConversation : Conversation
     private readonly Http1Protocol _protocol = new();
 
     public override CallKind Kind => CallKind.Http;
+
+    public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
 
     public override bool IsComplete(ReadOnlySpan<byte> request) => _protocol.Read(request, []) is not [.., var last] || !IsCut(last);
 

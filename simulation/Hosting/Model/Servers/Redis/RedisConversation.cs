@@ -1,10 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Servers.Redis;
 
 /// <summary>A connection to Redis. A refused call gets the error of a server that runs another client's slow script.</summary>
 internal sealed partial class RedisConversation : Conversation
@@ -15,6 +14,8 @@ internal sealed partial class RedisConversation : Conversation
     private bool _isInTransaction;
 
     public override CallKind Kind => CallKind.Redis;
+
+    public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
 
     public override bool IsComplete(ReadOnlySpan<byte> request) =>
         _protocol.Read(request, []) is [.., var last] && !IsCut(last) && last.End == request.Length;

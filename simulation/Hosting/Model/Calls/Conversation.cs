@@ -1,7 +1,6 @@
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Calls;
 
 /// <summary>The protocol of one connection: where its calls end, what they mean, and how its server refuses one.</summary>
 internal abstract class Conversation
@@ -10,13 +9,11 @@ internal abstract class Conversation
 
     public abstract CallKind Kind { get; }
 
-    /// <summary>Recognizes the first bytes of a client. Returns null for other protocols, such as TLS and HTTP/2.</summary>
-    public static Conversation? Of(byte[] first) => first switch
-    {
-        [0, 0, _, _, 0, 3, ..] or [0, 0, 0, 8, 4, 210, 22, ..] => new PostgresConversation(),
-        [(byte)'*', >= (byte)'1' and <= (byte)'9', ..] => new RedisConversation(),
-        _ => new Http1Protocol().Read(first, []) is null ? null : new HttpConversation(),
-    };
+    /// <summary>Whether the first bytes of a client belong to this protocol.</summary>
+    public abstract bool Recognizes(ReadOnlySpan<byte> first);
+
+    /// <summary>Returns null unless the request opens a session with a database.</summary>
+    public virtual (string User, string Database)? SessionIn(ReadOnlySpan<byte> request) => null;
 
     /// <summary>Whether the client has sent all that the server needs in order to answer.</summary>
     public abstract bool IsComplete(ReadOnlySpan<byte> request);

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Guest.Calls;
+namespace SimGraph.Hosting.Model.Calls;
 
 /// <summary>Names and classifies statements of PostgreSQL and SQLite by their text.</summary>
 internal static partial class SqlText
