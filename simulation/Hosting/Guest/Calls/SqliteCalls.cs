@@ -51,7 +51,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         string text = SqlText.Shorten(Secrets.AreMentionedIn(sql) ? SqlText.HideLiterals(expanded) : expanded);
         bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
             || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !SqlText.ReadsTable(shape));
-        return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text))
+        return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text, SqlText.LineMax))
         {
             Kind = CallKind.Sqlite, Server = "sqlite", Writes = SqlText.Changes(shape) || SqlText.Commits(shape),
         };

@@ -41,13 +41,15 @@ internal abstract class Conversation
 
     protected static bool IsCut(ProtocolMessage message) => message.Text.EndsWith(" (incomplete)", StringComparison.Ordinal);
 
+    protected virtual string TextOf(ProtocolMessage request) => request.Text;
+
     /// <summary>Makes one call of the requests at some positions, with their answers.</summary>
     protected ObservedCall Combine(IEnumerable<string> names, IReadOnlyList<ProtocolMessage> messages, int[] positions)
     {
         ProtocolMessage[] answers = [.. messages.Where(one => one.IsAnswer && (one.IsError || positions.Contains(one.Request)))];
         ProtocolMessage? error = Array.Find(answers, static answer => answer.IsError);
         IEnumerable<ProtocolMessage> results = answers.Where((answer, i) => !answer.IsRoutine || i == answers.Length - 1);
-        return new ObservedCall(Join(names.Distinct()), Join(positions.Select(position => messages[position].Text)))
+        return new ObservedCall(Join(names.Distinct()), Join(positions.Select(position => TextOf(messages[position]))))
         {
             Kind = Kind,
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),

@@ -6,7 +6,9 @@ namespace SimGraph.Hosting.Model.Calls;
 /// <summary>Names and classifies statements of PostgreSQL and SQLite by their text.</summary>
 internal static partial class SqlText
 {
-    private const int NameMax = 400;
+    /// <summary>Long enough for the condition at the end of most statements.</summary>
+    public const int LineMax = 1000;
+
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline;
 
     /// <summary>
@@ -18,7 +20,7 @@ internal static partial class SqlText
             ? $"SELECT {secret.Trim()}, ..." : "SELECT ...").TrimEnd().TrimEnd(';');
 
     /// <summary>Returns one line in which each value, and each list of values, is a question mark.</summary>
-    public static string ShapeOf(string sql) => MessageText.Line(Lists.Replace(Value.Replace(sql, "?"), "?"), NameMax);
+    public static string ShapeOf(string sql) => MessageText.Line(Lists.Replace(Value.Replace(sql, "?"), "?"), LineMax);
 
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
 

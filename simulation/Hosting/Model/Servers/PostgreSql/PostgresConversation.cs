@@ -87,7 +87,10 @@ internal sealed class PostgresConversation : Conversation
             : [.. answer[..start], .. PostgresFrames.Create('E', $"SERROR\0VERROR\0{error}\0\0"), .. answer[end..]];
     }
 
-    // Not so the startup, the authentication, the data of a COPY, and all bytes after a change to TLS.
+    protected override string TextOf(ProtocolMessage request) =>
+        request.Detail.Length == 0 ? request.Text : MessageText.Line(request.Detail, SqlText.LineMax);
+
+    // The startup, the authentication, the data of a COPY and the records of TLS have none.
     private static bool HasStatements(ReadOnlySpan<byte> request) => request is [var type, 0, ..] && "QPBCDE"u8.Contains(type);
 
     private static bool NamesStatement(ReadOnlySpan<byte> request)
