@@ -12,8 +12,8 @@ internal static class RouteNames
     public static List<string> Of(IServiceProvider services) =>
     [
         .. from endpoint in services.GetService<EndpointDataSource>()?.Endpoints.OfType<RouteEndpoint>() ?? []
-           where !endpoint.Metadata.Any(static item => item.GetType().Name == "StaticAssetDescriptor")
            from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []
+           where method is not ("GET" or "HEAD") || !endpoint.Metadata.Any(MarksContent)
            select $"{method} {PathOf(endpoint.RoutePattern)}",
     ];
 
@@ -22,6 +22,10 @@ internal static class RouteNames
         Endpoint? endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
         return $"{context.Request.Method} {(endpoint is RouteEndpoint route ? PathOf(route.RoutePattern) : context.Request.Path.Value)}";
     }
+
+    // Static files and the pages that describe an API need no tests.
+    private static bool MarksContent(object metadata) =>
+        metadata is IExcludeFromDescriptionMetadata { ExcludeFromDescription: true } || metadata.GetType().Name == "StaticAssetDescriptor";
 
     // With conventional routing, all actions have the same pattern.
     private static string PathOf(RoutePattern pattern) =>
