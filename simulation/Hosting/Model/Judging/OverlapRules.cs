@@ -16,6 +16,9 @@ internal sealed class OverlapRules(Expectation expected, TrialResult trial)
     private bool AcceptsTooMany =>
         expected.Orders.All(order => StatusesOf(order).Count(Statuses.IsSuccess) < _statuses.Count(Statuses.IsSuccess));
 
+    // A second request undoes the first, as with a button for "follow". The data is then consistent after either number of them.
+    private bool TogglesOnce => !IsPair && _effect.Is(expected.Once) && expected.Reader.Read(expected.Orders[0].Second!).IsEmpty;
+
     public RequestVerdict? Judge()
     {
         if (expected.Orders.Length < (IsPair ? 2 : 1))
@@ -32,6 +35,7 @@ internal sealed class OverlapRules(Expectation expected, TrialResult trial)
 
         bool isSurplus = nearest.Without(_effect).IsEmpty;
         string? doubt = expected.IsBackground(difference) && !AcceptsTooMany ? "background work may combine or repeat these changes" : null;
+        doubt ??= TogglesOnce ? "both clients want the same state" : null;
         RequestRule rule = difference.HasOnlyCalls && isSurplus && !IsPair ? RequestRule.Resent : RequestRule.Overlap;
         return expected.Weigh(Unless(rule, doubt), difference, fitsLog: !AcceptsTooMany);
     }

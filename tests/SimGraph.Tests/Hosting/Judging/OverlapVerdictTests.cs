@@ -16,6 +16,8 @@ public sealed class OverlapVerdictTests
     [InlineData("sound", $"200 {One}", $"200 {Two}", "409/409")]
     [InlineData("overlap", $"200 {One}", $"200 {Two}", $"200/200 {One}")]
     [InlineData("overlap", $"200 {One}", $"409 {One}", $"200/200 {Two}")]
+    [InlineData("overlap?", "200 +follows", "200", "200/200 +follows")]
+    [InlineData("overlap", "200 +follows", "200", "200/200 +follows +follows")]
     [InlineData("hang", $"200 {One}", $"200 {Two}", $"200/0 {One}")]
     [InlineData("overlap", "201 +contracts", "409 +contracts", "201/201 +contracts +contracts")]
     [InlineData("overlap", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
