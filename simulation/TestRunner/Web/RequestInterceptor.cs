@@ -61,7 +61,11 @@ internal sealed class RequestInterceptor(
             original.Headers[header.Key] = header.Value.ToArray();
         }
 
-        await original.Body.WriteAsync(body);
+        original.Headers.Remove("Transfer-Encoding");
+        if (body is not [])
+        {
+            await original.Body.WriteAsync(body);
+        }
     }
 
     private async Task ContinueAsync(HttpContext context, Action<string, int> report)

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Reflection;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -8,7 +9,7 @@ using Microsoft.Extensions.Http;
 
 namespace SimGraph.TestRunner.Web;
 
-/// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that has a <c>TestServer</c>.</summary>
+/// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that serves the application under test.</summary>
 internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? addRoute, StubbedClients clients)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
 {
@@ -49,14 +50,26 @@ internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? ad
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
     {
-        // The tests bring their own version of TestServer.
-        IServer server = app.ApplicationServices.GetRequiredService<IServer>();
-        if (server.GetType().GetMethod("CreateHandler", []) is { } method)
+        if (ConnectorOf(app.ApplicationServices) is { } connect)
         {
-            Func<HttpMessageHandler> connect = method.CreateDelegate<Func<HttpMessageHandler>>(server);
             app.Use(inner => new RequestInterceptor(inner, app.ApplicationServices, connect, handle) { AddRoute = addRoute }.HandleAsync);
         }
 
         next(app);
     };
+
+    private static Func<HttpMessageHandler>? ConnectorOf(IServiceProvider services)
+    {
+        // The tests bring their own version of TestServer.
+        IServer server = services.GetRequiredService<IServer>();
+        if (server.GetType().GetMethod("CreateHandler", []) is { } method)
+        {
+            return method.CreateDelegate<Func<HttpMessageHandler>>(server);
+        }
+
+        // WebApplicationFactory requires this file of an application. Other hosts on a port imitate the servers that it calls.
+        string name = services.GetRequiredService<IHostEnvironment>().ApplicationName;
+        return name != Assembly.GetEntryAssembly()!.GetName().Name && File.Exists(Path.Join(AppContext.BaseDirectory, $"{name}.deps.json"))
+            ? static () => new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false } : null;
+    }
 }

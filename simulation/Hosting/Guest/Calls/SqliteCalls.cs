@@ -77,6 +77,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         }
 
         ObservedCall? call = watch.Origins.MayOwn && Expand(statement) is { } text ? Caller.Unsimulated(() => Describe(sql, text)) : null;
+        call = call is null ? null : call with { IsInTransaction = !Is("sqlite3_get_autocommit", connection) };
         if (call is null || watch.Add(call with { Faults = FaultsOf(call, statement, connection) }) is not { } entry)
         {
             return null;

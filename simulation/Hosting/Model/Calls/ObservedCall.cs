@@ -32,6 +32,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether it may change data, or commits.</summary>
     public bool Writes { get; init; }
 
+    /// <summary>Whether an earlier call has begun its transaction.</summary>
+    public bool IsInTransaction { get; init; }
+
     /// <summary>The faults that are possible at this call with a real server.</summary>
     public IReadOnlyList<CallFault> Faults { get; init; } = [];
 

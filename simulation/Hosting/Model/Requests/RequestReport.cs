@@ -23,6 +23,9 @@ internal sealed record RequestReport
     /// </summary>
     public IReadOnlyList<RequestTrial> Remaining { get; init; } = [];
 
+    /// <summary>Why screening has made no trials, if it knows.</summary>
+    public string? Obstacle { get; init; }
+
     /// <summary>How long the background work of the host needs to react to a request.</summary>
     public TimeSpan Settling { get; init; }
 

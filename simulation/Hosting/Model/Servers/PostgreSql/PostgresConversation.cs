@@ -16,6 +16,7 @@ internal sealed class PostgresConversation : Conversation
 
     private readonly Dictionary<string, PostgresRequests.Statement> _prepared = new(StringComparer.Ordinal);
     private Transaction _transaction;
+    private bool _isInTransaction;
 
     public override CallKind Kind => CallKind.PostgreSql;
 
@@ -53,15 +54,16 @@ internal sealed class PostgresConversation : Conversation
         return own is [] ? null : Combine(own.Select(static one => one.Shape), messages, [.. own.Select(static one => one.Position)]) with
         {
             Writes = Array.Exists(own, static one => SqlText.Changes(one.Shape) || SqlText.Commits(one.Shape)),
+            IsInTransaction = _isInTransaction,
             Faults = FaultsOf(FindVictim(request, all) is not null),
         };
     }
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        bool isInTransaction = answer is [.., (byte)'Z', 0, 0, 0, 5, (byte)'T' or (byte)'E'];
-        Statement[] statements = isInTransaction || NamesStatement(request) ? Decode(request, answer, out _) : [];
-        _transaction = !isInTransaction ? default
+        _isInTransaction = answer is [.., (byte)'Z', 0, 0, 0, 5, (byte)'T' or (byte)'E'];
+        Statement[] statements = _isInTransaction || NamesStatement(request) ? Decode(request, answer, out _) : [];
+        _transaction = !_isInTransaction ? default
             : statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape)) with { HasFailed = answer[^1] == 'E' };
         if (_prepared.Count > PreparedMax)
         {
