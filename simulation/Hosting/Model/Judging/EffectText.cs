@@ -10,6 +10,7 @@ internal static class EffectText
     private const int PartsMax = 5;
     private const int ColumnsMax = 3;
     private const int ValueLengthMax = 24;
+    private const int KeyEndLength = 8;
 
     /// <param name="effect">The effect.</param>
     /// <param name="other">What it is compared with. Where text is omitted, the differences remain.</param>
@@ -20,14 +21,17 @@ internal static class EffectText
             other.Parts.SelectMany(static part => part.Columns, static (part, column) => (part.Place, column))
                 .ToLookup(static cell => cell.Place, static cell => cell.column);
         string[] texts = [.. effect.Parts.OrderBy(part => effect.Parts.Count > PartsMax && !differing.Contains(part.Place))
-            .CountBy(part => Describe(part, others[part.Place]))
+            .GroupBy(static part => (object?)part.Row ?? part, ReferenceEqualityComparer.Instance)
+            .CountBy(row => Describe([.. row], others[row.First().Place]))
             .Select(static one => one.Value > 1 ? $"{one.Value} × {one.Key}" : one.Key)];
         string? rest = texts.Length > PartsMax ? $" and {texts.Length - PartsMax} more" : null;
         return texts is [] ? "nothing" : string.Join(", ", texts.Take(PartsMax)) + rest;
     }
 
-    private static string Describe(EffectPart part, IEnumerable<ColumnChange> others)
+    /// <summary>Describes a call, or the parts of one row.</summary>
+    private static string Describe(EffectPart[] parts, IEnumerable<ColumnChange> others)
     {
+        EffectPart part = parts[0];
         if (part.Row is not { } row)
         {
             return $"the call {part.Place}";
@@ -40,16 +44,19 @@ internal static class EffectText
             return $"new {row.Table}" + (values is [] ? null : $" ({string.Join(", ", values.Take(ColumnsMax))}{rest})");
         }
 
-        string name = $"{row.Table} {MessageText.Line(row.Key, ValueLengthMax)}".TrimEnd();
-        return part switch
-        {
-            { Columns: [var column], Growth: { } growth } =>
-                string.Create(CultureInfo.InvariantCulture, $"{name} {column.Name} {(growth < 0 ? null : "+")}{growth}"),
-            { Columns: [var column], Value: Conventions.AnyValue } => $"{name} {column.Name} set",
-            { Columns: [var column] } => $"{name} {Describe(column)}",
-            _ => $"{name} deleted",
-        };
+        // The first digits of a GUID may be a time, which many rows share.
+        string name = $"{row.Table} {(row.Key.Length > ValueLengthMax ? $"…{row.Key[^KeyEndLength..]}" : row.Key)}".TrimEnd();
+        return parts is [_] ? $"{name} {Describe(part)}" : $"{name} ({string.Join(", ", parts.Select(Describe))})";
     }
+
+    private static string Describe(EffectPart part) => part switch
+    {
+        { Columns: [var column], Growth: { } growth } =>
+            string.Create(CultureInfo.InvariantCulture, $"{column.Name} {(growth < 0 ? null : "+")}{growth}"),
+        { Columns: [var column], Value: Conventions.AnyValue } => $"{column.Name} set",
+        { Columns: [var column] } => Describe(column),
+        _ => "deleted",
+    };
 
     // Every output hides the text after the name of a secret and an equals sign.
     private static string Describe(ColumnChange column) => column.New switch

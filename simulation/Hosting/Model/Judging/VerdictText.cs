@@ -135,6 +135,8 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
     {
         null => null,
         { Status: RequestOutcome.Hung } => $"A retry without a fault has no answer after {RequestOutcome.PatienceSeconds} s.",
+        var retry when expected.Reader.Read(retry).Is(_effect) => $"A retry gets {retry.Status}, and changes nothing.",
+        var retry when expected.Reader.Read(retry).Is(expected.Once) => $"A retry gets {retry.Status}, and completes it.",
         var retry => $"A retry gets {retry.Status}. Committed by both: {EffectText.Of(expected.Reader.Read(retry), expected.Once)}.",
     };
 }
