@@ -1,0 +1,47 @@
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Screens the requests of WalletTests in tests/Programs/DatabaseTests.</summary>
+public sealed class ScreeningTests(PatchingFixture fixture)
+{
+    private static readonly RequestPlan Plan = new() { Partners = [new("POST", "http://localhost/bonuses", [], string.Empty)] };
+
+    [Fact]
+    public void Trials_overlap_a_partner_cancel_and_wait_for_background_work()
+    {
+        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(
+            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
+            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"));
+        var run = new TestRun([new("SimGraph.DatabaseTests.WalletTests", "Sends")], TestRun.QuietSeed);
+
+        RequestReport fee = Screen(0);
+        Assert.Equal([(TrialKind.Overlap, 0, RequestRule.Overlap), (TrialKind.Cancellation, null, RequestRule.NoRecovery)], Judge(fee));
+        Assert.NotEmpty(fee.Remaining);
+
+        RequestReport deposit = Screen(1);
+        Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
+        Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
+        Assert.Equal([(TrialKind.RequestLost, null, RequestRule.HostStops)], Judge(deposit));
+
+        RequestReport uncommitted = Screen(2);
+        Assert.Empty(uncommitted.Trials);
+        Assert.Contains("transaction of the test", uncommitted.Obstacle, StringComparison.Ordinal);
+
+        RequestReport Screen(int target) => assembly.Run(run with { Requests = Plan with { Target = target } }, cancellation).Requests!;
+    }
+
+    private static IEnumerable<(TrialKind Kind, int? Partner, RequestRule Rule)> Judge(RequestReport report) =>
+        from result in report.Trials
+        let verdict = RequestResults.JudgeOf(Plan with { References = report.References }).Judge(result)
+        where verdict is not null
+        select (result.Trial.Kind, result.Trial.Partner, verdict.Rule);
+}
