@@ -31,6 +31,14 @@ public sealed class SharedDatabaseTests(SharedDatabase database) : IClassFixture
         Assert.Equal(7, await ReadAsync("select number from later"));
     }
 
+    /// <summary>The mistake is intended: its finding is replayed.</summary>
+    [Fact]
+    public async Task UsesAMissingTableInTheBackground()
+    {
+        _ = ReadAsync("select * from missing");
+        Assert.Equal(1, await ReadAsync("select 1 from pg_sleep(1)"));
+    }
+
     private async Task<object?> ReadAsync(string query)
     {
         await using var source = NpgsqlDataSource.Create(database.Server.GetConnectionString());
