@@ -29,14 +29,14 @@ public sealed class CallTests
     }
 
     [Fact]
-    public void Direct()
+    public async Task Direct()
     {
         using var connection = new SqliteConnection("Data Source=:memory:");
-        connection.Open();
+        await connection.OpenAsync();
         using var schema = new SqliteCommand("CREATE TABLE seats (number int)", connection);
-        schema.ExecuteNonQuery();
+        await schema.ExecuteNonQueryAsync();
 
-        Assert.Equal(2, Seats.Reserve(connection));
+        Assert.Equal(2, await Seats.ReserveAsync(connection));
     }
 
     private static async Task DepositAsync(NpgsqlDataSource database, HttpClient mail)

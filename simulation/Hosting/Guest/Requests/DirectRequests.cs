@@ -119,7 +119,9 @@ internal sealed class DirectRequests(RequestRun run)
         }
 
         _open = null;
-        RequestError? error = run.Errors.Leaving(open.Methods[^1], hasFailed);
+
+        // The exception of a failed task has not yet reached the test.
+        RequestError? error = run.Errors.Between(open.Methods, hasFailed ? open.Methods : open.Callers);
         int status = hasFailed || error is not null ? RequestOutcome.Threw : RequestOutcome.Returned;
         if (open.Owner != CallOwners.Request)
         {

@@ -41,11 +41,9 @@ internal sealed class RequestErrors
     public RequestError? OfHost() =>
         Last(static one => EscapedException.OfRethrown(one.Exception)?.Check == HostedChecks.BackgroundException);
 
-    /// <summary>The exception that has left a method, which is a <c>MoveNext</c> if it is asynchronous.</summary>
-    /// <param name="method">The method.</param>
-    /// <param name="hasFailed">Whether its task has failed. The exception has then not yet reached its caller.</param>
-    public RequestError? Leaving(MethodBase method, bool hasFailed) =>
-        Last(one => MethodsIn(one.Exception).SkipWhile(other => other != method).Any(other => hasFailed || IsOwnCaller(other, method)));
+    /// <summary>The latest exception that has passed one of the first methods, and has reached one of the second.</summary>
+    public RequestError? Between(MethodBase[] inner, MethodBase[] outer) =>
+        Last(one => MethodsIn(one.Exception).SkipWhile(method => !inner.Contains(method)).Any(method => outer.Contains(method)));
 
     private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
@@ -58,8 +56,6 @@ internal sealed class RequestErrors
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
         };
     }
-
-    private bool IsOwnCaller(MethodBase other, MethodBase method) => other != method && _process.OwnCode.Contains(other);
 
     private void Add(Exception exception, int owner)
     {

@@ -49,7 +49,7 @@ internal static partial class SqlText
     [GeneratedRegex(@"\?(?:(?:,\s*|\),\s*\()\?)+")]
     private static partial Regex Lists { get; }
 
-    [GeneratedRegex(@"^(?:WITH\b.*[()] ?)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE INTO|TRUNCATE|CALL|DO)\b", Options)]
+    [GeneratedRegex(@"^(?:WITH\b.*[()] ?)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE INTO|TRUNCATE|CALL|DO|COPY .* FROM STDIN)\b", Options)]
     private static partial Regex Change { get; }
 
     [GeneratedRegex(@"^(?:COMMIT|END)\b", Options)]
