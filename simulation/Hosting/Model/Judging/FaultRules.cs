@@ -78,7 +78,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
             // If the rows say that the work is done, nothing will send the call again.
             true when missing.HasOnlyCalls && unusual.IsEmpty && HasFinishedBackgroundRows() => null,
             true => Later,
-            _ when expected.IsBackground(missing) => Later,
+            _ when !missing.IsEmpty && expected.IsBackground(missing) => Later,
             _ when _call?.Kind is CallKind.Http or CallKind.Redis => Optional,
             _ when Conventions.Mentions(expected.Route, "graphql") => "the body reports the error",
             _ when unusual.Deletes => null,
