@@ -17,6 +17,12 @@ internal sealed class Effect(IEnumerable<EffectPart> parts)
 
     public bool Is(Effect other) => Parts.Count == other.Parts.Count && Without(other).IsEmpty;
 
+    /// <summary>Whether this later state has nothing left of an effect. A deleted row may return with another key.</summary>
+    public bool Undoes(Effect earlier) => IsEmpty
+        || (Parts is [{ Row: { } one }, { Row: { } other }] && one.Table == other.Table
+            && earlier.Deletes && Without(earlier).Parts is [{ IsInsertion: true }]
+            && !earlier.Parts.Exists(static part => part.IsInsertion));
+
     public Effect Without(Effect other) => Subtract(other, static part => (part.Place, part.Value));
 
     /// <summary>Returns the parts that are in only one of the effects.</summary>

@@ -17,7 +17,7 @@ internal sealed class OverlapRules(Expectation expected, TrialResult trial)
         expected.Orders.All(order => StatusesOf(order).Count(Statuses.IsSuccess) < _statuses.Count(Statuses.IsSuccess));
 
     // A second request undoes the first, as with a button for "follow". The data is then consistent after either number of them.
-    private bool TogglesOnce => !IsPair && _effect.Is(expected.Once) && expected.Reader.Read(expected.Orders[0].Second!).IsEmpty;
+    private bool TogglesOnce => !IsPair && _effect.Is(expected.Once) && expected.Reader.Read(expected.Orders[0].Second!).Undoes(_effect);
 
     public RequestVerdict? Judge()
     {

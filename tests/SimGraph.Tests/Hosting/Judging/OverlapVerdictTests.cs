@@ -18,6 +18,8 @@ public sealed class OverlapVerdictTests
     [InlineData("overlap", $"200 {One}", $"409 {One}", $"200/200 {Two}")]
     [InlineData("overlap?", "200 +follows", "200", "200/200 +follows")]
     [InlineData("overlap", "200 +follows", "200", "200/200 +follows +follows")]
+    [InlineData("overlap?", "200 -follows#1", "200 -follows#1 +follows", "200/200 -follows#1")]
+    [InlineData("overlap", "200 -jobs#1", "200 -jobs#1 -jobs#2", "200/200 -jobs#1")]
     [InlineData("hang", $"200 {One}", $"200 {Two}", $"200/0 {One}")]
     [InlineData("overlap", "201 +contracts", "409 +contracts", "201/201 +contracts +contracts")]
     [InlineData("overlap", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
