@@ -85,7 +85,7 @@ internal static class TestCommand
 
             report = publish(report with { IsShard = shard.Count > 1, IsInterrupted = terminal.Interrupted.IsCancellationRequested });
             early.Remove();
-            SuiteView.Write(report, terminal);
+            SuiteView.Write(report with { IsFiltered = setup.Filters is not [] }, terminal);
             return ExitCodeOf(report);
         });
         return command;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Soak.TestSuites;
@@ -17,6 +18,7 @@ internal static class FindingText
         .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
         .. TestText.Lines($"Repair: {verdict.Repair}", linesMax),
+        .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding)}", 1),
         .. TestText.Lines($"Test: {finding.Result.Test}", 1),
     ] :
     [
@@ -29,8 +31,17 @@ internal static class FindingText
     public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
 
+    private static string AcceptanceOf(TestFinding finding) =>
+        finding.Result.RequestVerdict is { Tables: [var table] } verdict && verdict.Cause == $"table {table}"
+            ? verdict.Cause : $"route {finding.Run.Requests!.Route}";
+
     private static IEnumerable<string> Conditions(TestFinding finding)
     {
+        if (finding.Run.Requests is { Trial: { } trial } plan)
+        {
+            yield return $"{plan.Route} {(trial.Kind == TrialKind.Overlap ? "overlaps with a second request" : "meets a fault")}";
+        }
+
         string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Except([TestOutcome.TestOf(finding)])];
         if (others.Length > 0)
         {

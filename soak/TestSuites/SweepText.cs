@@ -19,6 +19,7 @@ internal static class SweepText
         string tests = report switch
         {
             { IsShard: true } => "No test of this shard",
+            { IsFiltered: true } => "No selected test",
             { Unfinished: not [] } => "No test that has run",
             _ => "No test",
         };

@@ -18,7 +18,7 @@ internal static class TestTurns
     {
         ILookup<string, TestFinding> failures = report.Findings.Where(TestOutcome.Fails).ToLookup(static finding => finding switch
         {
-            { Result.RequestVerdict: not null } => Requests,
+            { Routes: not [] } => Requests,
             { Run.Tests: [{ } only] } => only.Name,
             _ => Together,
         });

@@ -36,7 +36,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         Runs = finding.Failures,
         Artifact = JsonSerializer.Serialize(new StoredTestRun(TestsOf(finding), finding.Run.IsParallel, finding.Command)
         {
-            IsSwept = finding.Result.Verdict == TestVerdict.Request,
+            IsSwept = finding.Routes is not [],
         }),
     };
 

@@ -21,6 +21,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>Whether it is one of several shards, which may have no tests, only skipped ones, or none that call a service.</summary>
     public bool IsShard { get; init; }
 
+    public bool IsFiltered { get; init; }
+
     public IReadOnlyList<UnfinishedTest> Unfinished { get; init; } = [];
 
     /// <summary>Null unless faults were injected.</summary>

@@ -38,7 +38,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
     public IReadOnlyList<string> OtherTests { get; init; } = [];
 
-    /// <summary>For <see cref="TestVerdict.Request"/>: the routes that have shown it.</summary>
+    /// <summary>The routes whose sweeps have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
     /// <summary>The test that has supplied the second request of an overlap; null if there is none, or it is a copy.</summary>

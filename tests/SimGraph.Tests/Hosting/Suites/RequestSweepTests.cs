@@ -57,6 +57,28 @@ public sealed class RequestSweepTests
     }
 
     [Fact]
+    public void A_collection_race_that_ends_a_trial_is_a_finding()
+    {
+        ScriptedSuite usual = Suite(Half, Half);
+        var suite = new ScriptedSuite([Test("Bank.Pays")], run => run.Requests?.Trial is null ? usual.Run(run, default)
+            : RequestResults.Judge(run, Failed(run.Tests[0]) with { Verdict = TestVerdict.CollectionRace }));
+
+        Assert.Equal([Transfer], Assert.Single(suite.Explore(Default).Findings).Routes);
+    }
+
+    [Fact]
+    public void A_request_that_needs_earlier_tests_is_swept_after_them()
+    {
+        TestMethod[] tests = [Test("Bank.A"), Test("Bank.B"), Test("Bank.C")];
+        ScriptedSuite usual = Suite(Half, Half);
+        var suite = new ScriptedSuite(tests, run => run.Tests is [_, .., var last] && last == tests[^1]
+            ? usual.Run(run with { Tests = [last] }, default) with { PassedOnSharedServers = [.. run.Tests.Select(static one => one.Name)] }
+            : Passed with { PassedOnSharedServers = [run.Tests[0].Name] });
+
+        Assert.Equal(tests[1..], Assert.Single(suite.Explore(Default).Findings).Run.Tests);
+    }
+
+    [Fact]
     public void With_a_time_limit_the_sweep_comes_before_seeds_and_names_what_it_has_left()
     {
         SuiteReport report = Suite(Half, Half).Explore(new SuiteOptions { InjectsFaults = true, Time = TimeSpan.FromMilliseconds(40) });

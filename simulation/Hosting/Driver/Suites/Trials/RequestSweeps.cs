@@ -1,3 +1,4 @@
+using System.Net;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
@@ -71,7 +72,7 @@ internal sealed class RequestSweeps
     public SweepTotals Totals() => new()
     {
         Routes = [.. _listings.SelectMany(static one => one.Routes).Distinct()],
-        Reached = [.. _listings.SelectMany(static one => one.Requests).Select(static request => request.Route).Distinct()],
+        Reached = [.. _listings.SelectMany(ReachedIn).Distinct()],
         Tried = [.. _sweeps.Where(static sweep => sweep.Tried.Count > 0).Select(static sweep => sweep.Route).Distinct()],
         Unfinished = [.. _sweeps.Where(static sweep => sweep.IsUnfinished).Select(static sweep => sweep.Route).Distinct()],
         Notes = [.. _listings.SelectMany(static one => one.Notes).Concat(_sweeps.SelectMany(static sweep => sweep.Notes)).Distinct()],
@@ -82,11 +83,19 @@ internal sealed class RequestSweeps
         Elapsed = new TimeSpan(_sweeps.Sum(static sweep => sweep.Elapsed.Ticks)),
     };
 
+    // A path that matches no route is listed under its own text.
+    private static IEnumerable<string> ReachedIn(RequestReport listing) =>
+        from request in listing.Requests
+        where (HttpStatusCode)request.Status is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
+            || listing.Routes.Contains(request.Route)
+        select request.Route;
+
     // A request that loses the update of its own copy also loses that of any other request.
     private bool IsExplainedByCopies(FailureTally pair) => pair.Run.Requests is { Trial.Partner: { } partner } plan
+        && pair.Result.RequestVerdict is { } verdict
         && _sweeps.Where(sweep => sweep.Route == plan.Route || sweep.Route == plan.Partners[partner].Route)
             .SelectMany(static sweep => sweep.Confirmed)
             .Where(copies => copies.Run.Requests!.Trial is { Kind: TrialKind.Overlap, Partner: null } && (copies.IsError || !pair.IsError))
-            .Any(copies => copies.Result.RequestVerdict!.Rule == pair.Result.RequestVerdict!.Rule
-                && !pair.Result.RequestVerdict.Tables.Except(copies.Result.RequestVerdict.Tables).Any());
+            .Select(static copies => copies.Result.RequestVerdict)
+            .Any(own => own?.Rule == verdict.Rule && verdict.Tables.All(own.Tables.Contains));
 }

@@ -19,7 +19,7 @@ internal sealed partial class RequestTargets
            where test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak or TestVerdict.UnobservedException
            from request in test.Quiet!.Requests?.Requests ?? []
            where request is { Status: > RequestOutcome.Hung and < ClientError, Calls: not [] } && request.Test == test.Test.Name
-           select new Target(test.Test, request),
+           select new Target(test.Test, request) { Predecessors = test.Predecessors ?? [] },
     ];
 
     // Filters, lists of columns and values vary with the input, but do not change what a fault can do.
@@ -66,6 +66,9 @@ internal sealed partial class RequestTargets
     /// <summary>A successful request of a passing test.</summary>
     internal sealed record Target(TestMethod Test, ObservedRequest Request)
     {
+        /// <summary>The tests that have run before it, on the same servers.</summary>
+        public IReadOnlyList<TestMethod> Predecessors { get; init; } = [];
+
         public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);
 
         public HashSet<string> Tables { get; } = TablesOf(Request.Calls);
@@ -78,5 +81,10 @@ internal sealed partial class RequestTargets
                     .Split(';', StringSplitOptions.TrimEntries).Distinct()))
                 .SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0))),
         ];
+
+        /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
+        public bool IsRepeatedBy(RequestOutcome outcome) => outcome.Status == Request.Status
+            && (Predecessors is [] || Tables.Count == 0
+                || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
     }
 }
