@@ -8,7 +8,8 @@ namespace SimGraph.ContainerTests;
 public sealed class SharedDatabase : IAsyncLifetime
 {
     public PostgreSqlContainer Server { get; } = new PostgreSqlBuilder("postgres:15-alpine")
-        .WithResourceMapping("create table notes as select 'first' as body"u8.ToArray(), FilePath.Of("/docker-entrypoint-initdb.d/notes.sql"))
+        .WithResourceMapping(
+            "create table notes as select 'first' as body"u8.ToArray(), FilePath.Of("/docker-entrypoint-initdb.d/notes.sql"))
         .Build();
 
     public Task InitializeAsync() => Server.StartAsync();
