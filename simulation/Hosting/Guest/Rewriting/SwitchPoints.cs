@@ -19,6 +19,9 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <param name="isPackage">Whether the module is not the program's own code. Its collections are then not checked for races.</param>
 internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool isPackage)
 {
+    // Longer methods of packages fill generated tables, and the cost of inserting code grows with the square of their length.
+    private const int PackageInstructionsMax = 10_000;
+
     private static readonly HashSet<string> Synchronization = new(StringComparer.Ordinal)
     {
         "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
@@ -38,7 +41,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     public void Insert(MemoryHook memory)
     {
         var accesses = new AccessPoints(memory, Resolve);
-        new OrderPoints(module, memory).Insert(module.GetTypes(), method => _isTestFramework ? []
+        new OrderPoints(module, memory).Insert(module.GetTypes(), method => _isTestFramework || IsTable(method) ? []
             : [.. isPackage ? [] : accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. Plan(method)]);
         foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
             .Where(static one => one is { HasBody: true }))
@@ -53,6 +56,8 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
             CodeInsertion.InsertFirst(method, _ => Call(il, ThreadCall.BeginInitializer));
         }
     }
+
+    private bool IsTable(MethodDefinition method) => isPackage && method.Body.Instructions.Count > PackageInstructionsMax;
 
     private IEnumerable<Insertion> Plan(MethodDefinition method)
     {
