@@ -9,4 +9,31 @@ internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<s
 {
     /// <summary>See <see cref="ObservedRequest.Route"/>.</summary>
     public string Route { get; init; } = string.Empty;
+
+    /// <summary>
+    /// Returns the address with the path values of another request, as far as their routes begin alike. A request of another test has
+    /// the keys of that test's rows, so it would otherwise not touch the same row.
+    /// </summary>
+    public string UrlWithKeysOf(string route, string url)
+    {
+        var own = new Uri(Url);
+        string[] pattern = Segments(Route.Split(' ', 2)[^1]), otherPattern = Segments(route.Split(' ', 2)[^1]);
+        string[] path = Segments(own.AbsolutePath), otherPath = Segments(new Uri(url).AbsolutePath);
+        int shared = pattern.Zip(otherPattern, AreAlike).TakeWhile(static alike => alike).Count();
+        if (path.Length != pattern.Length || otherPath.Length != otherPattern.Length || !pattern.Take(shared).Any(IsParameter))
+        {
+            return Url;
+        }
+
+        return $"{own.GetLeftPart(UriPartial.Authority)}/{string.Join('/', otherPath.Take(shared).Concat(path.Skip(shared)))}{own.Query}";
+    }
+
+    private static string[] Segments(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries);
+
+    // In a conventional route, the parameters for the controller and the action select code, and not a row.
+    private static bool IsParameter(string segment) =>
+        segment.Split('=', ':', '}')[0] is ['{', .. not ("area" or "controller" or "action")];
+
+    private static bool AreAlike(string one, string other) =>
+        one.StartsWith('{') ? IsParameter(one) && IsParameter(other) : one.Equals(other, StringComparison.OrdinalIgnoreCase);
 }
