@@ -34,7 +34,7 @@ internal sealed record SuiteOptions
     /// <summary>Whether the requests of the tests meet faults. That sweep comes before the seeds.</summary>
     public bool InjectsFaults { get; init; }
 
-    /// <summary>Whether the first runs and the sweep ignore the limits of time, and the sweep replaces the seeds of passing tests.</summary>
+    /// <summary>Whether the first runs and the sweep ignore time limits, and the sweep replaces the seeds of passing tests.</summary>
     public bool OnlySweeps { get; init; }
 
     /// <summary>The tables that the sweep does not compare.</summary>
