@@ -42,6 +42,7 @@ internal sealed record RuntimeProfile
         LockEvent = "_waitEventOrCondition",
         RealSpins = [("System.Threading.Backoff", "Exponential")],
         HasManagedMutexes = true,
+        HasRuntimeAsync = true,
         HasConcurrentDictionaryInCore = true,
         LoadFromPathParameters = 1,
         InterfaceBytes = 56,
@@ -85,6 +86,9 @@ internal sealed record RuntimeProfile
     public bool HasManagedMutexes { get; init; }
 
     public bool HasConcurrentDictionaryInCore { get; init; }
+
+    /// <summary>Whether the framework is compiled with runtime-async, where an exception passes an await without a rethrow.</summary>
+    public bool HasRuntimeAsync { get; init; }
 
     /// <summary>Whether <c>Marshal.Prelink</c> always loads the library and finds the function.</summary>
     public bool PrelinkBinds { get; init; }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Reflection;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Programs;
@@ -23,8 +24,11 @@ internal sealed record EscapedException(string Check, string Source, Exception E
     public static EscapedException? OfRethrown(Exception exception)
     {
         var trace = new StackTrace(exception);
-        Type? catcher = trace.GetFrame(trace.FrameCount - 1)?.GetMethod()?.DeclaringType;
-        bool IsIn(string method) => catcher.Name.Contains(method, StringComparison.Ordinal);
+        MethodBase? frame = trace.GetFrame(trace.FrameCount - 1)?.GetMethod();
+        Type? catcher = frame?.DeclaringType;
+
+        // A method that is compiled with runtime-async has no state machine that is named after it.
+        bool IsIn(string method) => $"{catcher.Name}<{frame!.Name}>".Contains(method, StringComparison.Ordinal);
         return catcher?.Namespace switch
         {
             // A cancellation without a timeout is how a background service stops.

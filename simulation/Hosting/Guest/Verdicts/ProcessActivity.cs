@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Verdicts;
 
@@ -55,6 +56,14 @@ internal sealed class ProcessActivity
 
     /// <summary>Returns the tasks of the last few async methods that have run, latest first.</summary>
     public IEnumerable<Task> Latest() => _runs.TakeLast(LatestMax).Reverse().Select(static run => run.Method);
+
+    public void OnCreated(Exception exception)
+    {
+        if (RuntimeProfile.Current.HasRuntimeAsync)
+        {
+            Rethrown.Add(exception);
+        }
+    }
 
     public void OnRethrow(Exception exception)
     {
