@@ -84,11 +84,15 @@ internal sealed class DiscoveryRun : PhasedRun
         await using var watching = new TaskScope(Harness.Tasks, "watch");
         watching.Run("look", CheckNodesAsync);
         watching.Run("operate", OperateAsync);
-        await UntilAsync(() => _nodes.TrueForAll(node => WhatIsMissing(node) is null), "liveness.not-all-see-all", () =>
+
+        // A wiped node is fenced only when it meets a member that remembers it. Its old identity must then expire, so the limit begins
+        // again with each new identity. That happens at most once for each node.
+        for (int known = 0; known < _identities;)
         {
-            DiscoveryNode stuck = _nodes.First(node => WhatIsMissing(node) is not null);
-            return $"{stuck.Machine.Name} {WhatIsMissing(stuck)}";
-        });
+            known = _identities;
+            await UntilAsync(() => known < _identities || FindProblem() is null, "liveness.not-all-see-all", () => FindProblem()!);
+        }
+
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
     }
 
@@ -163,6 +167,9 @@ internal sealed class DiscoveryRun : PhasedRun
             await Harness.Clock.DelayAsync(CheckInterval, cancellationToken);
         }
     }
+
+    private string? FindProblem() =>
+        _nodes.Find(node => WhatIsMissing(node) is not null) is { } stuck ? $"{stuck.Machine.Name} {WhatIsMissing(stuck)}" : null;
 
     private string? WhatIsMissing(DiscoveryNode observer)
     {

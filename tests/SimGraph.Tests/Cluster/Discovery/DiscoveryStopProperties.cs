@@ -75,6 +75,11 @@ public sealed class DiscoveryStopProperties
         }
     }
 
+    // With this seed, a wiped node is fenced 92 seconds after healing.
+    [Fact]
+    public void A_late_change_of_identity_gets_the_time_that_the_old_one_needs_to_expire() =>
+        Assert.Null(new DiscoveryScenario().Run(new ScenarioRequest { Seed = 3208405083, Profile = Profiles.Swarm }).Result.Violation);
+
     private sealed class LateObserver : IDiscoveryObserver
     {
         public bool HasStopped { get; set; }
