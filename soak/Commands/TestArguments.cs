@@ -149,6 +149,7 @@ internal sealed class TestArguments
         {
             Seeds = parsed.GetValue(_seeds),
             Time = hasLimit ? parsed.GetValue(_time) : defaultTime,
+            IsTimeChosen = hasLimit,
             CpuTime = parsed.GetValue(_cpuTime),
             InjectsFaults = parsed.GetValue(_faults),
             OnlySweeps = parsed.GetValue(_faults) && !hasLimit,

@@ -15,6 +15,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     public IReadOnlyList<SkippedProject> Skipped { get; private init; } = [];
 
+    private TimeSpan Preparation { get; init; }
+
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
     public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, SuiteSetup? setup = null) => Checked(
@@ -25,17 +27,19 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             _ = setup.SettingsOf(tests: null);
             var projects = new TestProjects(setup.Build, terminal.Error.WriteLine);
             IReadOnlyList<BuiltTests> built = projects.Build(paths, terminal.Interrupted);
+            long builtAt = TimeProvider.System.GetTimestamp();
             string[] own = [.. built.SelectMany(static one => OwnAssemblies.Of(one.Assembly)).Distinct().Order(StringComparer.Ordinal)];
             terminal.Error.WriteLine(
                 $"Your code: {(own is [] ? "none" : TestText.Line(string.Join(", ", own)))}. Other assemblies count as packages.");
 
-            // All runtimes are created before the time of the search begins. An assembly that needs a later one finds it in the cache.
+            // All runtimes are created before the search begins. An assembly that needs a later one finds it in the cache.
             PrivateRuntime[] runtimes = [.. built.Select(static suite => RuntimeProperties.MajorOf(suite.Assembly))
                 .Where(static major => major <= TargetFrameworks.MajorMax).DefaultIfEmpty().Distinct().Order()
                 .Select(major => PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, major: major))];
             return new BuiltSuites(built, runtimes[0], setup)
             {
                 Skipped = projects.Skipped,
+                Preparation = TimeProvider.System.GetElapsedTime(builtAt),
             };
         },
         terminal.Interrupted);
@@ -93,8 +97,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
-        SuiteDeadline? deadline =
-            options is { StopsSlowRuns: true, OnlySweeps: false, Time: { } time } ? new(time, TimeProvider.System) : null;
+        SuiteDeadline? deadline = options is { StopsSlowRuns: true, OnlySweeps: false, Time: { } time }
+            ? new(time, TimeProvider.System) { Preparation = Preparation, CountsPreparation = options.IsTimeChosen } : null;
 
         // An assembly that earlier commands have not reached comes first.
         string[] paths = [.. Assemblies.OrderBy(path => SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? []))];

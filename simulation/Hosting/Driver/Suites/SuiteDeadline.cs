@@ -12,10 +12,17 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
 
     private static readonly TimeSpan Overtime = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan OpeningMax = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan TestingMin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan TimerMax = TimeSpan.FromDays(30);
 
     private readonly long _start = clock.GetTimestamp();
-    private TimeSpan _excluded;
+    private TimeSpan _opening;
+
+    /// <summary>The time between the end of the build and the creation of this instance.</summary>
+    public TimeSpan Preparation { get; init; }
+
+    /// <summary>Whether filling the caches of this machine counts toward the limit. It never takes the last seconds of the limit.</summary>
+    public bool CountsPreparation { get; init; }
 
     /// <summary>The part of the remaining time that belongs to the current assembly.</summary>
     public double Share { get; set; } = 1;
@@ -28,6 +35,9 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
 
     public TimeSpan Review => Min(Min(TimerMax, Max(Overtime, limit / 10)), Left(1) * WithHalfOfOthers);
 
+    private TimeSpan CountedPreparation =>
+        CountsPreparation ? Min(Preparation + _opening, Max(TimeSpan.Zero, limit - TestingMin)) : TimeSpan.Zero;
+
     private double WithHalfOfOthers => (1 + Share) / 2;
 
     /// <summary>The time for further runs, after a first pass of this length.</summary>
@@ -37,12 +47,12 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
         return Max(own, Min(Min(limit, Overtime) / 2, Listing) * Share);
     }
 
-    /// <summary>Opening an assembly is slow only when it fills a cache of this machine once, which counts as part of the build.</summary>
+    /// <summary>Opening an assembly is slow only when it fills a cache of this machine once, which is part of the preparation.</summary>
     public T Open<T>(Func<T> open)
     {
         long start = clock.GetTimestamp();
         T opened = open();
-        _excluded += Max(TimeSpan.Zero, clock.GetElapsedTime(start) - OpeningMax);
+        _opening += Max(TimeSpan.Zero, clock.GetElapsedTime(start) - OpeningMax);
         return opened;
     }
 
@@ -51,5 +61,5 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
 
     private TimeSpan Left(double partOfOvertime) =>
-        Max(TimeSpan.Zero, limit + (Overtime * partOfOvertime) + _excluded - clock.GetElapsedTime(_start));
+        Max(TimeSpan.Zero, limit + (Overtime * partOfOvertime) + _opening - CountedPreparation - clock.GetElapsedTime(_start));
 }

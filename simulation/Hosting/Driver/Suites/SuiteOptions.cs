@@ -26,6 +26,9 @@ internal sealed record SuiteOptions
     /// <summary>Whether a run is stopped if it is slow, or outlasts its stage. This needs a <see cref="Limit"/>.</summary>
     public bool StopsSlowRuns { get; init; }
 
+    /// <summary>Whether the user has chosen <see cref="Time"/>, which then includes the preparation of this machine.</summary>
+    public bool IsTimeChosen { get; init; }
+
     /// <summary>Null if the campaign must not depend on earlier ones.</summary>
     public SuiteMemory? Memory { get; init; }
 

@@ -85,6 +85,20 @@ public sealed class SuiteDeadlineTests : IDisposable
         Assert.InRange(suite.GetElapsedTime(0).TotalSeconds, 60, 85);
     }
 
+    [Theory]
+    [InlineData(true, 45, 15, 40)]
+    [InlineData(true, 500, 5, 30)]
+    [InlineData(false, 45, 60, 85)]
+    public void A_chosen_limit_includes_the_preparation_but_leaves_time_for_tests(bool isChosen, int preparation, int least, int most)
+    {
+        var suite = new ScriptedSuite(Tests(200), static _ => Passed) { Milliseconds = static _ => 500 };
+        var deadline = new SuiteDeadline(Minute, suite) { Preparation = TimeSpan.FromSeconds(preparation), CountsPreparation = isChosen };
+
+        Assert.NotEmpty(suite.Explore(new() { Time = Minute, Deadline = deadline }).Tests);
+
+        Assert.InRange(suite.GetElapsedTime(0).TotalSeconds, least, most);
+    }
+
     private static TestMethod[] Tests(int count) => [.. Enumerable.Range(0, count).Select(static index => Test($"T{index}.One"))];
 
     private SuiteReport Explore(ScriptedSuite suite) =>
