@@ -33,7 +33,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
             Assert.All(result.Requests.References, static reference => Assert.Equal(
                 [
                     "Updated Odd items 1: 4", "Deleted Odd items 2: ", "Deleted parts 2/x: ", "Inserted parts 3/y: 3 y",
-                    "Inserted notes : same",
+                    "Inserted notes : same", "Deleted emptied 8: ", "Deleted moved 1: ", "Inserted moved 900: 900",
                 ],
                 Describe(reference.First)));
             Assert.Empty(result.Requests.Trials.First(static one => one.Trial.Kind == TrialKind.TransientError).First.Rows);

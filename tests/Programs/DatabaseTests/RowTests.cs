@@ -15,6 +15,11 @@ public sealed class RowTests
         CREATE TABLE notes (body text);
         INSERT INTO notes VALUES ('same');
         INSERT INTO "Odd items" (name, stock) VALUES ('it''s; a, \b', 5), (NULL, 6), ('untouched', 7);
+        WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 9000) INSERT INTO "Odd items" (stock) SELECT i FROM n;
+        CREATE TABLE emptied (id int PRIMARY KEY);
+        INSERT INTO emptied VALUES (8);
+        CREATE TABLE moved (id integer PRIMARY KEY);
+        INSERT INTO moved VALUES (1);
         INSERT INTO parts VALUES (2, 'x');
         """;
 
@@ -38,7 +43,7 @@ public sealed class RowTests
 
     private const string Change = """
         UPDATE "Odd items" SET stock = stock - 1 WHERE id = 1; DELETE FROM "Odd items" WHERE id = 2; INSERT INTO parts VALUES (3, 'y')
-          ON CONFLICT DO NOTHING
+          ON CONFLICT DO NOTHING; DELETE FROM emptied; UPDATE moved SET id = 900
         """;
 
     [Fact]

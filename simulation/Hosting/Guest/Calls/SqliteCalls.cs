@@ -41,7 +41,9 @@ internal sealed class SqliteCalls(CallWatch watch)
             return Record(execution, Busy);
         }
 
+        Sqlite.Writes.Running++;
         int result = (int)Sqlite.Call("sqlite3_step", statement);
+        Sqlite.Writes.Running--;
         return execution is null ? result : Record(execution, result);
     }
 
@@ -66,6 +68,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         if (!Sqlite.Connections.Exists(known => known.Handle == connection))
         {
             Sqlite.Connections.Add((connection, owner));
+            Sqlite.Writes.Watch(Sqlite, connection);
             watch.OpeningDatabase?.Invoke();
         }
 

@@ -20,6 +20,7 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls)
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
     {
+        process.Assemblies.Sqlite.Writes.Restart(process.Assemblies.Sqlite);
         calls.OpeningDatabase = MarkNewDatabases;
         MarkNewDatabases();
     }
@@ -64,7 +65,7 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls)
         List<(nint Handle, int Owner)> connections = process.Assemblies.Sqlite.Connections;
         while (connections.Find(one => IsNew(SqliteSession.DatabaseOf(process.Assemblies.Sqlite, one.Handle))) is (not 0 and var handle, _))
         {
-            Add(new SqliteRows(new SqliteSession(process.Assemblies.Sqlite, handle)));
+            Add(new SqliteRows(new SqliteSession(process.Assemblies.Sqlite, handle), process.Assemblies.Sqlite.Writes));
         }
     }
 

@@ -13,7 +13,7 @@ namespace SimGraph.Hosting.Guest.Rows;
 /// <param name="connect">Creates a session for a role.</param>
 internal sealed class PostgresRows(string name, string user, Func<string, PostgresSession> connect) : IMarkedDatabase
 {
-    // The server still scans each table for such versions.
+    // The server reads each table once for the mark.
     private const int TableMebibytesMax = 16;
     private const int AttemptsMax = 3;
     private const string NoSuchDatabase = "3D000", NoSuchRole = "28000", ConcurrentUpdate = "40001";
@@ -30,6 +30,7 @@ internal sealed class PostgresRows(string name, string user, Func<string, Postgr
         """;
 
     private readonly List<Table> _tables = [];
+    private readonly List<Table> _paged = [];
     private PostgresSession _past = connect(user);
     private PostgresSession _present = connect(user);
     private string _markAge = string.Empty;
@@ -63,10 +64,16 @@ internal sealed class PostgresRows(string name, string user, Func<string, Postgr
                 else
                 {
                     _tables.Add(table);
+                    _paged.AddRange(Number(row[3]!) >= PostgresPages.TableBytesMin ? [table] : []);
                 }
             }
 
             table!.Layout.Columns.Add((row[5]!, IsKey: row[6] == "t", IsSerial: row[7] == "t"));
+        }
+
+        if (_paged is not [] && !PostgresPages.TryPrepare(_present, _paged.Select(static one => one.Layout.Sql)))
+        {
+            _paged.Clear();
         }
 
         if (_tables is [])
@@ -156,6 +163,8 @@ internal sealed class PostgresRows(string name, string user, Func<string, Postgr
 
     private void Compare()
     {
+        _paged.ForEach(table => table.Pages = PostgresPages.ConditionOf(_present, table.Id));
+
         // The column xmax may also name a lock, an aborted transaction or a group of transactions. Such a version is in both snapshots.
         string isRecent = $"age(xmin) <= {_markAge}";
         string mayHaveEnded = $"xmax <> '0' and (age(xmax) <= {_markAge} or mxid_age(xmax) > 0)";
@@ -183,6 +192,8 @@ internal sealed class PostgresRows(string name, string user, Func<string, Postgr
     /// <summary>Its rows begin with its identifier and the position of their version.</summary>
     private sealed record Table(string Id, string File, TableLayout Layout)
     {
+        public string Pages { get; set; } = "true";
+
         public List<string?[]> Before { get; set; } = [];
 
         public List<string?[]> After { get; set; } = [];
@@ -194,7 +205,8 @@ internal sealed class PostgresRows(string name, string user, Func<string, Postgr
         public static string IsAmong(List<string?[]> rows) =>
             $"ctid = any('{{{string.Join(',', rows.Select(static row => $"\"{row[1]}\""))}}}')";
 
-        public string Select(string condition) => $"select {Id},ctid,{Layout.ColumnList} from only {Layout.Sql} where {condition};";
+        public string Select(string condition) =>
+            $"select {Id},ctid,{Layout.ColumnList} from only {Layout.Sql} where {Pages} and ({condition});";
 
         public string Undo()
         {

@@ -1,16 +1,18 @@
-// SQLite keeps no old versions, so the mark is a copy. SQLite prints it as literals, in blocks of rows, and only the blocks that differ
-// are parsed.
+// SQLite keeps no old versions, so the mark is a copy. SQLite prints it as literals, in blocks of rows. Only the written blocks
+// are read again, and only those that differ are parsed.
 
+using System.Globalization;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Model.Rows;
 
 namespace SimGraph.Hosting.Guest.Rows;
 
 /// <summary>The committed rows of a SQLite database.</summary>
-internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
+internal sealed class SqliteRows(SqliteSession session, SqliteWrites written) : IMarkedDatabase
 {
     private const int RowsMax = 20_000;
-    private const int BlockRows = 64;
+    private const int BlockBits = SqliteWrites.BlockBits;
 
     // A virtual table has no root page, and manages the tables whose names begin with its own.
     private const string Catalog = """
@@ -23,6 +25,7 @@ internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
 
     private readonly List<Table> _tables = [];
     private string? _comparedVersion;
+    private string? _schema;
 
     public string Name => session.Name;
 
@@ -45,11 +48,12 @@ internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
                     $"select name, pk, type like 'integer' from pragma_table_info({TableLayout.Literal(layout.Name)})");
                 bool canNumber = table.HasRowId && !columns.Exists(static column => column[1] == "2");
                 columns.ForEach(column => layout.Columns.Add((column[0], column[1] != "0", canNumber && column is [_, "1", "1"])));
-                table.Marked = ReadBlocks(table);
+                ReadBlocks(table, "1").ForEach(block => table.Marked[Number(block[0])] = block[1]);
+                table.Count = Count(table.Layout.Sql);
                 _tables.Add(table);
             }
 
-            _comparedVersion = session.Version;
+            (_comparedVersion, _schema) = (session.Version, ReadSchemaVersion());
         });
         return notes;
     }
@@ -102,12 +106,18 @@ internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
         _ => literal,
     })];
 
-    private List<string> ReadBlocks(Table table)
+    private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
+
+    private long Count(string source) => Number(session.Query($"select count(*) from {source}")[0][0]);
+
+    private string ReadSchemaVersion() => session.Query("pragma schema_version")[0][0];
+
+    private List<string[]> ReadBlocks(Table table, string condition)
     {
         string position = table.HasRowId ? "_rowid_" : "0";
         string values = string.Concat(table.Layout.Columns.Select(static column => $"||','||quote({TableLayout.Quote(column.Name)})"));
-        return session.Query($"select group_concat({position}{values}, ';') from {table.Layout.Sql} group by {position} / {BlockRows}")
-            .ConvertAll(static row => row[0]);
+        return session.Query(
+            $"select {position}>>{BlockBits}, group_concat({position}{values}, ';') from {table.Layout.Sql} where {condition} group by 1");
     }
 
     private void Compare()
@@ -118,18 +128,33 @@ internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
             return;
         }
 
-        foreach (Table table in _tables)
+        // VACUUM and changes of the schema rewrite rows without a report.
+        bool hasSameSchema = ReadSchemaVersion() == _schema;
+        foreach (Table table in _tables.Where(table => !hasSameSchema || !TryCompareWritten(table)))
         {
-            List<string> blocks = ReadBlocks(table);
-            (table.Before, table.After) = Caller.Unsimulated(() =>
-            {
-                string[] before = [.. table.Marked.Except(blocks).SelectMany(static block => Split(block, ';'))];
-                string[] after = [.. blocks.Except(table.Marked).SelectMany(static block => Split(block, ';'))];
-                return (before.Except(after).ToList(), after.Except(before).ToList());
-            });
+            table.Compare([.. table.Marked.Values], ReadBlocks(table, "1"));
         }
 
         _comparedVersion = version;
+    }
+
+    private bool TryCompareWritten(Table table)
+    {
+        if (!table.HasRowId || written.BlocksOf(table.Layout.Name) is not { } blocks)
+        {
+            return false;
+        }
+
+        table.Compare(
+            [.. blocks.Where(table.Marked.ContainsKey).Select(block => table.Marked[block])],
+            [.. blocks.SelectMany(block => ReadBlocks(table, RangeOf(block)))]);
+
+        // Each unreported change removes a row. In a table without any reported write, it removes all of them.
+        return blocks is [] ? table.Count == 0 || Count($"(select 1 from {table.Layout.Sql} limit 1)") == 1
+            : Count(table.Layout.Sql) == table.Count + table.After.Count - table.Before.Count;
+
+        static string RangeOf(long block) => string.Create(
+            CultureInfo.InvariantCulture, $"_rowid_ between {block << BlockBits} and {(block << BlockBits) | ((1 << BlockBits) - 1)}");
     }
 
     private void Undo(Table table)
@@ -150,10 +175,20 @@ internal sealed class SqliteRows(SqliteSession session) : IMarkedDatabase
     /// <summary>Each of its rows is a list of literals, which begins with the row identifier or 0.</summary>
     private sealed record Table(TableLayout Layout, bool HasRowId)
     {
-        public List<string> Marked { get; set; } = [];
+        public SortedList<long, string> Marked { get; } = [];
+
+        public long Count { get; set; }
 
         public List<string> Before { get; set; } = [];
 
         public List<string> After { get; set; } = [];
+
+        public void Compare(List<string> marked, List<string[]> current) => (Before, After) = Caller.Unsimulated(() =>
+        {
+            List<string> blocks = current.ConvertAll(static block => block[1]);
+            string[] before = [.. marked.Except(blocks).SelectMany(static block => Split(block, ';'))];
+            string[] after = [.. blocks.Except(marked).SelectMany(static block => Split(block, ';'))];
+            return (before.Except(after).ToList(), after.Except(before).ToList());
+        });
     }
 }

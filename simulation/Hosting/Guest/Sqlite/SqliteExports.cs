@@ -14,6 +14,8 @@ internal static unsafe class SqliteExports
         "sqlite3_step" => (nint)(delegate* unmanaged<nint, int>)&Step,
         "sqlite3_close" => (nint)(delegate* unmanaged<nint, int>)&Close,
         "sqlite3_close_v2" => (nint)(delegate* unmanaged<nint, int>)&CloseLater,
+        "sqlite3_update_hook" => (nint)(delegate* unmanaged<nint, nint, nint, nint>)&ReplaceHook,
+        "sqlite3_blob_write" => (nint)(delegate* unmanaged<nint, nint, int, int, int>)&WriteBlob,
         _ => 0,
     };
 
@@ -26,6 +28,22 @@ internal static unsafe class SqliteExports
 
     [UnmanagedCallersOnly]
     private static int CloseLater(nint connection) => Forget("sqlite3_close_v2", connection);
+
+    // A connection has only one hook, and the program's comes first.
+    [UnmanagedCallersOnly]
+    private static nint ReplaceHook(nint connection, nint hook, nint context)
+    {
+        Sqlite.Writes.GiveUp();
+        return ((delegate* unmanaged<nint, nint, nint, nint>)Sqlite.Find("sqlite3_update_hook"))(connection, hook, context);
+    }
+
+    // SQLite calls no hook for this write.
+    [UnmanagedCallersOnly]
+    private static int WriteBlob(nint blob, nint bytes, int count, int offset)
+    {
+        Sqlite.Writes.GiveUp();
+        return ((delegate* unmanaged<nint, nint, int, int, int>)Sqlite.Find("sqlite3_blob_write"))(blob, bytes, count, offset);
+    }
 
     private static int Forget(string close, nint connection)
     {

@@ -15,6 +15,8 @@ internal sealed class SqliteLibraries
 
     public SqliteHeap Heap { get; } = new();
 
+    public SqliteWrites Writes { get; private set; } = new();
+
     /// <summary>The name of the first library, such as <c>e_sqlite3</c>; null until the process has loaded one.</summary>
     public string? Name { get; private set; }
 
@@ -70,7 +72,7 @@ internal sealed class SqliteLibraries
     /// <summary>Discards all state of the previous process, which must have ended.</summary>
     public void Reset()
     {
-        (Stepping, Closing) = (null, null);
+        (Stepping, Closing, Writes) = (null, null, new());
         Connections.Clear();
         Heap.FreeAll();
         foreach (LibraryCopy copy in _copies.Values)
