@@ -47,6 +47,7 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             StandbyOf = own?["standby-of"] is { } primary ? selection.Find(primary.AsText(), primary).Key : null,
             StartsOnDemand = own?["on-demand"]?.AsBoolean() ?? false,
             ToleratedExitCodes = [.. own?["tolerated-exit-codes"]?.AsList().Select(static code => code.AsNumber(1, 255)) ?? []],
+            IsNative = own?["native"]?.AsBoolean() ?? false,
             MayLeak = own?["may-leak"]?.AsBoolean() ?? false,
         };
     }

@@ -78,7 +78,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     public override string Description => "programs as they were built";
 
     public override IReadOnlyList<string> RequiredProbes =>
-        _probes ??= DeclaredProbes.In(BuildAll(CancellationToken.None).Select(static command => HostedCommandText.Parse(command).Program));
+        _probes ??= DeclaredProbes.In(plans.SelectMany(plan => PlanPaths.HostedProgramsOf(Programs.Resolve(plan, CancellationToken.None))));
 
     public override long RunsForProbes =>
         plans.Any(static plan => plan.IgnoredChecks.Contains(HostedChecks.MissedProbe)) ? long.MaxValue : base.RunsForProbes;

@@ -16,7 +16,9 @@ internal static class UnsupportedCalls
         if (Caller.Process is { AllowedCalls: var allowed } && entryPoint.Split('!')[0] is var library
             && !allowed.Contains(entryPoint) && !allowed.Contains(library))
         {
-            EndRun(entryPoint, hint: $"`--allow {library}` passes it to the real system, at your own risk");
+            string native = library == entryPoint ? string.Empty
+                : "For a service of a Compose file, `x-simgraph: { native: true }` simulates its native libraries too. ";
+            EndRun(entryPoint, hint: $"{native}`--allow {library}` passes the call to the real system, at your own risk");
         }
     }
 

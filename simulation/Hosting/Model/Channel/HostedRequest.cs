@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
 
@@ -34,6 +35,9 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     /// <summary>The path of the assembly that executes <see cref="HostedPlan.Test"/>.</summary>
     public string? TestRunner { get; init; }
+
+    /// <summary>The .NET installation of the parent process. The child knows only its private runtime.</summary>
+    public string DotnetFolder { get; init; } = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     public bool IsDebugged => BreakAtStep != long.MaxValue;
 }

@@ -72,6 +72,13 @@ public sealed partial record HostedService(string Name, HostedProgram Program)
     /// <summary>Whether the leak check leaves out this service.</summary>
     public bool MayLeak { get; init; }
 
+    /// <summary>
+    /// Whether its .NET programs run as native programs, so that their native libraries are simulated too. They are then slower, and
+    /// are not checked for leaks, races or exceptions of handlers. Their calls of <c>SimGraph.Checks</c> do nothing.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsNative { get; init; }
+
     /// <summary>The ports through which tests reach its first replica.</summary>
     [JsonInclude]
     internal IReadOnlyList<PublishedPort> Ports { get; init; } = [];

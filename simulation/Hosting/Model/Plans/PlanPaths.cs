@@ -15,6 +15,17 @@ internal static class PlanPaths
             .Select(static step => HostedCommandText.Format(step.Program!.ToCommand($"{string.Join('+', step.Targets)}.script"))),
     ];
 
+    /// <summary>The paths of the programs, without those that only run on services with <see cref="HostedService.IsNative"/>.</summary>
+    public static IEnumerable<string> HostedProgramsOf(HostedPlan plan)
+    {
+        ILookup<bool, HostedService> byIsNative = plan.System.Services.ToLookup(static service => service.IsNative);
+        string[] native = [.. byIsNative[true].SelectMany(static service => SystemPlan.MachinesOf(service).Append(service.Name))];
+        IEnumerable<HostedStep> steps = plan.System.Scripts.SelectMany(static script => script.Steps);
+        return byIsNative[false].SelectMany(static service => new[] { service.Program, service.Upgrade })
+            .Concat(steps.Where(step => step.Targets.Except(native).Any()).Select(static step => step.Program))
+            .OfType<HostedProgram>().Select(static program => Path.GetFullPath(program.Path));
+    }
+
     /// <param name="plan">The plan to copy.</param>
     /// <param name="program">Replaces the path of a program.</param>
     /// <param name="other">Replaces the path of a working folder, a volume or a Compose file.</param>
