@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting;
 
 /// <summary>A check that runs on the machine of a service, and decides when the service is healthy.</summary>
@@ -18,4 +20,9 @@ public sealed record HealthCheck(string Address)
 
     /// <summary>The number of consecutive failures that make the service unhealthy. Defaults to 3.</summary>
     public int Retries { get; init; } = 3;
+
+    /// <summary>The command that runs in the service's image, and must exit with 0. <see cref="Address"/> then only names it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? Command { get; init; }
 }

@@ -1,5 +1,7 @@
 using System.Collections.ObjectModel;
 using System.Reflection;
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting;
@@ -16,6 +18,14 @@ public sealed record HostedProgram(string Path, params IReadOnlyList<string> Arg
 
     /// <summary>The existing folder in which the program starts. Defaults to the working folder of the test's process.</summary>
     public string? WorkingFolder { get; init; }
+
+    /// <summary>
+    /// The image in which the program runs, if any. Then <see cref="Arguments"/> is the whole command, and <see cref="Path"/> is
+    /// <see cref="ImageRoot.Unresolved"/> until the driver replaces it with the folder of the unpacked image.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ImageRoot? Root { get; init; }
 
     /// <summary>Creates a program from an assembly that the test references.</summary>
     public static HostedProgram Of(Assembly assembly, params IReadOnlyList<string> arguments)
@@ -34,5 +44,6 @@ public sealed record HostedProgram(string Path, params IReadOnlyList<string> Arg
                 : throw new FormatException($"'{variable.Key}' is not a valid name of an environment variable")),
         ],
         WorkingFolder = WorkingFolder is null ? null : System.IO.Path.GetFullPath(WorkingFolder),
+        Root = Root,
     };
 }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Model.Images;
 
 namespace SimGraph.Hosting.Model.Programs;
 
@@ -16,6 +17,9 @@ internal sealed record HostedCommand(string Machine, string Program, IReadOnlyLi
 
     /// <summary>The folder that has the program's files in its container; null outside a container. The text form lacks it.</summary>
     public string? ImageFolder { get; init; }
+
+    /// <summary>See <see cref="HostedProgram.Root"/>. The text form lacks it.</summary>
+    public ImageRoot? Root { get; init; }
 
     /// <summary>Where the program sees its real folders. The text form lacks it.</summary>
     public FolderMounts Mounts { get; init; } = FolderMounts.None;
