@@ -12,7 +12,7 @@ internal sealed class Conversation
 
     public List<TraceRecord> Events { get; } = [];
 
-    public IReadOnlyList<TraceMessage> Messages => MessageReader.Read(Events, Preset.Protocols);
+    public IReadOnlyList<TraceMessage> Messages => MessageReader.Read(Events, ServerProtocols.All);
 
     /// <summary>The messages that are not routine. An answer follows the text of its request.</summary>
     public string[] Lines

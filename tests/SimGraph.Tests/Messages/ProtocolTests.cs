@@ -139,7 +139,7 @@ public sealed class ProtocolTests
             {
                 IEnumerable<TraceMessage> messages = Enumerable.Range(1, send.Payload!.Length).SelectMany(length =>
                     MessageReader.Read(
-                        [.. events.Take((int)send.Number - 1), send with { Payload = send.Payload[..length] }], Preset.Protocols));
+                        [.. events.Take((int)send.Number - 1), send with { Payload = send.Payload[..length] }], ServerProtocols.All));
                 Assert.DoesNotContain(messages, message => (message.Text + message.Detail).Contains(Secret[..3], StringComparison.Ordinal));
             }
         }

@@ -97,7 +97,7 @@ internal sealed class StoryTrace
         return new RecordedRun("a run", _events, new Violation(violationClass, "a.check", message, number, _events[^1].At))
         {
             Repeat = "simgraph repro 1",
-            Protocols = Preset.Protocols,
+            Protocols = ServerProtocols.All,
         };
     }
 

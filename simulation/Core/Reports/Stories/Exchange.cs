@@ -102,7 +102,8 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
     [GeneratedRegex("^[0-9]+ bytes?$")]
     private static partial Regex Size();
 
-    [GeneratedRegex(@"^(BEGIN[^;]*; *)?(SELECT|SHOW|HEAD|[HM]?GET\w*|EXISTS|READ)\b|/(Get|List|Read)[A-Z]", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^(BEGIN[^;]*; *)?(SELECT|SHOW|HEAD|[HM]?GET\w*|EXISTS|READ|FIND|AGGREGATE)\b|/(Get|List|Read)[A-Z]", RegexOptions.IgnoreCase)]
     private static partial Regex Read();
 
     [GeneratedRegex(@"^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|DISCARD|MULTI|EXEC|WATCH)\b[^;]*;?$", RegexOptions.IgnoreCase)]

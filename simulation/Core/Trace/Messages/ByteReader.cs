@@ -36,6 +36,18 @@ internal ref struct ByteReader(ReadOnlySpan<byte> bytes)
         return number;
     }
 
+    /// <summary>Reads an unsigned little-endian number.</summary>
+    public long LittleEndian(int size)
+    {
+        long number = 0;
+        for (int i = 0; i < size; i++)
+        {
+            number |= Number(1) << (8 * i);
+        }
+
+        return number;
+    }
+
     /// <summary>Reads a number with seven bits in each byte, the lowest first.</summary>
     public long Varint()
     {

@@ -14,8 +14,14 @@ internal sealed class TlsProtocol : IProtocol
     /// <summary>Returns the type and the end of each record. The last one may end after the bytes.</summary>
     public static List<(byte Type, int End)> RecordsOf(ReadOnlySpan<byte> bytes)
     {
-        // PostgreSQL asks for TLS with eight bytes, and agrees with one.
-        int position = bytes is [0, 0, 0, 8, 4, 210, 22, 47, ..] ? 8 : bytes is [(byte)'S', Handshake, ..] ? 1 : 0;
+        // PostgreSQL asks for TLS with eight bytes, and agrees with one. In MySQL, each end first sends one packet.
+        int position = bytes switch
+        {
+            [0, 0, 0, 8, 4, 210, 22, 47, ..] => 8,
+            [(byte)'S', Handshake, ..] => 1,
+            [32, 0, 0, 1, ..] or [_, 0, 0, 0, 10, ..] => 4 + bytes[0],
+            _ => 0,
+        };
         var records = new List<(byte Type, int End)>();
         while (position < bytes.Length && bytes[position..] is [>= ChangeCipher and <= Data and var type, 3, <= 4, var high, var low, ..])
         {

@@ -53,7 +53,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// <summary>The arguments of <c>simgraph host</c> that select these plans, if they come neither from files nor from machines.</summary>
     public string? Arguments { get; init; }
 
-    public IReadOnlyList<IProtocol> Protocols { get; init; } = Preset.Protocols;
+    public IReadOnlyList<IProtocol> Protocols { get; init; } = ServerProtocols.All;
 
     /// <summary>An existing private runtime; null to find or create one.</summary>
     public PrivateRuntime? Runtime { get; init; }

@@ -41,7 +41,7 @@ internal static class TestRecording
         {
             Repeat = finding.Command,
             Break = breakCommand,
-            Protocols = Preset.Protocols,
+            Protocols = ServerProtocols.All,
             Story = result is { Verdict: TestVerdict.Request, Requests.Trials: [var trial, ..] }
                 ? new RequestStory(trial).Over(trace.Events) : new TestStory(trace, finding).Select(violation),
             Similar = finding.Passing is { } passing ? Compare(title, trace.Events, passing, showsClock) : null,
@@ -75,7 +75,7 @@ internal static class TestRecording
         int same = failing.Zip(events, static (one, other) => (one.Kind, one.At, one.Text) == (other.Kind, other.At, other.Text))
             .TakeWhile(static isSame => isSame).Count();
         return failing.Count == 0 || events.Count == 0 ? null : new SimilarRun(
-            new RecordedRun(title, events, null) { Protocols = Preset.Protocols },
+            new RecordedRun(title, events, null) { Protocols = ServerProtocols.All },
             passing.Difference, Math.Min(same + 1, failing.Count), Math.Min(same + 1, events.Count));
     }
 }

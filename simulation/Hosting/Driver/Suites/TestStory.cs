@@ -72,7 +72,7 @@ internal sealed class TestStory
         };
         TraceRecord[] others = [.. _trace.Events.Select(one => IsHidden(one) ? one with { Kind = TraceKind.Read, Text = null } : one)];
         StoryLine[] lines = [.. chosen.Select(one => new StoryLine(one.Number, one.At, TextOf(one)))];
-        var run = new RecordedRun(string.Empty, others, violation) { OwnLines = lines, Protocols = Preset.Protocols };
+        var run = new RecordedRun(string.Empty, others, violation) { OwnLines = lines, Protocols = ServerProtocols.All };
         TraceRecord? deciding = Array.FindLast(chosen, static one => one.Kind == TraceKind.Fault)
             ?? Array.FindLast(InjectedFaults.In(others), fault => run.Story.Lines.Any(line => line.Event == fault.Number))
             ?? Array.Find(chosen, static one => one.Kind == TraceKind.Violation);

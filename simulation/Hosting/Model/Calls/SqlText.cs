@@ -3,7 +3,7 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Calls;
 
-/// <summary>Names and classifies statements of PostgreSQL and SQLite by their text.</summary>
+/// <summary>Names and classifies statements of SQL by their text.</summary>
 internal static partial class SqlText
 {
     /// <summary>Long enough for the condition at the end of most statements.</summary>
@@ -22,6 +22,10 @@ internal static partial class SqlText
     /// <summary>Returns one line in which each value, and each list of values, is a question mark.</summary>
     public static string ShapeOf(string sql) => MessageText.Line(Lists.Replace(Value.Replace(sql, "?"), "?"), LineMax);
 
+    /// <summary>Returns the shape of each statement of a batch.</summary>
+    public static string[] ShapesOf(string sql) => Array.ConvertAll(
+        Literal.Replace(sql, "?").Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries), ShapeOf);
+
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
 
     public static bool Changes(string shape) => Change.IsMatch(shape);
@@ -36,7 +40,7 @@ internal static partial class SqlText
     [GeneratedRegex(@"^(?>\s+|--[^\n]*|/\*.*?\*/)+", Options)]
     private static partial Regex LeadingComments { get; }
 
-    [GeneratedRegex(@"\bSELECT\s(?>(?:(?!\sFROM\s)[^'()]){40,})(?=\sFROM\s)", Options)]
+    [GeneratedRegex(@"\bSELECT\s(?>(?:(?!\sFROM\s)[^'()?;]){40,})(?=\sFROM\s)", Options)]
     private static partial Regex Columns { get; }
 
     [GeneratedRegex(@"'(?:[^']|'')*'?")]

@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers.Nats;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Runtime.Network;
-using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers;
 
@@ -16,9 +14,6 @@ namespace SimGraph.Hosting.Model.Servers;
 internal abstract partial class Preset
 {
     public static IReadOnlyList<Preset> All { get; } = [new PostgreSqlPreset(), new RedisPreset(), new NatsPreset()];
-
-    /// <summary>The decoders of all servers.</summary>
-    public static IReadOnlyList<IProtocol> Protocols => [.. All.Select(static preset => preset.Protocol).OfType<IProtocol>()];
 
     /// <summary>The name of the image, which is also the scheme of the server's <see cref="HealthCheck"/>.</summary>
     public abstract string Repository { get; }
@@ -42,16 +37,6 @@ internal abstract partial class Preset
 
     /// <summary>The lines for which tests wait, of those that the image prints while it creates the data folder.</summary>
     public virtual string InitializationLog => string.Empty;
-
-    /// <summary>Decodes requests and answers; null if reports show them as plain text.</summary>
-    public virtual IProtocol? Protocol => null;
-
-    /// <summary>The state of a new connection, for faults at single calls; null if its calls are not observed.</summary>
-    public virtual Conversation? NewConversation => null;
-
-    /// <summary>Recognizes the first bytes of a client. Returns null for other protocols, such as TLS and HTTP/2.</summary>
-    public static Conversation? ConversationOf(byte[] first) => All.Select(static preset => preset.NewConversation)
-        .Append(new HttpConversation()).FirstOrDefault(conversation => conversation?.Recognizes(first) == true);
 
     /// <summary>Null if the server cannot have standbys.</summary>
     public virtual Failover? Failover => null;

@@ -72,7 +72,7 @@ public sealed class ConversationTests
     public void Redis_refuses_each_command_of_a_call_but_none_within_a_transaction()
     {
         byte[] request = [.. "*1\r\n$4\r\nPING\r\n*2\r\n$3\r\nDEL\r\n$7\r\nprice:1\r\n"u8];
-        Conversation conversation = Preset.ConversationOf(request)!;
+        Conversation conversation = ServerProtocols.ConversationOf(request)!;
 
         ObservedCall call = conversation.Describe(request, "+PONG\r\n:1\r\n"u8)!;
 
@@ -94,7 +94,7 @@ public sealed class ConversationTests
         const string Body = "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n";
         byte[] request = Encoding.ASCII.GetBytes($"{start} HTTP/1.1\r\n{header}\r\n{Body}");
         byte[] answer = Encoding.ASCII.GetBytes($"HTTP/1.1 {status} Text\r\n{Body}");
-        Conversation conversation = Preset.ConversationOf(request)!;
+        Conversation conversation = ServerProtocols.ConversationOf(request)!;
 
         ObservedCall call = conversation.Describe(request, answer)!;
 

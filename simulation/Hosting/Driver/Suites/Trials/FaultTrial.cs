@@ -49,7 +49,7 @@ internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteO
             .Select(static one => one.Step)];
         ServiceCall[] calls =
         [
-            .. ServiceCalls.In(result.Events, assembly.Plan, Preset.Protocols)
+            .. ServiceCalls.In(result.Events, assembly.Plan, ServerProtocols.All)
                 .Where(call => call.Step >= marks.FirstOrDefault() && call.Step <= marks.LastOrDefault())
                 .DistinctBy(static call => call.Shape),
         ];

@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Runtime.Network;
-using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
@@ -39,10 +37,6 @@ internal sealed class PostgreSqlPreset : Preset
 
     public override string InitializationLog =>
         "LOG:  database system is ready to accept connections\nPostgreSQL init process complete; ready for start up.\n";
-
-    public override IProtocol Protocol => new PostgresProtocol();
-
-    public override Conversation NewConversation => new PostgresConversation();
 
     public override Failover Failover =>
         new("exec pg_ctl promote --wait", static program => $"{program.Environment[PostgreSqlSettings.Data]}/{StandbyFile}");

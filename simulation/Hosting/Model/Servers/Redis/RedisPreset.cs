@@ -1,6 +1,4 @@
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Runtime.Network;
-using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;
 
@@ -16,10 +14,6 @@ internal sealed class RedisPreset : Preset
     public override string Program => "redis-server";
 
     public override IEnumerable<string> Clients => ["redis-cli"];
-
-    public override IProtocol Protocol => new RedisProtocol();
-
-    public override Conversation NewConversation => new RedisConversation();
 
     public override string WorkingFolder => "/data";
 
