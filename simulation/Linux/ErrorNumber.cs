@@ -42,6 +42,7 @@ internal static class ErrorNumber
     public const int AddressNotAvailable = 99;
     public const int ConnectionAborted = 103;
     public const int ConnectionReset = 104;
+    public const int NoBufferSpace = 105;
     public const int AlreadyConnected = 106;
     public const int NotConnected = 107;
     public const int TimedOut = 110;

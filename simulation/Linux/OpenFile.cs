@@ -13,6 +13,21 @@ internal abstract class OpenFile
 
     public bool IsNonBlocking { get; set; }
 
+    /// <summary>Takes one more reference to each file.</summary>
+    public static OpenFile[] Retain(OpenFile[] files)
+    {
+        Array.ForEach(files, static file => file.References++);
+        return files;
+    }
+
+    public static async ValueTask ReleaseAllAsync(OpenFile[] files)
+    {
+        foreach (OpenFile file in files)
+        {
+            await file.ReleaseAsync();
+        }
+    }
+
     public void Notify(SocketEvents events) => Changed?.Invoke(events);
 
     /// <summary>Releases one reference. Returns an errno, or 0.</summary>

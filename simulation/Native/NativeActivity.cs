@@ -24,13 +24,11 @@ internal sealed class NativeActivity
     /// Adds up the real CPU time of each process that is running at two consecutive calls. That is exact for a step that does not end.
     /// For one real thread, which may be any. It does not allocate.
     /// </summary>
-    public unsafe TimeSpan SampleCpuTime()
+    public TimeSpan SampleCpuTime()
     {
-        const int SchedulerClock = 2;
         int process = Running?.Tracee.ProcessId ?? 0;
-        long* time = stackalloc long[2];
-        bool hasTime = process != 0 && RealKernel.Call(RealKernel.ClockTime, (~process << 3) | SchedulerClock, (long)time) == 0;
-        long ticks = hasTime ? (time[0] * TimeSpan.TicksPerSecond) + (time[1] / TimeSpan.NanosecondsPerTick) : 0;
+        TimeSpan? time = process == 0 ? null : RealKernel.CpuTimeOf(process);
+        (bool hasTime, long ticks) = (time is not null, time?.Ticks ?? 0);
         _total += hasTime && process == _sampledProcess ? ticks - _sampledTime : 0;
         (_sampledProcess, _sampledTime) = (hasTime ? process : 0, ticks);
         return new TimeSpan(_total);

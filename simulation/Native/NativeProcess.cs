@@ -13,8 +13,8 @@ internal sealed class NativeProcess
     /// <summary>The descriptors from this one to below <see cref="FirstDescriptor"/> are real files that are only read.</summary>
     public const int FirstRealDescriptor = 16;
 
-    /// <summary>The lowest number of a new simulated descriptor.</summary>
-    public const int FirstDescriptor = 64;
+    /// <summary>The lowest number of a new simulated descriptor. For process substitution, bash counts down from 63.</summary>
+    public const int FirstDescriptor = 48;
 
     /// <summary>The wait status of a process that has received SIGCONT.</summary>
     public const int ContinuedStatus = 0xFFFF;

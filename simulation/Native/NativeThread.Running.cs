@@ -15,7 +15,12 @@ internal sealed partial class NativeThread
     private const uint QuantumCallsMax = 64;
     private const uint PreemptionMicrosecondsMax = 64;
 
+    // The pause of a spinning thread doubles each time. After the last one it keeps the processor, and is reported as stuck.
+    private const int SpinsMax = 20;
+    private const long FirstSpinPause = 100 * TimeCalls.Microsecond;
+
     private SystemCall _call;
+    private int _spins;
     private ValueTask<long>? _blocked;
     private string? _loggedCall;
     private long _quantum = QuantumCallsMax;
@@ -27,6 +32,9 @@ internal sealed partial class NativeThread
     public long Repeats { get; set; }
 
     private World World => Program.Machine.World;
+
+    // Only another thread or the signal of a timer can end a spin loop.
+    private bool MayBeReleased => process.Threads.Count > 1 || Program.Processes.Count > 1 || Program.ArmedTimers > 0;
 
     /// <summary>Adds the thread to its process, and schedules it.</summary>
     public void Start()
@@ -92,6 +100,7 @@ internal sealed partial class NativeThread
         {
             _quantum = 1 + World.Choose(Program.QuantumSite, Program.Machine, QuantumCallsMax);
             long pause = 1000 * (1 + World.Choose(Program.QuantumSite, Program.Machine, PreemptionMicrosecondsMax));
+            pause += _spins == 0 ? 0 : FirstSpinPause << _spins;
             await WaitAsync(null, "a processor", Program.After(pause), isInterruptible: false);
         }
 
@@ -109,14 +118,21 @@ internal sealed partial class NativeThread
         while (IsAlive && _blocked is null && _quantum > 0 && !process.IsStopped && !Program.Machine.IsPaused && World.Violation is null)
         {
             pages.SetClocks(Program.Now, Program.WallTime);
-            int stop = tracee.Resume(PendingSignals);
+            int stop = tracee.Resume(PendingSignals, findsSpins: _spins < SpinsMax && MayBeReleased);
             pages.ClearStaged();
             long reads = pages.ClockReads;
             Elapse((reads * ClockLibrary.ReadNanoseconds / TimeSpan.NanosecondsPerTick) + (stop == Tracee.CallStop ? CallTicks : 0));
             if (stop == Tracee.CallStop)
             {
-                _quantum--;
+                (_quantum, _spins) = (_quantum - 1, 0);
                 Dispatch();
+            }
+            else if (stop == Tracee.SpinStop)
+            {
+                // A loop may hold a lock for a part of each round, so the seed chooses where it loses the processor.
+                tracee.Advance((int)World.Choose(Program.QuantumSite, Program.Machine, (uint)tracee.SpinLength));
+                (_quantum, _spins) = (0, _spins + 1);
+                Program.Log?.Write(this, "spins");
             }
             else if (stop <= Signals.Last)
             {

@@ -14,6 +14,9 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
 
     private readonly ReceivedBytes _received = new();
     private readonly Queue<StreamSocket> _backlog = new();
+    private readonly Queue<(long Start, long End, OpenFile[] Files)> _passed = new();
+    private long _taken;
+    private OpenFile[] _arrived = [];
     private int? _backlogLimit;
     private object? _key;
     private bool _hasEnded;
@@ -104,6 +107,31 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
         });
     }
 
+    /// <summary>Binds to a free abstract name of five hexadecimal digits, unless the socket has a name.</summary>
+    public void BindAutomatically()
+    {
+        for (int number = Process.UnixSockets.Count; Name.Length == 0; number++)
+        {
+            string name = $"\0{number:x5}";
+            Claim(name, name);
+        }
+    }
+
+    /// <summary>Lets files travel with the bytes that were just sent. The peer holds a reference to each until they are received.</summary>
+    public void Pass(OpenFile[] files, int bytes)
+    {
+        long end = Peer!._taken + Peer.Available;
+        Peer._passed.Enqueue((end - bytes, end, Retain(files)));
+    }
+
+    /// <summary>Hands over the references to the files that have arrived with the latest receive.</summary>
+    public OpenFile[] TakeArrived()
+    {
+        OpenFile[] files = _arrived;
+        _arrived = [];
+        return files;
+    }
+
     public override int Listen(int backlog)
     {
         if (Name.Length == 0 || IsConnected)
@@ -173,6 +201,15 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
         }
     }
 
+    public override async ValueTask<int> CloseAsync()
+    {
+        OpenFile[] unreceived =
+            [.. _backlog.Cast<UnixSocket>().Append(this).SelectMany(static one => one._passed).SelectMany(static one => one.Files)];
+        Close();
+        await ReleaseAllAsync([.. TakeArrived(), .. unreceived]);
+        return 0;
+    }
+
     protected override bool TryAccept(out StreamSocket? accepted)
     {
         bool wasFull = IsBacklogFull;
@@ -188,7 +225,18 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
     protected override int Take(Span<byte> target, bool peeks)
     {
         bool wasFull = Peer is { CanWrite: false };
+
+        // A receive ends with the bytes that carry files.
+        bool hasFiles = _passed.TryPeek(out var next);
+        target = hasFiles ? target[..(int)Math.Min(target.Length, next.End - _taken)] : target;
+        int before = Available;
         int count = IsStream ? _received.Take(target, peeks) : _received.TakeMessage(target, peeks);
+        _taken += before - Available;
+        if (hasFiles && _taken + (peeks ? count : 0) > next.Start)
+        {
+            _arrived = [.. _arrived, .. peeks ? Retain(next.Files) : _passed.Dequeue().Files];
+        }
+
         if (wasFull)
         {
             Peer!.RaiseEvents(SocketEvents.Write);

@@ -53,6 +53,9 @@ internal static class ControlCalls
         (BytesToRead or SetNonBlocking or KeepOnExec or CloseOnExec, null) => SystemCall.Real,
         (KeepOnExec or CloseOnExec, _) => SetClosesOnExec(call, (int)call.B == CloseOnExec),
         (SetNonBlocking, not null) => SetBlocking(file, call.Thread.Read<int>(call.C) != 0),
+
+        // nginx asks for SIGIO on the channels to its workers, but does not need it. The signal is never sent.
+        (SetAsync, UnixSocket { IsPipe: false }) => 0,
         (SetAsync, _) => call.Thread.Read<int>(call.C) == 0 ? 0 : call.Program.Refuse(call, "FIOASYNC"),
         (BytesToRead or BytesToSend, StreamSocket { IsListening: true }) => -ErrorNumber.InvalidArgument,
         (BytesToRead, UnixSocket { IsWriteEnd: true } pipe) => Store(call, pipe.Peer!.Available),

@@ -46,6 +46,8 @@ internal static class FileStatusCalls
             return -ErrorNumber.InputOutput;
         }
 
+        // MariaDB takes its log for persistent memory, and never flushes it, if it is on the same device as /dev/shm.
+        long device = MachineFiles.IsWithin(target.Place, MemoryFiles.Folder) ? Device + 1 : Device;
         long length = status.Type == NodeStatus.Folder ? BlockBytes : status.Length;
         long sectors = (length + BlockBytes - 1) / BlockBytes * (BlockBytes / SectorBytes);
         (long accessed, long accessedPart) = Split(status.AccessedAt);
@@ -55,10 +57,10 @@ internal static class FileStatusCalls
             ? [
                 Pair(BasicFields, BlockBytes), 0, Pair(status.Links, User), Pair(User, status.Mode), status.Number, length, sectors, 0,
                 accessed, accessedPart, 0, 0, changed, changedPart, written, writtenPart,
-                Pair(status.DeviceNumber >> 8, (byte)status.DeviceNumber), Pair(0, Device), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+                Pair(status.DeviceNumber >> 8, (byte)status.DeviceNumber), Pair(0, device), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             ]
             : [
-                Device, status.Number, status.Links, Pair(status.Mode, User), User, status.DeviceNumber, length, BlockBytes, sectors,
+                device, status.Number, status.Links, Pair(status.Mode, User), User, status.DeviceNumber, length, BlockBytes, sectors,
                 accessed, accessedPart, written, writtenPart, changed, changedPart, 0, 0, 0,
             ];
         call.Thread.Write(address, MemoryMarshal.AsBytes(fields));

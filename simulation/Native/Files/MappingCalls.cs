@@ -12,6 +12,7 @@ internal static class MappingCalls
     {
         table.Add("mmap", Map);
         table.AddBlocking("msync", SynchronizeAsync);
+        table.Add("mincore", static call => ReportResident(call.Thread, start: call.A, length: call.B, vector: call.C));
     }
 
     /// <summary>Makes a real <c>mmap</c> of a real file, with the arguments of <paramref name="call"/> except for the descriptor.</summary>
@@ -41,7 +42,9 @@ internal static class MappingCalls
             case SeekableFile file when !file.IsReadable || (writes && !file.IsWritable):
                 return -ErrorNumber.AccessDenied;
             case RealFile file:
-                return Map(call, file.RealPath, isWritable: false);
+                long address = Map(call, file.RealPath, isWritable: false);
+                RandomDevice.OnMapped(call.Thread.Tracee, file, address, length: call.B, protection: call.C, offset: call.F);
+                return address;
             case MemoryFile file:
                 return Map(call, file.Node.Memory.Path, file.IsWritable);
             case DeviceFile { Place: DeviceFile.Zero }:
@@ -54,6 +57,16 @@ internal static class MappingCalls
             default:
                 return -ErrorNumber.NoDevice;
         }
+    }
+
+    // The real call checks the arguments. Its answer would depend on the memory of the real machine.
+    private static long ReportResident(NativeThread thread, long start, long length, long vector)
+    {
+        long result = thread.Substitute("mincore", start, length, vector);
+        byte[] pages = new byte[result < 0 ? 0 : (length + PageBytes - 1) / PageBytes];
+        Array.Fill(pages, (byte)1);
+        thread.Write(vector, pages.AsSpan());
+        return result;
     }
 
     // Without MS_SYNC, Linux flushes nothing.

@@ -80,7 +80,7 @@ internal static class OpenCalls
 
     // The loader only reads, maps and closes a library. With a real descriptor, none of these calls stops the process.
     private static bool IsForLoader(SystemCall call, string path, string place, int flags) =>
-        flags == OpenFlags.CloseOnExecute && path.StartsWith('/')
+        flags == OpenFlags.CloseOnExecute && !RandomDevice.IsIn(place) && path.StartsWith('/')
         && (path.EndsWith(".so", StringComparison.Ordinal) || path.Contains(".so.", StringComparison.Ordinal)
             || path.StartsWith("/usr/lib/locale/", StringComparison.Ordinal))
         && !MachineFiles.Exists(call.Program.Machine, place)

@@ -15,7 +15,7 @@ internal static class SocketCalls
     {
         table.Add("socket", Create);
         table.Add("socketpair", CreatePair);
-        AddBlocking(table, "bind", BindAsync);
+        AddBlocking(table, "bind", static (call, socket) => BindAsync(call, socket, source: call.B, length: (int)call.C));
         Add(table, "listen", Listen);
         AddBlocking(table, "accept", static (call, socket) => AcceptAsync(call, socket, flags: 0));
         AddBlocking(table, "accept4", static (call, socket) => AcceptAsync(call, socket, call.D));
@@ -66,9 +66,15 @@ internal static class SocketCalls
             ? DescriptorCalls.OpenPair(call, UnixSocket.CreatePair(call.Program, type, call.Process.Id), call.D, call.B & ~TypeBits)
             : -ErrorNumber.NotSupported;
 
-    private static async ValueTask<long> BindAsync(SystemCall call, HostedSocket socket)
+    private static async ValueTask<long> BindAsync(SystemCall call, HostedSocket socket, long source, int length)
     {
-        int error = AddressArguments.Read(call, socket, call.B, (int)call.C, out byte[] address);
+        int error = AddressArguments.Read(call, socket, source, length, out byte[] address);
+        if (error == 0 && length == sizeof(short) && socket is UnixSocket unnamed)
+        {
+            unnamed.BindAutomatically();
+            return 0;
+        }
+
         return error != 0 ? -error : socket switch
         {
             TcpSocket tcp => -tcp.Bind(address),

@@ -10,7 +10,7 @@ internal static class SocketMessages
     // The layout of an mmsghdr, which begins with a msghdr.
     private const int NameLengthAt = 8, ControlLengthAt = 40, FlagsAt = 48, CountAt = 56, EntryBytes = 64;
     private const int EntriesMax = 1024;
-    private const int WaitForOne = 0x10000;
+    private const int ControlTruncated = 8, WaitForOne = 0x10000;
     private const int PacketInformationBytesMax = 40;
 
     private static readonly SocketOption PacketInformation = SocketOption.OfLinux(0, 8);
@@ -47,7 +47,8 @@ internal static class SocketMessages
             : new((flags & SocketTransfer.Peek) == 0 ? socket.Read(call.Thread, target) : socket.Peek(target, flags));
     }
 
-    private static ValueTask<long> SendAsync(SystemCall call, HostedSocket socket, Buffers source, int flags, long name, int nameLength)
+    private static ValueTask<long> SendAsync(
+        SystemCall call, HostedSocket socket, Buffers source, int flags, long name, int nameLength, OpenFile[]? files = null)
     {
         byte[] address = [];
         int error = !source.IsValid ? ErrorNumber.InvalidArgument
@@ -59,15 +60,28 @@ internal static class SocketMessages
             error = !unix.IsStream ? ErrorNumber.NoSuchFile : unix.IsConnected ? ErrorNumber.AlreadyConnected : ErrorNumber.NotSupported;
         }
 
-        return error != 0 ? new(-error) : SocketTransfer.SendAsync(call, socket, source, flags, address);
+        return error != 0 ? new(-error) : SocketTransfer.SendAsync(call, socket, source, flags, address, files);
     }
 
-    private static ValueTask<long> SendMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
+    private static async ValueTask<long> SendMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
     {
         Header header = call.Thread.Read<Header>(address);
         Buffers source = header.BuffersOf(call.Thread);
-        return header.ControlLength != 0 && socket is UnixSocket ? new(call.Program.Refuse(call, "passing descriptors or credentials"))
-            : SendAsync(call, socket, source, flags, header.Name, header.NameLength);
+        OpenFile[] files = [];
+        if (socket is UnixSocket && PassedFiles.Read(call.Thread, header.Control, header.ControlLength, out files) is not 0 and int error)
+        {
+            return -error;
+        }
+
+        try
+        {
+            // Another thread may close the descriptors while this one waits for room.
+            return await SendAsync(call, socket, source, flags, header.Name, header.NameLength, OpenFile.Retain(files));
+        }
+        finally
+        {
+            await OpenFile.ReleaseAllAsync(files);
+        }
     }
 
     private static async ValueTask<long> ReceiveFromAsync(SystemCall call, HostedSocket socket)
@@ -86,27 +100,29 @@ internal static class SocketMessages
         Header header = call.Thread.Read<Header>(address);
         Buffers target = header.BuffersOf(call.Thread);
         Datagram? datagram = null;
+        (byte[] control, bool isTruncated) = ([], false);
         long result = !target.IsValid ? -ErrorNumber.InvalidArgument
-            : await SocketTransfer.ReceiveAsync(call, socket, target, flags, taken => datagram = taken);
+            : await SocketTransfer.ReceiveAsync(call, socket, target, flags, taken => datagram = taken, Accept);
         if (result < 0)
         {
             return result;
         }
 
         _ = header.Name == 0 ? 0 : AddressArguments.Write(call, SourceOf(socket, datagram), header.Name, address + NameLengthAt);
-        byte[] control = new byte[Math.Clamp(header.ControlLength, 0, PacketInformationBytesMax)];
-        if (datagram is null || socket[socket.IsV6 ? PacketInformationV6 : PacketInformation] == 0
-            || datagram.WritePacketInformation(socket.IsV6, control) is not (> 0 and var length))
+        if (datagram is not null && socket[socket.IsV6 ? PacketInformationV6 : PacketInformation] != 0)
         {
-            length = 0;
+            control = new byte[Math.Clamp(header.ControlLength, 0, PacketInformationBytesMax)];
+            control = control[..Math.Clamp(datagram.WritePacketInformation(socket.IsV6, control), 0, control.Length)];
         }
 
-        // Control messages are padded to whole words.
-        length = Math.Min((length + 7) & ~7, control.Length);
-        call.Thread.Write(header.Control, control.AsSpan(0, length));
-        call.Thread.Write(address + ControlLengthAt, (long)length);
-        call.Thread.Write(address + FlagsAt, datagram?.Bytes.Length > target.Length ? SocketTransfer.Truncated : 0);
+        int lost = (datagram?.Bytes.Length > target.Length ? SocketTransfer.Truncated : 0) | (isTruncated ? ControlTruncated : 0);
+        call.Thread.Write(header.Control, control.AsSpan());
+        call.Thread.Write(address + ControlLengthAt, Math.Min(PassedFiles.Pad(control.Length), header.ControlLength));
+        call.Thread.Write(address + FlagsAt, lost | (flags & PassedFiles.ClosesOnExec));
         return result;
+
+        void Accept(OpenFile[] files) => (control, isTruncated) =
+            PassedFiles.Accept(call.Process.Descriptors, files, header.ControlLength, (flags & PassedFiles.ClosesOnExec) != 0);
     }
 
     private static async ValueTask<long> RepeatAsync(

@@ -17,14 +17,16 @@ internal static class SocketTransfer
     // More than any socket takes at once, so that a large buffer is not copied again for each partial write.
     private const int BlockBytes = 256 * 1024;
 
-    public static async ValueTask<long> SendAsync(SystemCall call, HostedSocket socket, Buffers source, int flags, byte[] address)
+    public static async ValueTask<long> SendAsync(
+        SystemCall call, HostedSocket socket, Buffers source, int flags, byte[] address, OpenFile[]? files = null)
     {
+        var wait = new SocketWait(call, socket, socket.SendTimeout, (flags & DontWait) != 0);
         long result = socket switch
         {
             _ when (flags & Urgent) != 0 => call.Program.Refuse(call, "MSG_OOB"),
             UdpSocket udp => udp.Send(source.Gather(0, Datagram.BytesMax + 1), address) is var error and not 0 ? -error : source.Length,
             UnixSocket { IsStream: false } when source.Length > BlockBytes => -ErrorNumber.MessageTooLong,
-            _ => await SendAsync(new SocketWait(call, socket, socket.SendTimeout, (flags & DontWait) != 0), (StreamSocket)socket, source),
+            _ => await SendAsync(wait, (StreamSocket)socket, source, files),
         };
         if (result == -ErrorNumber.BrokenPipe && (flags & NoSignal) == 0 && socket is TcpSocket or UnixSocket { IsStream: true })
         {
@@ -39,8 +41,10 @@ internal static class SocketTransfer
     /// <param name="target">Its buffers.</param>
     /// <param name="flags">Its MSG_ flags.</param>
     /// <param name="onDatagram">Receives the datagram of a UDP socket.</param>
+    /// <param name="onFiles">Receives passed files. Those to which it takes no reference are closed.</param>
     public static async ValueTask<long> ReceiveAsync(
-        SystemCall call, HostedSocket socket, Buffers target, int flags, Action<Datagram>? onDatagram = null)
+        SystemCall call, HostedSocket socket, Buffers target, int flags, Action<Datagram>? onDatagram = null,
+        Action<OpenFile[]>? onFiles = null)
     {
         if ((flags & (Urgent | ErrorQueue)) != 0)
         {
@@ -65,6 +69,13 @@ internal static class SocketTransfer
             }
 
             done += (int)Math.Max(result, 0);
+            if ((socket as UnixSocket)?.TakeArrived() is [_, ..] files)
+            {
+                onFiles?.Invoke(files);
+                await OpenFile.ReleaseAllAsync(files);
+                wantsAll = false;
+            }
+
             if (result <= 0 || !wantsAll || done == target.Length || socket.Error != 0)
             {
                 return done > 0 ? done : result;
@@ -72,7 +83,7 @@ internal static class SocketTransfer
         }
     }
 
-    private static async ValueTask<long> SendAsync(SocketWait wait, StreamSocket socket, Buffers source)
+    private static async ValueTask<long> SendAsync(SocketWait wait, StreamSocket socket, Buffers source, OpenFile[]? files)
     {
         int done = 0;
         long result;
@@ -83,6 +94,11 @@ internal static class SocketTransfer
             do
             {
                 result = -socket.Send(block, ref sent);
+                if (sent > 0 && files is [_, ..])
+                {
+                    ((UnixSocket)socket).Pass(files, sent);
+                    files = null;
+                }
             }
             while (result == -ErrorNumber.TryAgain && (result = await wait.UntilAsync(socket.CanSend, "a peer to read")) == 0);
 

@@ -1,5 +1,5 @@
 // The vDSO of the real kernel would return the real time, and without any vDSO each reading of a clock would stop the thread. This one
-// returns the time at which the thread was resumed, plus a microsecond for each reading since. After 64 readings it makes a system call, so
+// returns the time at which the thread was resumed, plus 1.1 µs for each reading since. After 64 readings it makes a system call, so
 // a loop that only reads the clock still lets time pass and other threads run.
 
 using System.Runtime.InteropServices;
@@ -16,7 +16,9 @@ internal static class ClockLibrary
     // The code contains these three numbers.
     public const int ClockCount = 8;
     public const int ReadsMax = 64;
-    public const int ReadNanoseconds = 1000;
+
+    // The .NET runtime lengthens a calibration loop until two readings differ by more than a microsecond.
+    public const int ReadNanoseconds = 1100;
 
     private const int Dynamic = 0xB0;
     private const int Hash = 0x150;
@@ -39,7 +41,7 @@ internal static class ClockLibrary
         "4C8D05F60B0000 31C0",                      // lea r8, [next page]; xor eax, eax
         "83FF07 772B 4983784040 7324",              // cmp edi, 7; ja done; cmp [r8 + 64], 64; jae done
         "89F9 498B04C8 4885C0 7419",                // mov ecx, edi; mov rax, [r8 + 8 * rcx]; test rax, rax; jz done
-        "49FF4040 49694840E8030000 4801C8",         // inc [r8 + 64]; imul rcx, [r8 + 64], 1000; add rax, rcx
+        "49FF4040 496948404C040000 4801C8",         // inc [r8 + 64]; imul rcx, [r8 + 64], 1100; add rax, rcx
         "31D2 B900CA9A3B 48F7F1 C3",                // xor edx, edx; mov ecx, 1000000000; div rcx; done: ret
 
         // 3D clock_gettime

@@ -35,6 +35,15 @@ internal static unsafe partial class RealKernel
         }
     }
 
+    /// <summary>The CPU time of a process, or null if it has ended.</summary>
+    public static TimeSpan? CpuTimeOf(int process)
+    {
+        const int SchedulerClock = 2;
+        long* time = stackalloc long[2];
+        return Call(ClockTime, (~process << 3) | SchedulerClock, (long)time) < 0 ? null
+            : new TimeSpan((time[0] * TimeSpan.TicksPerSecond) + (time[1] / TimeSpan.NanosecondsPerTick));
+    }
+
     /// <exception cref="TracingException">The result is an errno.</exception>
     public static long Require(long result, string what) =>
         result >= 0 ? result : throw new TracingException($"{what} failed: {Marshal.GetPInvokeErrorMessage((int)-result)}");

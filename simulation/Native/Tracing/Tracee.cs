@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Native.Tracing;
 /// A real thread under ptrace. It is stopped whenever the simulator runs. Any thread may access its memory and its mask; the other
 /// members run on the tracer's thread.
 /// </summary>
-internal sealed unsafe class Tracee(Tracer tracer, int id, int processId)
+internal sealed unsafe partial class Tracee(Tracer tracer, int id, int processId)
 {
     /// <summary>The stop at a trapped call. The stops up to 64 are signals.</summary>
     public const int CallStop = Trap | (7 << 8);
@@ -70,6 +70,13 @@ internal sealed unsafe class Tracee(Tracer tracer, int id, int processId)
 
     public bool TryWrite(long address, ReadOnlySpan<byte> bytes) => Copy(RealKernel.WriteMemory, address, bytes);
 
+    /// <summary>Writes a byte of read-only memory.</summary>
+    public void ChangeCode(long address, byte value)
+    {
+        long word = 0;
+        _ = Request(PeekText, address, (long)&word) < 0 ? 0 : Request(PokeText, address, (word & ~0xFFL) | value);
+    }
+
     /// <summary>Traces and stops a child of the tracer. Returns 0, or a negated errno.</summary>
     public long Attach()
     {
@@ -99,11 +106,27 @@ internal sealed unsafe class Tracee(Tracer tracer, int id, int processId)
 
     /// <summary>Runs the thread until its next stop, and returns the kind of that stop.</summary>
     /// <param name="pending">The signals that are pending in the simulation.</param>
+    /// <param name="findsSpins">Whether a spin loop causes a <see cref="SpinStop"/>.</param>
     /// <exception cref="TracingException">The thread has ended.</exception>
-    public int Resume(ulong pending)
+    public int Resume(ulong pending, bool findsSpins)
     {
-        Ring(pending);
-        int stop = Expect(Step(Continue));
+        int stop = Computes;
+        for (int examinations = 0; stop == Computes; examinations++)
+        {
+            Ring(pending);
+            tracer.Spins.Begin(findsSpins ? this : null, examinations);
+            stop = Step(Continue);
+            bool isInterrupted = tracer.Spins.End();
+
+            // Sending SIGSTOP discards a pending SIGCONT.
+            Doorbells |= isInterrupted ? Signals.Bit(Signals.Continue) : 0;
+            if (Expect(stop) == Signals.Stop)
+            {
+                // An interruption that has come too late for an earlier stretch is dropped.
+                stop = isInterrupted && _registers.Call == Registers.NoCall ? FindSpin() : Computes;
+            }
+        }
+
         IsAtCall = stop == CallStop;
         return stop;
     }

@@ -38,6 +38,8 @@ internal sealed unsafe class Tracer : IDisposable
 
     public SharedPages Pages { get; } = new();
 
+    public SpinWatch Spins { get; } = new();
+
     /// <summary>Executes work on the tracer's thread, as a part of the current step.</summary>
     public void Run(Action work)
     {
@@ -68,6 +70,7 @@ internal sealed unsafe class Tracer : IDisposable
         if (!_isDisposed)
         {
             Run(() => { _isDisposed = true; });
+            Spins.Dispose();
             Pages.Dispose();
         }
     }

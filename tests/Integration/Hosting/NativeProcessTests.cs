@@ -125,7 +125,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
         Directory.CreateSymbolicLink(Path.Join(folder.Path, "simgraph"), cache);
-        string script = $"(sleep 1; : {folder.Path}) & echo started; while :; do :; done";
+        string script = $"(sleep 1; : {folder.Path}) & echo started; while :; do i=$((i + 1)); done";
         ProcessStartInfo start =
             TestProcess.Dotnet("simgraph.dll", "host", "--seed", "1", "--run-limit", "1h", "--machine", $"m=/bin/sh -c '{script}'");
         start.Environment["XDG_CACHE_HOME"] = folder.Path;
