@@ -13,11 +13,13 @@ namespace SimGraph.Soak.Commands;
 
 /// <summary>The options that select the hosted programs and how they run.</summary>
 /// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>
-internal sealed class HostedArguments(TextWriter notes)
+/// <param name="cancellation">Interrupts the reading of an AppHost.</param>
+internal sealed class HostedArguments(TextWriter notes, CancellationToken cancellation)
 {
     private readonly Argument<string[]> _files = new("COMPOSE")
     {
-        Description = "A Compose file, or a folder with one; by default the current folder. Later files override earlier ones.",
+        Description = "A Compose file, an Aspire AppHost, or a folder with one; by default the current folder. "
+            + "Later files override earlier ones.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -175,7 +177,7 @@ internal sealed class HostedArguments(TextWriter notes)
         {
             return machines.Length > 0 || parsed.GetValue(_shipped)
                 ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
-                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes));
+                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes, cancellation));
         }
 
         if (parsed.GetValue(_shipped))

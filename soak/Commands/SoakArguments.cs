@@ -16,7 +16,8 @@ namespace SimGraph.Soak.Commands;
 
 /// <summary>The options of <c>simgraph soak</c>, except those of reports and fleets.</summary>
 /// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>
-internal sealed class SoakArguments(TextWriter notes)
+/// <param name="cancellation">Interrupts the reading of an AppHost.</param>
+internal sealed class SoakArguments(TextWriter notes, CancellationToken cancellation)
 {
     /// <summary>A session of this length has time to build other commits.</summary>
     private static readonly TimeSpan Night = TimeSpan.FromHours(1);
@@ -24,7 +25,7 @@ internal sealed class SoakArguments(TextWriter notes)
     /// <summary>A shorter session is not worth building the suites.</summary>
     private static readonly TimeSpan SuitesTimeMin = TimeSpan.FromMinutes(1);
 
-    private readonly HostedArguments _hosted = new(notes);
+    private readonly HostedArguments _hosted = new(notes, cancellation);
     private readonly Option<TimeSpan> _time = Parsing.TimeOption(TimeSpan.FromMinutes(10), "For how long, such as 5m or 8h.");
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, pictures and tests of failures.");
@@ -55,7 +56,7 @@ internal sealed class SoakArguments(TextWriter notes)
 
     private readonly Option<string[]> _compose = new("--compose")
     {
-        Description = "Explore the system of this Compose file or folder, as `host` does. Repeat it for each override file.",
+        Description = "Explore the system of this Compose file, AppHost or folder, as `host` does. Repeat it for each override file.",
         HelpName = "FILE",
         DefaultValueFactory = static _ => [],
     };

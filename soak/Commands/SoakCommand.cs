@@ -41,7 +41,7 @@ internal static class SoakCommand
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        var arguments = new SoakArguments(terminal.Error);
+        var arguments = new SoakArguments(terminal.Error, terminal.Interrupted);
         var fleetArguments = new FleetArguments();
         var files = new SoakReportFiles();
         var command = new Command(Name, Description);

@@ -1,4 +1,6 @@
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Aspire;
+using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -63,11 +65,14 @@ internal static class HostedPrograms
 
     /// <summary>Reads Compose files, and applies the options of a command to their system.</summary>
     /// <exception cref="UsageException">A file is invalid, or an option names an unknown service.</exception>
-    public static HostedPlan Load(string[] files, HostedPlan options, TextWriter notes, bool listsAllNotes = true)
+    public static HostedPlan Load(
+        string[] files, HostedPlan options, TextWriter notes, bool listsAllNotes, CancellationToken cancellation)
     {
         try
         {
-            HostedSystem system = HostedSystem.Load(files);
+            HostingPlatform.Current.Require();
+            HostedSystem system = SystemReader.Read(
+                files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation));
             string rest = $"and {system.Notes.Count - NoteLinesMax + 1} more notes, which --verbose lists";
             IEnumerable<string> listed = listsAllNotes || system.Notes.Count <= NoteLinesMax ? system.Notes
                 : [.. system.Notes.Take(NoteLinesMax - 1), rest];

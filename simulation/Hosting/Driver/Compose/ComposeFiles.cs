@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose.Documents;
 using SimGraph.Hosting.Model.Syntax;
 
@@ -15,7 +16,14 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
     private static readonly string[] OverrideNames =
         ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
 
-    /// <summary>Returns full paths. A folder stands for the files that Compose would use there.</summary>
+    /// <summary>Returns full paths. The override file of an AppHost applies once, even if it is also named.</summary>
+    public string[] Find(IEnumerable<string> paths)
+    {
+        string[] files = [.. paths.SelectMany(Find)];
+        return files.Any(AppHost.IsProgram) ? [.. files.SelectMany(AppHost.WithSettings).Distinct()] : files;
+    }
+
+    /// <summary>Returns full paths. A folder stands for the files that Compose would use there, or else for its AppHost.</summary>
     public string[] Find(string path)
     {
         if (string.IsNullOrEmpty(path) || path.Contains('\0', StringComparison.Ordinal))
@@ -42,7 +50,9 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
         string? First(string[] names) => names.Select(name => Path.Join(folder, name)).FirstOrDefault(File.Exists);
         return (First(Names), First(OverrideNames)) switch
         {
-            (null, _) => throw new FormatException($"the folder {folder} has none of the files {string.Join(", ", Names)}"),
+            (null, _) when AppHost.FindIn(folder) is { } project => [project],
+            (null, _) => throw new FormatException(
+                $"the folder {folder} has none of the files {string.Join(", ", Names)}, and no Aspire AppHost"),
             (var file, null) => [file],
             var (file, changes) => [file, changes],
         };

@@ -27,7 +27,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         ComposeNode changes = new LongForms(variables).OfService(LongForms.Wrap(program, "build"));
 
         // An entry point names a file of the previous image.
-        string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint"];
+        string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint", .. AppHostDocument.ProblemKeys];
         ComposeNode earlier = service.Entry(EarlierBuilds).WithItems(BuildOf(service) is { } build ? [build] : []);
         return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
             .MergedWith(service.Entry(service.Key).WithEntries(earlier))
@@ -43,6 +43,11 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
     public ServiceProgram Read(ComposeNode service)
     {
+        if (AppHostDocument.RefusalOf(service) is { } reason)
+        {
+            return Refuse(service, service, reason);
+        }
+
         if (BuildOf(service) is not { } build)
         {
             return OfImage(service);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose.Documents;
 using SimGraph.Hosting.Driver.Compose.Syntax;
 using SimGraph.Hosting.Model.Description;
@@ -20,16 +21,17 @@ internal sealed class SystemReader
     private readonly ProgramReader _programs;
     private readonly HostedService? _tests;
 
-    private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests)
+    private SystemReader(
+        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppResource[]>? appHosts)
     {
         _tests = tests;
         var finder = new ComposeFiles(_input, variables);
-        _files = [.. paths.SelectMany(finder.Find)];
+        _files = finder.Find(paths);
 
         // COMPOSE_FILE may lead to another folder. The variables that have selected the files then take precedence over that folder's.
         string folder = Path.GetDirectoryName(_files[0])!;
         bool isRedirected = Directory.Exists(paths[0]) && Path.GetRelativePath(paths[0], folder) != ".";
-        var project = new ComposeProject(_input, folder, isRedirected ? finder.VariablesAt(paths[0]) : variables);
+        var project = new ComposeProject(_input, folder, isRedirected ? finder.VariablesAt(paths[0]) : variables) { AppHosts = appHosts };
         _project = project.Read(_files);
         _files = isRedirected ? [.. paths.Select(Path.GetFullPath)] : _files;
         _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
@@ -44,9 +46,12 @@ internal sealed class SystemReader
     /// <param name="paths">Files or folders. The default is the working folder.</param>
     /// <param name="variables">The environment variables of the process.</param>
     /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
+    /// <param name="appHosts">See <see cref="ComposeProject.AppHosts"/>.</param>
     /// <exception cref="FormatException">The message has the file and the line.</exception>
-    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null) =>
-        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests).Read();
+    public static HostedSystem Read(
+        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
+        Func<string, AppResource[]>? appHosts = null) =>
+        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {

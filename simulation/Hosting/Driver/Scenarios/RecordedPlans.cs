@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
@@ -11,9 +12,15 @@ internal static class RecordedPlans
     /// <exception cref="FormatException">The plan cannot be read, or a secret is missing.</exception>
     public static RunArtifact Complete(RunArtifact artifact, string folder)
     {
-        HostedPlan plan = PlanPaths.MoveTo((HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan)), folder);
+        var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
+        HostedPlan plan = PlanPaths.MoveTo(recorded, folder);
         var changed = new SortedSet<string>(StringComparer.Ordinal);
-        plan = PlanSecrets.Reference.IsMatch(artifact.Plan!) ? new PlanSecrets(ReadAgain(plan)).Reveal(plan, changed) : plan;
+        if (PlanSecrets.Reference.IsMatch(artifact.Plan!) || plan.System.Files.Any(AppHost.IsProgram))
+        {
+            // Reading an AppHost generates files, which another clone did not have before.
+            var secrets = new PlanSecrets(ReadAgain(plan));
+            plan = secrets.Reveal(PlanPaths.MoveTo(recorded, folder), changed);
+        }
 
         // As with another build, a run with another value may differ without being nondeterministic.
         IEnumerable<KeyValuePair<string, Guid>> inputs = changed.Select(static one => KeyValuePair.Create($"variable {one}", Guid.Empty));

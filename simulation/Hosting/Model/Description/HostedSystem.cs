@@ -89,9 +89,10 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     [JsonInclude]
     internal SystemRules Rules { get; init; } = new();
 
-    /// <summary>Reads Compose files, of which later ones override earlier ones. Nothing is built yet.</summary>
+    /// <summary>Reads Compose files, of which later ones override earlier ones. Only an Aspire AppHost is built now.</summary>
     /// <param name="files">
     /// Files or folders. A folder stands for its <c>compose.yaml</c> and <c>compose.override.yaml</c>. The default is the working folder.
+    /// An AppHost, or its folder, stands for its resources and the <c>simgraph.yaml</c> beside it.
     /// </param>
     /// <exception cref="FormatException">A file is invalid, or a service cannot be simulated. The message has the place.</exception>
     public static HostedSystem Load(params IReadOnlyList<string> files)

@@ -10,7 +10,8 @@ internal static class ToolProcess
 
     /// <summary>A tool that cannot be started has the exit code -1.</summary>
     public static (int ExitCode, string Output, string Error) Run(
-        string tool, IEnumerable<string> arguments, string folder, CancellationToken cancellation)
+        string tool, IEnumerable<string> arguments, string folder, CancellationToken cancellation,
+        Dictionary<string, string>? variables = null)
     {
         var start = new ProcessStartInfo(tool, arguments)
         {
@@ -22,6 +23,11 @@ internal static class ToolProcess
 
         // The welcome text of a new SDK would precede the tool's result.
         start.Environment["DOTNET_NOLOGO"] = "1";
+        foreach ((string name, string value) in variables ?? [])
+        {
+            start.Environment[name] = value;
+        }
+
         using var process = new Process { StartInfo = start };
         List<string?> output = [], error = [];
         process.OutputDataReceived += (_, line) => output.Add(line.Data);

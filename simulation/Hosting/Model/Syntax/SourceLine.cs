@@ -3,7 +3,7 @@ namespace SimGraph.Hosting.Model.Syntax;
 /// <summary>A place in a Compose file, a Dockerfile or a file of variables.</summary>
 /// <param name="File">The full path of the file.</param>
 /// <param name="Folder">The folder to which relative paths at this place refer.</param>
-/// <param name="Number">The line, from 1.</param>
+/// <param name="Number">The line, from 1; 0 for the whole file.</param>
 internal sealed record SourceLine(string File, string Folder, int Number = 1)
 {
     /// <summary>Returns a path relative to the working folder if it is inside that folder.</summary>
@@ -25,5 +25,5 @@ internal sealed record SourceLine(string File, string Folder, int Number = 1)
             : Path.TrimEndingDirectorySeparator(Path.GetFullPath(path.Replace('\\', '/'), Folder));
     }
 
-    public override string ToString() => $"{Shorten(File)}:{Number}";
+    public override string ToString() => Number == 0 ? Shorten(File) : $"{Shorten(File)}:{Number}";
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose.Images;
 using SimGraph.Hosting.Driver.Compose.Syntax;
 using SimGraph.Hosting.Model.Syntax;
@@ -36,6 +37,9 @@ internal sealed partial class ComposeProject
 
     public Interpolation Variables { get; }
 
+    /// <summary>Reads the resources of an AppHost. The default reports no progress, and cannot be cancelled.</summary>
+    public Func<string, AppResource[]>? AppHosts { get; init; }
+
     /// <param name="files">Full paths.</param>
     /// <param name="reference">The place that includes the files, if any.</param>
     public ComposeNode Read(IReadOnlyList<string> files, SourceLine? reference = null)
@@ -55,11 +59,8 @@ internal sealed partial class ComposeProject
     private IEnumerable<ComposeNode> ReadDocuments(string path, string folder, SourceLine? reference)
     {
         var start = new SourceLine(path, folder);
-        string text = _input.Read(path, reference);
-
-        AddDefaults(text, start);
         var forms = new LongForms(Variables);
-        List<ComposeNode> documents = YamlReader.Read(text, start, _input, Variables);
+        List<ComposeNode> documents = AppHost.IsProgram(path) ? [ReadAppHost(start)] : ReadYaml(start, reference);
         return documents.Count == 0 ? throw start.Error("the file is empty") : documents.Select(document =>
         {
             ComposeKeys.Check(document.Entries is not null ? document
@@ -71,6 +72,19 @@ internal sealed partial class ComposeProject
                 _ => entry,
             });
         });
+    }
+
+    private ComposeNode ReadAppHost(SourceLine start)
+    {
+        AppResource[] resources = AppHosts?.Invoke(start.File) ?? AppHost.Read(start.File, progress: null, CancellationToken.None);
+        return new AppHostDocument(resources, start with { Number = 0 }, _input).Read();
+    }
+
+    private List<ComposeNode> ReadYaml(SourceLine start, SourceLine? reference)
+    {
+        string text = _input.Read(start.File, reference);
+        AddDefaults(text, start);
+        return YamlReader.Read(text, start, _input, Variables);
     }
 
     // Values may refer to these variables, so they are needed before the file is parsed.

@@ -1,0 +1,3 @@
+x-simgraph:
+  workload: customer
+  faults: []
