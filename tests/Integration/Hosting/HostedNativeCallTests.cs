@@ -1,7 +1,9 @@
+using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -24,5 +26,27 @@ public sealed class HostedNativeCallTests(PatchingFixture fixture)
         Assert.Equal("hosted.unsupported-call", violation.Name);
         Assert.Contains(call, violation.Message, StringComparison.Ordinal);
         Assert.Contains(reason, violation.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_refused_library_call_works_with_the_suggested_setting()
+    {
+        const string Setting = "x-simgraph: { native: true }";
+        using var folder = new TemporaryFolder();
+
+        Assert.Contains(Setting, Run(string.Empty)?.Message, StringComparison.Ordinal);
+        Assert.Null(Run(Setting));
+
+        Violation? Run(string setting)
+        {
+            string file = Path.Join(folder.Path, "compose.yaml");
+            File.WriteAllText(file, $$"""
+                services:
+                  m: { build: "{{BuiltPrograms.Hosted}}", command: [native], {{setting}} }
+                x-simgraph: { workload: m, faults: [] }
+                """);
+            HostedPlan plan = SystemPlan.Of(HostedSystem.Load(file), new HostedPlan { RunTimeout = RealTime.NoTimeout });
+            return new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }).Result.Violation;
+        }
     }
 }

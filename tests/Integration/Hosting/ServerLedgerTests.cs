@@ -49,7 +49,7 @@ public sealed class ServerLedgerTests(PatchingFixture fixture)
     {
         string folder = RepositoryFiles.Find("tests", "Programs", "DatabaseClients", "Ledgers");
         string clients = BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients");
-        HostedSystem system = HostedSystem.Load([.. files.Select(file => Path.Join(folder, file))]);
+        HostedSystem system = HostedSystem.Load([.. files.Prepend("ledger.yaml").Select(file => Path.Join(folder, file))]);
         return system with
         {
             Services =

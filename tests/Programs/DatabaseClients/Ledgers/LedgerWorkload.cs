@@ -25,6 +25,12 @@ internal static class LedgerWorkload
             "postgres" => static () => new PostgreSqlLedger(),
             "redis" => static () => new RedisLedger(),
             "nats" => static () => new NatsLedger(),
+            "mariadb" => static () => new MariaDbLedger(),
+            "mongodb" => static () => new MongoDbLedger(waitsForJournal: Environment.GetEnvironmentVariable("JOURNAL") != "off"),
+            "rabbitmq" => static () => new RabbitMqLedger(usesConfirms: Environment.GetEnvironmentVariable("CONFIRMS") != "off"),
+            "etcd" => static () => new EtcdLedger(),
+            "zookeeper" => static () => new ZooKeeperLedger(),
+            "web" => static () => new WebLedger(),
             _ => throw new ArgumentException($"there is no ledger for '{arguments[0]}'"),
         };
         return arguments[1] == "read" ? ReadAsync(create)
@@ -71,9 +77,10 @@ internal static class LedgerWorkload
                 await operation(ledger, limit.Token);
                 return ledger;
             }
-            catch (Exception failure)
-                when (failure is NpgsqlException or IOException or SocketException or OperationCanceledException or TimeoutException)
+            catch (Exception failure) when (failure is NpgsqlException or IOException or SocketException or HttpRequestException
+                or OperationCanceledException or TimeoutException)
             {
+                Console.WriteLine($"An attempt has failed: {failure.Message}");
                 ledger?.Dispose();
                 ledger = null;
                 await Task.Delay(RetryDelay);

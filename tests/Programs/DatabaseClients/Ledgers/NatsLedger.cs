@@ -8,7 +8,7 @@ internal sealed class NatsLedger : ILedger
 {
     private const string Prefix = "entry.";
 
-    private readonly LineConnection _connection = new();
+    private readonly ServerConnection _connection = new();
     private readonly string _inbox = $"inbox.{Guid.NewGuid():N}";
 
     public async Task OpenAsync(CancellationToken cancellation)

@@ -7,7 +7,7 @@ internal sealed class RedisLedger : ILedger
 {
     private const string Script = "redis.call('set', 'changed', redis.call('time')[2]) return redis.call('sadd', 'entries', ARGV[1])";
 
-    private readonly LineConnection _connection = new();
+    private readonly ServerConnection _connection = new();
 
     public Task OpenAsync(CancellationToken cancellation) => _connection.OpenAsync(6379, cancellation);
 

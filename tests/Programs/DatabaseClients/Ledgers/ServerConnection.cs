@@ -3,8 +3,8 @@ using System.Text;
 
 namespace SimGraph.DatabaseClients.Ledgers;
 
-/// <summary>A connection for a protocol of text lines. It has no timers or threads, which keeps runs cheap.</summary>
-internal sealed class LineConnection : IDisposable
+/// <summary>A connection for a protocol of either text lines or bytes. It has no timers or threads, which keeps runs cheap.</summary>
+internal sealed class ServerConnection : IDisposable
 {
     private readonly TcpClient _client = new(AddressFamily.InterNetwork);
     private StreamReader? _reader;
@@ -16,7 +16,16 @@ internal sealed class LineConnection : IDisposable
     }
 
     public ValueTask SendAsync(string line, CancellationToken cancellation) =>
-        _reader!.BaseStream.WriteAsync(Encoding.UTF8.GetBytes($"{line}\r\n"), cancellation);
+        SendAsync(Encoding.UTF8.GetBytes($"{line}\r\n"), cancellation);
+
+    public ValueTask SendAsync(byte[] bytes, CancellationToken cancellation) => _reader!.BaseStream.WriteAsync(bytes, cancellation);
+
+    public async Task<byte[]> ReceiveAsync(int length, CancellationToken cancellation)
+    {
+        byte[] bytes = new byte[length];
+        await _reader!.BaseStream.ReadExactlyAsync(bytes, cancellation);
+        return bytes;
+    }
 
     public async Task<string> ReceiveAsync(CancellationToken cancellation) =>
         await _reader!.ReadLineAsync(cancellation) ?? throw new EndOfStreamException();
