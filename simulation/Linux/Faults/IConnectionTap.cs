@@ -8,6 +8,9 @@ internal interface IConnectionTap
     /// <summary>Whether the server cannot read what has arrived.</summary>
     bool HoldsRequests { get; }
 
+    /// <summary>Receives what the next bytes of the client carry in encrypted form.</summary>
+    void OnPlaintext(byte[] plaintext);
+
     /// <summary>Called once for all bytes, during the send. Returns true if they are not to be transmitted.</summary>
     bool Intercepts(SimulatedConnection sender, ReadOnlySpan<byte> bytes);
 }

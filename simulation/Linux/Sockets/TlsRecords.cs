@@ -1,12 +1,13 @@
 // Buffers and threads lie between the TLS library and the socket, so neither knows the other. A send is therefore matched with the
 // plaintext by the ciphertext that it contains.
 
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Linux.Sockets;
 
-/// <summary>The records that a program has encrypted and not yet sent. Empty unless the trace has a listener.</summary>
+/// <summary>The records that a program has encrypted and not yet sent. Empty unless the trace or a tap needs them.</summary>
 internal sealed class TlsRecords(Machine machine)
 {
     // The header and 16 bytes of ciphertext identify a record, and every record is longer.
@@ -19,6 +20,8 @@ internal sealed class TlsRecords(Machine machine)
 
     /// <summary>The bytes that the TLS library is encrypting, if any.</summary>
     public byte[]? Plaintext { get; set; }
+
+    public bool IsTapped { get; set; }
 
     public bool IsEmpty => _unsent.Count == 0;
 
@@ -42,13 +45,14 @@ internal sealed class TlsRecords(Machine machine)
     }
 
     /// <summary>Records the plaintext of each record that begins in these bytes of a connection.</summary>
-    public void OnSending(long connection, ReadOnlySpan<byte> bytes)
+    public void OnSending(long connection, ReadOnlySpan<byte> bytes, IConnectionTap? tap = null)
     {
         for (int i = 0; i < _unsent.Count; i++)
         {
             if (bytes.IndexOf(_unsent[i].Key) >= 0)
             {
                 machine.World.Trace.Annotate(TraceKind.Encrypt, machine, connection, null, _unsent[i].Plaintext);
+                tap?.OnPlaintext(_unsent[i].Plaintext);
                 _unsent.RemoveAt(i--);
             }
         }

@@ -2,6 +2,7 @@ using System.Text;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
+using Xunit;
 
 namespace SimGraph.Tests.Messages;
 
@@ -24,6 +25,8 @@ internal sealed class Conversation
         }
     }
 
+    public IEnumerable<string> Answers => Lines.Where(static line => line.Contains(" => ", StringComparison.Ordinal));
+
     public static string Hex(string digits) =>
         Encoding.Latin1.GetString(Convert.FromHexString(digits.Replace(" ", string.Empty, StringComparison.Ordinal)));
 
@@ -39,6 +42,22 @@ internal sealed class Conversation
     public Conversation Server(string payload) => Send("server", "me", payload);
 
     public Conversation Encrypt(string machine, string plaintext) => Add(machine, TraceKind.Encrypt, 0, plaintext);
+
+    /// <summary>Wherever the bytes end, no message shows the secret. No wrong byte makes a decoder throw.</summary>
+    public void AssertSafe(string secret)
+    {
+        foreach ((int index, TraceRecord send) in Events.Index().Where(static one => one.Item.Kind == TraceKind.Send))
+        {
+            for (int end = 1; end <= send.Payload!.Length; end++)
+            {
+                Assert.DoesNotContain(secret, string.Concat(Read(send.Payload[..end])), StringComparison.Ordinal);
+                Assert.All("\0\u00FE", wrong => Assert.NotEmpty(Read(send.Payload[..(end - 1)] + wrong + send.Payload[end..])));
+            }
+
+            IReadOnlyList<TraceMessage> Read(string payload) =>
+                MessageReader.Read([.. Events[..index], send with { Payload = payload }], ServerProtocols.All);
+        }
+    }
 
     private Conversation Send(string from, string to, string payload) =>
         Add(from, TraceKind.Send, 0, payload).Add(to, TraceKind.Deliver, Events.Count, null);

@@ -81,11 +81,34 @@ internal sealed class MessageReader
             return;
         }
 
+        int first = _messages.Count;
         Decode(connection, plainClient.CarriedBy(client), plainServer.CarriedBy(server));
+        int firstRecord = _messages.Count;
 
         // An end that does not record its plaintext, such as a native server, still shows when it has sent something.
         IEnumerable<ProtocolMessage> records = Tls.Read(client.Bytes, server.Bytes) ?? [];
         Add(connection, Tls, client, server, records.Where(record => (record.IsFromClient ? plainClient : plainServer).Bytes.IsEmpty));
+        if (plainServer.Bytes.IsEmpty)
+        {
+            PairWithRecords(first, firstRecord);
+        }
+    }
+
+    /// <summary>Takes the server's next record as the answer to each request, which would otherwise appear to have none.</summary>
+    private void PairWithRecords(int request, int firstRecord)
+    {
+        for (int position = firstRecord, end = _messages.Count; position < end; position++)
+        {
+            TraceMessage record = _messages[position];
+            for (; !record.IsRoutine && request < firstRecord && _messages[request].Sent < record.Sent; request++)
+            {
+                if (_messages[request] is { ExpectsAnswer: true } asked)
+                {
+                    _messages.AddRange(_messages[position].IsAnswer ? [_messages[position]] : []);
+                    _messages[position] = record with { IsAnswer = true, Request = request, IsRoutine = asked.IsRoutine };
+                }
+            }
+        }
     }
 
     private void Decode(RecordedConnection connection, SentBytes client, SentBytes server)

@@ -27,7 +27,8 @@ internal sealed partial class RequestStory
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
-            .OrderBy(index => (Math.Abs(index - fault) > 1, !_calls[index].Writes, Math.Abs(index - fault))).Take(CallsMax).Order())
+            .OrderBy(index => (Math.Abs(index - fault) > 1, !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
+            .Take(CallsMax).Order())
         {
             AddGap(_calls[(previous + 1)..index]);
             Add(_calls[previous = index]);
@@ -88,10 +89,11 @@ internal sealed partial class RequestStory
         string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
         string outcome = call.Fault == CallFault.RequestLost ? " (never arrives)" : answer;
         string line = $"{Shortened(call.Text)}{outcome}    {SourceOf(call)}";
-        _lines.Add((call, $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
+        _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (call.Fault is not null)
         {
-            _lines.Insert(_lines.Count - (call.Fault == CallFault.AnswerLost ? 0 : 1), (call, FaultLabel, FaultAt(call)));
+            bool followsCall = call.Fault is CallFault.AnswerLost or CallFault.Redelivery;
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call)));
         }
     }
 
@@ -107,6 +109,7 @@ internal sealed partial class RequestStory
         TrialKind.RequestLost => call.Kind == CallKind.Sqlite ? "the database cannot be accessed" : "the connection is reset",
         TrialKind.AnswerLost => $"the answer is lost, but {call.Server} has received the call",
         TrialKind.TransientError => $"{call.Server} refuses the next call with a transient error",
+        TrialKind.Redelivery => $"the acknowledgement is lost, so {call.Server} delivers the message again",
         TrialKind.Cancellation => "the client cancels its request during the next call",
         _ => "a call of the first request is delayed, and the second request begins",
     };

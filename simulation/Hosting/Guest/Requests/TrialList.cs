@@ -15,6 +15,7 @@ internal static class TrialList
         TrialKind.AnswerLost => CallFault.AnswerLost,
         TrialKind.TransientError => CallFault.TransientError,
         TrialKind.Cancellation or TrialKind.Overlap => CallFault.Hold,
+        TrialKind.Redelivery => CallFault.Redelivery,
         _ => null,
     };
 
@@ -25,6 +26,7 @@ internal static class TrialList
         List<RequestTrial> overlaps = hasEffect ? At(reference, CallOwners.Request, TrialKind.Overlap) : [];
         return
         [
+            .. At(reference, CallOwners.Background, TrialKind.Redelivery),
             .. overlaps,
             .. partners.SelectMany(partner => overlaps.Select(trial => trial with { Partner = partner })),
             .. Failures(reference, CallOwners.Request),

@@ -1,12 +1,13 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Rows;
 
 /// <summary>Compares and restores the rows of all databases that a test process uses. Its methods block a thread of that process.</summary>
-internal sealed class CommittedRows(HostedProcess process, CallWatch calls)
+internal sealed class CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
 {
     private const int ChangesMax = 5000;
 
@@ -36,6 +37,11 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls)
             isKnown = false;
         }
 
+        if (Array.Exists(calls.Calls, static call => call is { Kind: CallKind.MongoDb, Writes: true }))
+        {
+            Note("The documents of MongoDB are neither compared nor restored.");
+        }
+
         return isKnown ? changes : [new RowChange(string.Empty, string.Empty) { Kind = RowChangeKind.Unknown }];
     }
 
@@ -53,12 +59,18 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls)
     private void MarkNewDatabases()
     {
         // Other threads may change both lists while a database is marked.
-        foreach ((Machine server, int port, string user, string name) in calls.PostgresSessions.ToArray())
+        foreach ((CallKind kind, Machine server, int port, string user, string name) in calls.Sessions.ToArray())
         {
-            // A session on a template would make CREATE DATABASE fail.
-            if (server.IsOn && name != "template1" && IsNew((server, port, name)))
+            if (kind == CallKind.MySql && server.IsOn && IsNew((server, port, user, name)))
             {
-                Add(new PostgresRows(name, user, role => new PostgresSession(process, server, port, role, name)));
+                var session = new MySqlSession(() => new LoopbackLink(process, server, port), user, variablesOf(server));
+                Add(new MySqlRows(server.Name, session, table => IsNew((server, port, table))));
+            }
+
+            // A session on a template would make CREATE DATABASE fail.
+            if (kind == CallKind.PostgreSql && server.IsOn && name != "template1" && IsNew((server, port, name)))
+            {
+                Add(new PostgresRows(name, user, role => new PostgresSession(new LoopbackLink(process, server, port), role, name)));
             }
         }
 

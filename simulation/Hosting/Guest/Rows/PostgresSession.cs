@@ -1,19 +1,11 @@
 using System.Buffers.Binary;
 using System.Text;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Runtime.Network;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Guest.Rows;
 
-/// <summary>
-/// The simulator's own connection to a simulated PostgreSQL server. Like a health check, it comes from the server's machine, so it needs no
-/// password, and is no call of the application.
-/// </summary>
-internal sealed class PostgresSession(HostedProcess process, Machine server, int port, string user, string database)
+/// <summary>The simulator's own session with PostgreSQL, which needs no password on the server's loopback address.</summary>
+internal sealed class PostgresSession(LoopbackLink link, string user, string database)
 {
     private const int HeaderBytes = 1 + sizeof(int);
 
@@ -22,9 +14,6 @@ internal sealed class PostgresSession(HostedProcess process, Machine server, int
         + "-c lock_timeout=2s -c statement_timeout=0 -c idle_in_transaction_session_timeout=0 -c max_parallel_workers_per_gather=0 "
         + "-c synchronous_commit=off -c search_path=public";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
-    private IConnection? _connection;
     private byte[] _buffer = new byte[16 * 1024];
 
     /// <summary>The SQLSTATE of the latest query, if it has failed.</summary>
@@ -35,20 +24,14 @@ internal sealed class PostgresSession(HostedProcess process, Machine server, int
     public List<string?[]> Query(string sql)
     {
         List<string?[]> rows = [];
-        (bool hasEnded, string? error) = (false, null);
         ErrorCode = null;
-        process.Kernel.Run("rows", async _ =>
-        {
-            error = await QueryAsync(sql, rows);
-            hasEnded = true;
-            process.CheckWaits();
-        });
-        process.WaitUntil(() => hasEnded, "the committed rows");
-        return error is null ? rows : throw new IOException(error);
+        byte[]? startup = link.HasConnected ? null : Frame([], $"\0\u0003\0\0user\0{user}\0database\0{database}\0options\0{Settings}\0");
+        link.Run(async (connection, cancellation) => (startup is null ? null : await ExchangeAsync(connection, startup, rows, cancellation))
+            ?? await ExchangeAsync(connection, Frame("Q"u8, sql), rows, cancellation));
+        return rows;
     }
 
-    // The server's program is woken between steps.
-    public void Close() => process.StartTimer(TimeSpan.Zero, () => _connection?.Abort());
+    public void Close() => link.Close();
 
     private static byte[] Frame(ReadOnlySpan<byte> type, string body)
     {
@@ -71,41 +54,11 @@ internal sealed class PostgresSession(HostedProcess process, Machine server, int
         return values;
     }
 
-    private async Task<string?> QueryAsync(string sql, List<string?[]> rows)
+    private async Task<string?> ExchangeAsync(IConnection connection, byte[] request, List<string?[]> rows, CancellationToken cancellationToken)
     {
-        if (!server.IsOn || server.Process is not { } incarnation)
-        {
-            return "its server has stopped";
-        }
-
-        using var timeout = new CancellationTokenSource(Patience, process.Platform.Clock);
-        try
-        {
-            string? error = null;
-            if (_connection is null)
-            {
-                var place = new NetworkAddress(server.Name, port);
-                ConnectAttempt attempt = server.World.Network.BeginConnect(incarnation, place, place)!;
-                attempt.Route = new TcpRoute(server, MachineAddresses.Loopback, MachineAddresses.Loopback);
-                _connection = await attempt.RunAsync(timeout.Token);
-                byte[] startup = Frame([], $"\0\u0003\0\0user\0{user}\0database\0{database}\0options\0{Settings}\0");
-                error = await ExchangeAsync(startup, rows, timeout.Token);
-            }
-
-            return error ?? await ExchangeAsync(Frame("Q"u8, sql), rows, timeout.Token);
-        }
-        catch (Exception failure) when (failure is NetworkException or OperationCanceledException or ObjectDisposedException)
-        {
-            _connection?.Abort();
-            return "its server does not answer";
-        }
-    }
-
-    private async Task<string?> ExchangeAsync(byte[] request, List<string?[]> rows, CancellationToken cancellationToken)
-    {
-        await _connection!.WriteAsync(request, cancellationToken);
+        await connection.WriteAsync(request, cancellationToken);
         (int start, int end, string? error) = (0, 0, null);
-        while (await _connection.ReadAsync(_buffer.AsMemory(end), cancellationToken) is > 0 and var count)
+        while (await connection.ReadAsync(_buffer.AsMemory(end), cancellationToken) is > 0 and var count)
         {
             end += count;
             while (end - start >= HeaderBytes && start + 1 + BinaryPrimitives.ReadInt32BigEndian(_buffer.AsSpan(start + 1)) is var next
@@ -136,6 +89,6 @@ internal sealed class PostgresSession(HostedProcess process, Machine server, int
             Array.Resize(ref _buffer, Math.Max(_buffer.Length, end == _buffer.Length ? 2 * end : 0));
         }
 
-        return error ?? "its server has closed the connection";
+        return error ?? LoopbackLink.Closed;
     }
 }

@@ -12,7 +12,7 @@ internal static unsafe partial class TlsHandlers
     public static int SslWrite(nint session, byte* plaintext, int count, int* error, ref bool real)
     {
         real = true;
-        if (Caller.Process is { Machine.World.Trace.IsRecording: true } process)
+        if (Caller.Process is ({ Machine.World.Trace.IsRecording: true } or { Tls.IsTapped: true }) and var process)
         {
             process.Tls.Plaintext = count > 0 ? new ReadOnlySpan<byte>(plaintext, count).ToArray() : null;
         }

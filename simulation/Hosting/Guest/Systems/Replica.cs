@@ -27,6 +27,9 @@ internal sealed class Replica(HostedService service, Machine machine)
     /// <summary>Null unless the service is the server of a preset.</summary>
     public RunningServer? Server { get; } = Preset.OfServer(service) is { } preset ? new RunningServer(preset, machine) : null;
 
+    /// <summary>Whether it is the server of a preset, or another native program that listens.</summary>
+    public bool IsServer => Server is not null || Process is { HasListened: true } and not HostedProcess;
+
     /// <summary>The program that the next start runs.</summary>
     public HostedProgram Program { get; set; } = service.Program;
 

@@ -14,4 +14,7 @@ internal enum CallFault
 
     /// <summary>The server receives the call only when it is released.</summary>
     Hold,
+
+    /// <summary>The broker delivers a message again, although its consumer has acknowledged it.</summary>
+    Redelivery,
 }

@@ -7,4 +7,7 @@ internal enum CallKind
     Sqlite,
     Redis,
     Http,
+    MySql,
+    MongoDb,
+    Amqp,
 }

@@ -9,8 +9,14 @@ internal abstract class Conversation
 
     public abstract CallKind Kind { get; }
 
+    /// <summary>Whether it receives the plaintext of requests, but the ciphertext of answers.</summary>
+    public bool IsEncrypted { get; set; }
+
     /// <summary>Whether the first bytes of a client belong to this protocol.</summary>
     public abstract bool Recognizes(ReadOnlySpan<byte> first);
+
+    /// <summary>Whether TLS follows the first bytes, and the calls can be observed without their answers.</summary>
+    public virtual bool AsksForTls(ReadOnlySpan<byte> first) => false;
 
     /// <summary>Returns null unless the request opens a session with a database.</summary>
     public virtual (string User, string Database)? SessionIn(ReadOnlySpan<byte> request) => null;

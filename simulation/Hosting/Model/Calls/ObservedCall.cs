@@ -41,8 +41,11 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The fault that has been injected.</summary>
     public CallFault? Fault { get; init; }
 
-    /// <summary>The name of an HTTP call that its server has accepted, and that must not be repeated.</summary>
+    /// <summary>The name of an HTTP call or a message that its server has accepted, and that must not be repeated.</summary>
     public string? Effect { get; init; }
 
     public string? IdempotencyKey { get; init; }
+
+    /// <summary>Whether it is a message that a broker has sent to the application.</summary>
+    public bool IsDelivery() => Kind == CallKind.Amqp && !Writes;
 }

@@ -26,6 +26,9 @@ internal static partial class SqlText
     public static string[] ShapesOf(string sql) => Array.ConvertAll(
         Literal.Replace(sql, "?").Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries), ShapeOf);
 
+    public static string LineOf(ProtocolMessage request) =>
+        request.Detail.Length == 0 ? request.Text : MessageText.Line(request.Detail, LineMax);
+
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
 
     public static bool Changes(string shape) => Change.IsMatch(shape);

@@ -49,6 +49,7 @@ internal static partial class Conventions
     private static partial Regex LogTable { get; }
 
     [GeneratedRegex(@"^(?!.*(?:LEFT|REMAINING|MAX)).*\b(?:ATTEMPTS?|RETRY|RETRIES|TRIES|ERRORS?|EXCEPTION|LEASED?|ELAPSED|HEARTBEAT"
+        + @"|(?:RECEIVE|DELIVERY) COUNT|REDELIVERED"
         + @"|(?:TRACE|CORRELATION) ID|(?:UPDATED|MODIFIED)(?: AT| ON| DATE)?(?: UTC)?$|LAST (?:SEEN|USED|ACCESSED))\b")]
     private static partial Regex BookkeepingColumn { get; }
 

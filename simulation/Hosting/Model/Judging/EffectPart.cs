@@ -16,5 +16,10 @@ internal sealed record EffectPart(string Place, string Value, RowChange? Row)
 
     public bool IsCall => Row is null;
 
+    /// <summary>What the place of a published message begins with. That of an HTTP call begins with its method.</summary>
+    public const string Publish = "publish ";
+
+    public bool IsMessage => IsCall && Place.StartsWith(Publish, StringComparison.Ordinal);
+
     public bool IsInsertion => Row?.Kind == RowChangeKind.Inserted;
 }

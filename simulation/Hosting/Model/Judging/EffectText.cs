@@ -34,7 +34,7 @@ internal static class EffectText
         EffectPart part = parts[0];
         if (part.Row is not { } row)
         {
-            return $"the call {part.Place}";
+            return part.IsMessage ? $"a message to {part.Place[EffectPart.Publish.Length..]}" : $"the call {part.Place}";
         }
 
         if (part.IsInsertion)

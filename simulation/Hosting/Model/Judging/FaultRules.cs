@@ -19,6 +19,11 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
 
     public RequestVerdict? Judge(string? testFailure)
     {
+        if (JudgeConsumer() is { } consumer)
+        {
+            return consumer;
+        }
+
         if (!Statuses.IsSuccess(trial.First.Status) && !HasUsualStatus)
         {
             return JudgeRecovery() ?? (_effect.IsEmpty || _effect.Is(_once) ? JudgeStatus() : JudgeRepetition() ?? JudgeRemains());
@@ -41,6 +46,27 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
         }
 
         return JudgeLoss();
+    }
+
+    // Many faults end in a second delivery, and the one repair for all of them is in the consumer.
+    private RequestVerdict? JudgeConsumer()
+    {
+        bool isInjected = trial.Trial.Kind == TrialKind.Redelivery;
+        string? delivery = trial.First.Calls.Where(static call => call.IsDelivery()).CountBy(static call => call.Name)
+            .FirstOrDefault(one => one.Value > expected.Alone.Calls.Count(call => call.Name == one.Key)).Key;
+        Effect repeated = _effect.RepetitionsOf(_once);
+        if (repeated.IsEmpty && isInjected && !_once.Without(_effect).IsEmpty)
+        {
+            repeated = _effect.DifferenceTo(_once);
+        }
+
+        if (delivery is null || repeated.IsEmpty || repeated.HasOnlyCalls || RecordsFailure(repeated)
+            || !(isInjected || expected.IsBackground(repeated)))
+        {
+            return null;
+        }
+
+        return expected.Weigh(Error(RequestRule.Redelivered) with { Cause = $"redelivered {delivery}" }, repeated, fitsLog: true);
     }
 
     private RequestVerdict? JudgeRepetition()
@@ -77,7 +103,9 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
         {
             // If the rows say that the work is done, nothing will send the call again.
             true when missing.HasOnlyCalls && unusual.IsEmpty && HasFinishedBackgroundRows() => null,
+            true when unusual.IsEmpty && IsMarkedAsPublished(missing) => null,
             true => Later,
+            _ when _call?.Kind == CallKind.Amqp && !unusual.IsEmpty => Later,
             _ when !missing.IsEmpty && expected.IsBackground(missing) => Later,
             _ when _call?.Kind is CallKind.Http or CallKind.Redis => Optional,
             _ when Conventions.Mentions(expected.Route, "graphql") => "the body reports the error",
@@ -89,7 +117,13 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
     }
 
     private bool HasFinishedBackgroundRows() =>
-        expected.Alone.Calls.Any(static call => call is { Owner: CallOwners.Background, Writes: true, Kind: not CallKind.Http });
+        expected.Alone.Calls.Any(static call =>
+            call is { Owner: CallOwners.Background, Writes: true, Effect: null, Kind: not CallKind.Http });
+
+    // An outbox has continued without a confirmation. The changes of the consumers are then missing too.
+    private bool IsMarkedAsPublished(Effect missing) => missing.Parts.Exists(part => part.IsMessage && part.Place == _call?.Name)
+        && trial.First.Calls.SkipWhile(static call => call.Fault is null).Any(call => call.Owner == CallOwners.Background
+            && SqlText.Changes(call.Name) && expected.Alone.Calls.Any(usual => usual.Name == call.Name));
 
     private RequestVerdict? JudgeFailedTest()
     {
@@ -140,7 +174,9 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
         if (retried is not null && retried.Is(_once))
         {
             // A call and a commit cannot be atomic, so an idempotency key is the best that the application can do.
-            return _effect.HasOnlyCalls ? null : Weigh("clients repeat a failed request", _effect, fitsLog: true);
+            // A message, however, announces a change that has not happened.
+            bool isUnavoidable = _effect.HasOnlyCalls && !_effect.Parts.Exists(static part => part.IsMessage);
+            return isUnavoidable ? null : Weigh("clients repeat a failed request", _effect, fitsLog: true);
         }
 
         Effect surplus = retried?.Without(_once) ?? _effect;

@@ -33,4 +33,7 @@ internal enum RequestRule
 
     /// <summary>The request succeeds, but its test then sees wrong data.</summary>
     Ignored,
+
+    /// <summary>A consumer applies the copy of a message too.</summary>
+    Redelivered,
 }

@@ -28,7 +28,7 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
         RequestRule.Repeated => ("repeated", "is applied twice",
             "Choose a unique key before the first attempt, so that a retry recognizes a write that has been committed."),
         RequestRule.Resent => ("resent", "repeats a call to another server",
-            "Send an Idempotency-Key that is the same for every attempt, such as the key of the row."),
+            "Send an Idempotency-Key or a message ID that is the same for every attempt, such as the key of the row."),
         RequestRule.Lost => ("lost", "reports success without its whole effect",
             "Report the failure to the caller, or keep the work in a table until it has succeeded."),
         RequestRule.Overlap => ("overlap", "has a result that no sequence has",
@@ -39,6 +39,8 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
             "Catch only the errors that the client has caused, and answer others with 500 or 503."),
         RequestRule.Ignored => ("ignored", "reports success but gives wrong data",
             "Do not ignore the failure of this call: repeat it, or report it to the caller."),
+        RequestRule.Redelivered => ("redelivered", "is applied twice",
+            "Let the consumer store the ID of each message in the transaction of its changes, and skip the IDs that it knows."),
         _ => throw new ArgumentOutOfRangeException(nameof(rule)),
     };
 
@@ -85,6 +87,10 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
     {
         (TrialKind.Overlap, _) => trial.Trial.Partner is null ? "two copies overlap" : $"it overlaps with {other}",
         (TrialKind.Cancellation, _) => "the client cancels",
+        (TrialKind.Redelivery, _) => "a message is delivered twice",
+        (TrialKind.TransientError, CallKind.Amqp) => "the broker refuses a message",
+        (TrialKind.AnswerLost, CallKind.Amqp) => "a confirmation of the broker is lost",
+        (_, CallKind.Amqp) => "the connection to the broker breaks",
         (TrialKind.TransientError, CallKind.Http) => "an HTTP call gets status 503",
         (TrialKind.TransientError, CallKind.Redis) => "Redis refuses a command",
         (TrialKind.TransientError, CallKind.Sqlite) => "the database is locked",

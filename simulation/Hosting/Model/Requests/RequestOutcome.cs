@@ -35,7 +35,7 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The changes since the beginning of the trial.</summary>
     public IReadOnlyList<RowChange> Rows { get; init; } = [];
 
-    /// <summary>The HTTP calls that may have changed another server, once for each idempotency key.</summary>
+    /// <summary>The messages and HTTP calls that may have changed another server, once for each idempotency key.</summary>
     public IReadOnlyList<string> Effects { get; init; } = [];
 
     /// <summary>The step at which the request began.</summary>

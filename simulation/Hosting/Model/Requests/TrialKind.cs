@@ -21,4 +21,6 @@ internal enum TrialKind
 
     /// <summary>The call is held until the other request has ended, or waits for this one.</summary>
     Overlap,
+
+    Redelivery,
 }

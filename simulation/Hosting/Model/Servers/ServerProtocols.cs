@@ -16,6 +16,6 @@ internal static class ServerProtocols
 
     /// <summary>Recognizes the first bytes of a client. Returns null for other protocols, such as TLS and HTTP/2.</summary>
     public static Conversation? ConversationOf(byte[] first) => Array.Find<Conversation>(
-        [new PostgresConversation(), new RedisConversation(), new HttpConversation()],
+        [new PostgresConversation(), new RedisConversation(), new MySqlConversation(), new MongoConversation(), new HttpConversation()],
         conversation => conversation.Recognizes(first));
 }

@@ -7,7 +7,8 @@ namespace SimGraph.Tests.Hosting.Judging;
 
 /// <summary>
 /// Builds trials from text. An outcome is a status, or two with a slash, and then its changes: <c>+table:column=value,...</c>,
-/// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, or <c>?</c> for unknown rows.
+/// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
+/// unknown rows.
 /// </summary>
 internal sealed record JudgedRequest(string Once)
 {
@@ -62,8 +63,9 @@ internal sealed record JudgedRequest(string Once)
         return new RequestOutcome(statuses[0])
         {
             OtherStatus = statuses is [_, var other] ? other : null,
-            Effects = [.. words.Where(static word => word[0] == '/').Select(static path => $"POST {path}")],
-            Rows = [.. words.Skip(1).Where(static word => word[0] != '/').Select(Row)],
+            Effects = [.. words.Where(static word => word[0] is '/' or '@')
+                .Select(static word => word is ['@', .. var queue] ? $"publish {queue}" : $"POST {word}")],
+            Rows = [.. words.Skip(1).Where(static word => word[0] is not ('/' or '@')).Select(Row)],
         };
     }
 

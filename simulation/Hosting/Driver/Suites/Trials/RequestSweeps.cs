@@ -46,7 +46,7 @@ internal sealed class RequestSweeps
     public bool LeavesOut(TestMethod test, HostedSystem system)
     {
         HostedService[] services = [.. system.Services.Where(service => service.Name != system.Workload)];
-        bool hasOnlyServers = services.All(static service => Preset.OfServer(service) is not null);
+        bool hasOnlyServers = services.All(static service => Preset.OfServer(service) is not null || service.Program.Root is not null);
         bool isSwept = _targets.RequestsOf(test).Any(request => hasOnlyServers || !request.IsDirect)
             || _listings.Any(listing => listing.Requests.Any(request => !request.IsDirect && request.Test == test.Name));
         return services is not [] && (!isSwept || system.RandomFaults is [_, ..]);

@@ -89,8 +89,7 @@ internal sealed class PostgresConversation : Conversation
             : [.. answer[..start], .. PostgresFrames.Create('E', $"SERROR\0VERROR\0{error}\0\0"), .. answer[end..]];
     }
 
-    protected override string TextOf(ProtocolMessage request) =>
-        request.Detail.Length == 0 ? request.Text : MessageText.Line(request.Detail, SqlText.LineMax);
+    protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
 
     // The startup, the authentication, the data of a COPY and the records of TLS have none.
     private static bool HasStatements(ReadOnlySpan<byte> request) => request is [var type, 0, ..] && "QPBCDE"u8.Contains(type);

@@ -1,0 +1,117 @@
+// AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.
+// A redelivery is the broker's own, because the consumer's acknowledgement becomes a request to requeue.
+
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>Logs the messages of a connection to a broker, and applies their faults.</summary>
+internal sealed class BrokerCalls(CallWatch watch, string server, Action<LoggedCall> hold)
+{
+    private const int UnsettledMax = 4096;
+
+    private readonly AmqpSession _session = new();
+    private readonly List<(AmqpCommand Command, LoggedCall Entry)> _unsettled = [];
+    private long _clientBytes, _serverBytes;
+    private bool _isReset;
+
+    public bool IsBusy => _unsettled.Exists(static one => one.Entry.Call.Writes);
+
+    public bool Intercepts(SimulatedConnection sender, ReadOnlySpan<byte> original)
+    {
+        if (_isReset)
+        {
+            return false;
+        }
+
+        byte[] bytes = [.. original];
+        long offset = (sender.IsServer ? _serverBytes += bytes.Length : _clientBytes += bytes.Length) - bytes.Length;
+        int passed = bytes.Length;
+        foreach (AmqpCommand command in Caller.Unsimulated(() => _session.Read(!sender.IsServer, bytes)))
+        {
+            Span<byte> frame = command.Start < offset ? [] : bytes.AsSpan((int)(command.Start - offset));
+            if (!Begin(command, frame, sender) || !Settle(command, frame, sender.IsServer))
+            {
+                (_isReset, passed) = (true, (int)Math.Max(0, command.Start - offset));
+                break;
+            }
+        }
+
+        sender.Send(bytes.AsSpan(0, passed));
+        if (_isReset)
+        {
+            sender.Outgoing.Lose(bytes.AsSpan(passed));
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns false if the command is lost. Its frame is empty if a part has been sent earlier.</summary>
+    private bool Begin(AmqpCommand command, Span<byte> frame, SimulatedConnection sender)
+    {
+        bool isUnsent = !frame.IsEmpty;
+        if (Caller.Unsimulated(() => AmqpCalls.Describe(command, isUnsent)) is not { } call
+            || watch.Add(call with { Server = server }) is not { } entry)
+        {
+            return true;
+        }
+
+        switch (entry.Call.Fault)
+        {
+            case CallFault.RequestLost:
+                return false;
+            case CallFault.TransientError:
+                ((TcpSocket)sender.Socket!).Causes!.Refusal = watch.Report(entry.Call);
+                command.Misdirect(frame);
+                break;
+            case CallFault.Hold:
+                hold(entry);
+                break;
+        }
+
+        if (entry.Call is { Writes: true, Fault: not CallFault.TransientError } && !command.IsInTransaction)
+        {
+            entry.Call = Caller.Unsimulated(() => AmqpCalls.Accept(entry.Call, command.Content!));
+        }
+
+        if (command.IsAcknowledged || command.IsInTransaction)
+        {
+            _unsettled.RemoveRange(0, _unsettled.Count < UnsettledMax ? 0 : 1);
+            _unsettled.Add((command, entry));
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns false if the answer is lost.</summary>
+    private bool Settle(AmqpCommand answer, Span<byte> frame, bool isFromServer)
+    {
+        // The answer to a commit settles the messages of its transaction.
+        bool commits = answer.Settled is [{ Method: AmqpMethod.TxCommit }];
+        List<AmqpCommand> settled = commits ? answer.Settled[0].Settled : answer.Method == AmqpMethod.TxCommit ? [] : answer.Settled;
+        Predicate<(AmqpCommand Command, LoggedCall Entry)> ends = one => settled.Contains(one.Command);
+        bool arrives = true;
+        foreach ((AmqpCommand message, LoggedCall entry) in _unsettled.FindAll(ends))
+        {
+            CallFault? fault = entry.Call.Fault;
+            if (fault is CallFault.TransientError or CallFault.Redelivery && answer.Method == AmqpMethod.Ack && !frame.IsEmpty)
+            {
+                AmqpCommand.Negate(frame);
+                _ = isFromServer ? null : watch.Report(entry.Call);
+            }
+
+            arrives &= !(isFromServer && fault == CallFault.AnswerLost);
+            entry.Call = Caller.Unsimulated(() => fault == CallFault.TransientError || answer.IsError
+                ? entry.Call with { Answer = "refused", IsError = true, Effect = null }
+                : (commits ? AmqpCalls.Accept(entry.Call, message.Content!) : entry.Call) with { Answer = MessageText.Line(answer.Text!) });
+        }
+
+        _unsettled.RemoveAll(one => ends(one) || (answer.Method == AmqpMethod.ChannelOpen && one.Command.Channel == answer.Channel));
+        return arrives;
+    }
+}

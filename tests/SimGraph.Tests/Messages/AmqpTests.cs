@@ -1,0 +1,84 @@
+using System.Text;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Servers.Amqp;
+using Xunit;
+using static SimGraph.Hosting.Model.Servers.Amqp.AmqpMethod;
+using static SimGraph.Tests.Messages.Conversation;
+
+namespace SimGraph.Tests.Messages;
+
+public sealed class AmqpTests
+{
+    private const string Preface = "AMQP\0\0\t\u0001";
+
+    private static string Confirming => Method(ChannelOpen) + Method(ConfirmSelect);
+
+    [Fact]
+    public void Messages_are_paired_with_their_confirms_also_on_a_reused_channel()
+    {
+        Conversation talk = new Conversation().Client(Preface + Method((AmqpMethod)0xA000B, "PLAIN\0guest\0hunter2") + Confirming)
+            .Client(Message("paid", "1") + Message("paid", "2")).Server(Method(ChannelOpenOk) + Method(Ack, Number(2, 8) + "\u0001"))
+            .Client(Confirming + Message("password", "hunter2")).Server(Method(ChannelOpenOk) + Method(Nack, Number(1, 8) + "\0"))
+            .Client(Consumer(acknowledges: true)).Server(Method(ConsumeOk, Short("c")) + Delivery());
+
+        Assert.Equal(
+            [
+                "publish shop/paid \"1\" => confirmed", "publish shop/paid \"2\" => confirmed",
+                "publish shop/password *** => refused (nack)", "consume mail => ok",
+            ],
+            talk.Answers);
+        Assert.Equal("deliver mail #1 \"7\" (redelivered)", talk.Lines[^1]);
+        talk.AssertSafe("hunter2");
+    }
+
+    [Theory]
+    [InlineData(1, "a", "a", "2", 3)]
+    [InlineData(2, "a", "b", "1", 2)]
+    [InlineData(1, "", "", "1", 2)]
+    [InlineData(2, "", "", "2", 2)]
+    [InlineData(2, "", "", "1", 3)]
+    public void A_copy_of_a_message_is_no_further_effect(int effects, string id, string secondId, string secondBody, int secondOwner)
+    {
+        var session = new AmqpSession();
+        byte[] bytes = Encoding.Latin1.GetBytes(Message("v1.order.17", "1", id) + Message("v1.order.8", secondBody, secondId));
+        IEnumerable<ObservedCall> calls = bytes
+            .SelectMany(next => session.Read(isFromClient: true, [next]))
+            .Select((one, i) => AmqpCalls.Accept(AmqpCalls.Describe(one, true)! with { Owner = i == 0 ? 2 : secondOwner }, one.Content!));
+
+        Assert.Equal(Enumerable.Repeat("publish shop/v1.order.*", effects), CallWatch.EffectsOf(calls));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Only_an_acknowledged_message_can_be_delivered_again(bool acknowledges)
+    {
+        var session = new AmqpSession();
+        session.Read(true, Encoding.Latin1.GetBytes(Consumer(acknowledges)));
+        AmqpCommand delivery = session.Read(false, Encoding.Latin1.GetBytes(Method(ConsumeOk, Short("c")) + Delivery()))[^1];
+        byte[] frame = Encoding.Latin1.GetBytes(Method(Ack, Number(1, 8) + "\0"));
+
+        AmqpCommand.Negate(frame);
+
+        AmqpCommand answer = Assert.Single(session.Read(true, frame));
+        Assert.Equal(("requeue #1", acknowledges), (answer.Text, answer.Settled.Contains(delivery)));
+        Assert.Equal(acknowledges, AmqpCalls.Describe(delivery, true)!.Faults.Contains(CallFault.Redelivery));
+    }
+
+    private static string Short(string text) => (char)text.Length + text;
+
+    private static string Frame(int type, string payload) => (char)type + Number(1, 2) + Number(payload.Length, 4) + payload + '\u00CE';
+
+    private static string Method(AmqpMethod method, string arguments = "") => Frame(1, Number((int)method, 4) + arguments);
+
+    private static string Content(string body, string id) =>
+        Frame(2, Hex("003C 0000") + Number(body.Length, 8) + Hex("3080 00000007") + "hunter2\u0002" + Short(id)) + Frame(3, body);
+
+    private static string Message(string key, string body, string id = "") =>
+        Method(Publish, $"\0\0{Short("shop")}{Short(key)}\0") + Content(body, id);
+
+    private static string Consumer(bool acknowledges) => Method(Consume, $"\0\0{Short("mail")}\0{(acknowledges ? '\0' : '\u0002')}");
+
+    private static string Delivery() => Method(Deliver, $"{Short("c")}{Number(1, 8)}\u0001\0{Short("mail")}") + Content("7", "");
+}
