@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Protocols;
 using Xunit;
 using static SimGraph.Tests.Messages.Conversation;
 

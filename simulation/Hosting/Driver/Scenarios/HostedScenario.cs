@@ -9,7 +9,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Protocols;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Threads;

@@ -4,7 +4,7 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Hosting.Model.Protocols.Amqp;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace.Messages;
 
