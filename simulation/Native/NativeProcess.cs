@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Native;
 /// <summary>A process of a native program. Its real process is a child of the tracer, so it never sees a real SIGCHLD.</summary>
 internal sealed class NativeProcess
 {
-    /// <summary>The user and group of all processes.</summary>
+    /// <summary>The user that signals name as their sender.</summary>
     public const int User = ProgramUser.Id;
 
     /// <summary>The descriptors from this one to below <see cref="FirstDescriptor"/> are real files that are only read.</summary>
@@ -30,6 +30,7 @@ internal sealed class NativeProcess
         (Program, Id, Descriptors, WorkingFolder, Parent) = (program, id, descriptors, workingFolder, parent);
         (Group, Session) = (parent?.Group ?? id, parent?.Session ?? id);
         (Umask, Executable) = (parent?.Umask ?? 0b000_010_010, parent?.Executable ?? string.Empty);
+        Credentials = parent?.Credentials ?? Credentials.Default;
         Signals = new ProcessSignals(this, parent?.Signals);
         Limits = parent is null ? [] : new(parent.Limits);
     }
@@ -53,6 +54,8 @@ internal sealed class NativeProcess
 
     /// <summary>The real path of the executable file.</summary>
     public string Executable { get; set; }
+
+    public Credentials Credentials { get; set; }
 
     public int Umask { get; set; }
 

@@ -13,6 +13,9 @@ internal abstract class DiskNode
     /// <summary>The Unix permission bits.</summary>
     internal int? Mode { get; set; }
 
+    /// <summary>Null unless a program of an image has created or changed the node.</summary>
+    internal (int User, int Group)? Owner { get; set; }
+
     /// <summary>Not null for a symbolic link.</summary>
     internal string? LinkTarget { get; set; }
 }

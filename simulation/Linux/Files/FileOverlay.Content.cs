@@ -45,9 +45,12 @@ internal sealed partial class FileOverlay
             return default;
         }
 
+        (int, int)? creator = node is null ? Lower.Creator : null;
         return FileOperation.Waits(async () =>
         {
-            opened(await OpenAsync(place, flags, mode, isNew: node is null));
+            HostedFile file = await OpenAsync(place, flags, mode, isNew: node is null);
+            file.Inode!.Owner ??= creator;
+            opened(file);
             return 0;
         });
     }

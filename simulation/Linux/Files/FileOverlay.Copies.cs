@@ -12,14 +12,29 @@ internal sealed partial class FileOverlay
     private const long CopiedBytesMax = 256 << 20;
     private const int CopiedEntriesMax = 10_000;
 
+    /// <summary>Gives the attributes of an image's folder to the folder that the disk has created only to hold its new entries.</summary>
+    public void InheritAttributes(DiskNode node, string place)
+    {
+        if (node is DiskDirectory { Mode: null } && Lower.Describe(place)?.Status is { Owner: { } owner } status)
+        {
+            (node.Mode, node.Owner) = (status.Mode & NodeStatus.PermissionBits, owner);
+            node.WrittenAt ??= status.WrittenAt;
+        }
+    }
+
     /// <summary>Copies a file, or a folder without its entries.</summary>
     /// <param name="place">The place.</param>
     /// <param name="followsLink">Whether a real link is replaced by a copy of its target.</param>
     /// <param name="discards">Whether the content is about to be discarded, so that a file may have any length.</param>
     private int CopyUp(string place, bool followsLink = false, bool discards = false)
     {
-        if (MachineFiles.Exists(Machine, place) || Lower.RealPathOf(place) is not { } path
-            || RealFiles.StatusOf(path, followsLink) is not { } status)
+        if (MachineFiles.Node(Machine, place) is { } present)
+        {
+            InheritAttributes(present, place);
+            return 0;
+        }
+
+        if (Lower.Describe(place, followsLink) is not var (status, path, link))
         {
             return 0;
         }
@@ -40,8 +55,8 @@ internal sealed partial class FileOverlay
         {
             DiskImage image = Machine.Disk.Image;
             DiskNode copy = status.Type == NodeStatus.Folder ? image.PreloadFolder(place) : image.Preload(place, content);
-            (copy.Mode, copy.LinkTarget) = (status.Permissions, status.Type == NodeStatus.Link ? RealFiles.LinkAt(path) : null);
-            copy.AccessedAt = copy.WrittenAt = copy.ChangedAt = LowerFiles.Installed;
+            (copy.Mode, copy.Owner, copy.LinkTarget) = (status.Mode & NodeStatus.PermissionBits, status.Owner, link);
+            copy.AccessedAt = copy.WrittenAt = copy.ChangedAt = status.WrittenAt;
             if (copy is DiskInode)
             {
                 LowerFiles.ReplacedOn(image).Add(place);
@@ -68,7 +83,7 @@ internal sealed partial class FileOverlay
         for (int i = 0; i < places.Count; i++)
         {
             string place = places[i];
-            RealFiles.Status? status = RealStatusOf(place);
+            NodeStatus? status = Lower.Describe(place)?.Status;
             bytes += status is { Type: NodeStatus.Regular } file && !discards ? file.Length : 0;
             if (!MayCopy(place) || bytes > CopiedBytesMax || places.Count > CopiedEntriesMax)
             {
@@ -92,7 +107,4 @@ internal sealed partial class FileOverlay
 
     private bool MayCopy(string place) => place.Split('/') is not (["" or "proc" or "sys", ..] or ["dev"] or ["dev", not "shm", ..])
         && !IsReadOnly(place) && Lower.RealPathOf(place) is not null;
-
-    private RealFiles.Status? RealStatusOf(string place) =>
-        Lower.RealPathOf(place) is { } path ? RealFiles.StatusOf(path, followsLink: false) : null;
 }

@@ -99,10 +99,15 @@ internal sealed partial class FileOverlay
     }
 
     // Another thread may take the name while the call waits for the disk.
-    private FileOperation Create(string place, FileChanges kind, Action<DiskImage> create) =>
-        Exists(place) ? FileOperation.Ends(ErrorNumber.FileExists)
-        : !Exists(DiskPath.DirectoryOf(place)) ? FileOperation.Ends(ErrorNumber.NoSuchFile)
-        : Change(place, FileChanges.Created | kind, image =>
+    private FileOperation Create(string place, FileChanges kind, Action<DiskImage> create)
+    {
+        if (Exists(place) || !Exists(DiskPath.DirectoryOf(place)))
+        {
+            return FileOperation.Ends(Exists(place) ? ErrorNumber.FileExists : ErrorNumber.NoSuchFile);
+        }
+
+        (int, int)? creator = Lower.Creator;
+        return Change(place, FileChanges.Created | kind, image =>
         {
             if (image.FindDirectory(place) is not null)
             {
@@ -111,7 +116,9 @@ internal sealed partial class FileOverlay
 
             image.CreateDirectory(DiskPath.DirectoryOf(place));
             create(image);
+            MachineFiles.Node(Machine, place)?.Owner ??= creator;
         });
+    }
 
     private FileOperation Change(string place, FileChanges what, Action<DiskImage> change) =>
         IsReadOnly(place) ? FileOperation.Ends(ErrorNumber.ReadOnlyFileSystem) : FileOperation.Waits(async () =>

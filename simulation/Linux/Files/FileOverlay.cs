@@ -52,7 +52,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
     public bool Exists(string place) => MachineFiles.Exists(Machine, place) || Lower.Exists(place);
 
     public bool IsFolder(string place) =>
-        MachineFiles.Node(Machine, place) is { } node ? node is DiskDirectory : RealStatusOf(place) is { Type: NodeStatus.Folder };
+        MachineFiles.Node(Machine, place) is { } node ? node is DiskDirectory : Lower.Describe(place)?.Status.Type == NodeStatus.Folder;
 
     public bool IsReadOnly(string place) => program.Shared.IsReadOnly(Machine, place);
 
@@ -76,6 +76,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
         return status with
         {
             Links = (node as DiskInode)?.Links ?? 1,
+            Owner = node?.Owner,
             AccessedAt = node?.AccessedAt,
             WrittenAt = node?.WrittenAt,
             ChangedAt = node?.ChangedAt,

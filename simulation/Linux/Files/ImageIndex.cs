@@ -2,6 +2,7 @@
 // needs no privileges, and nothing in an image can lead out of its folder.
 
 using System.Globalization;
+using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Linux.Files;
 
@@ -26,6 +27,23 @@ internal sealed class ImageIndex(string folder, ImageEntry root)
     /// <summary>Returns the entry at a place such as <c>usr/bin</c>, without following links; null if there is none.</summary>
     public ImageEntry? Find(string place) => MachineFiles.Decode(place).Split('/', StringSplitOptions.RemoveEmptyEntries)
         .Aggregate((ImageEntry?)root, static (parent, name) => parent?.Children?.GetValueOrDefault(name));
+
+    /// <summary>Follows the links in a full path, whose end need not exist, and returns its place.</summary>
+    public string PlaceOf(string path)
+    {
+        int linksLeft = MachineFiles.LinksMax;
+        return Follow(string.Empty, path);
+
+        string Follow(string start, string rest) => MachineFiles.Encode(rest).Split('/').Aggregate(rest is ['/', ..] ? "" : start, Step);
+
+        string Step(string place, string name) => name switch
+        {
+            "" or "." => place,
+            ".." => DiskPath.DirectoryOf(place),
+            _ when Find(DiskPath.Join(place, name))?.Link is { } target && linksLeft-- > 0 => Follow(place, target),
+            _ => DiskPath.Join(place, name),
+        };
+    }
 
     public void Save()
     {

@@ -21,6 +21,9 @@ internal class LowerFiles(Machine machine)
     /// <summary>The places of the runtime and the program, which no volume hides.</summary>
     public IReadOnlyList<string> Needed { get; set; } = [];
 
+    /// <summary>The owner of the files that the current call creates. It is valid until the call first waits.</summary>
+    public virtual (int User, int Group)? Creator => null;
+
     /// <summary>The places that have been copied to a disk. Their real files must not reappear when the copy is deleted.</summary>
     public static HashSet<string> ReplacedOn(DiskImage image) => Replaced.GetOrAdd(image, static _ => []);
 
@@ -48,6 +51,18 @@ internal class LowerFiles(Machine machine)
     }
 
     public virtual bool Exists(string place) => RealPathOf(place) is { } path && RealFiles.StatusOf(path, followsLink: false) is not null;
+
+    /// <summary>Describes what is stored for a place; null if nothing is, or if it is hidden.</summary>
+    public virtual StoredNode? Describe(string place, bool followsLink = false)
+    {
+        if (RealPathOf(place) is not { } path || RealFiles.StatusOf(path, followsLink) is not { } real)
+        {
+            return null;
+        }
+
+        var status = new NodeStatus(real.Type | real.Permissions, Number: 0, real.Length) { WrittenAt = Installed };
+        return new StoredNode(status, path, real.Type == NodeStatus.Link ? RealFiles.LinkAt(path) : null);
+    }
 
     /// <summary>The names in a folder, in ordinal order.</summary>
     public virtual IEnumerable<string> Names(string place)
@@ -85,7 +100,7 @@ internal class LowerFiles(Machine machine)
         place is "etc/localtime" or "etc/timezone" or "etc/machine-id" or ".dockerenv" or "proc/1/cgroup" or "proc/self/mountinfo"
         || place.EndsWith("/zoneinfo/localtime", StringComparison.Ordinal);
 
-    private bool IsReplaced(string place) =>
+    protected bool IsReplaced(string place) =>
         Replaced.TryGetValue(machine.Disk.Image, out HashSet<string>? places) && place.Length > 0
         && (places.Contains(place) || IsReplaced(DiskPath.DirectoryOf(place)));
 }

@@ -14,7 +14,7 @@ internal static class MachineFiles
 {
     // The limits of Linux.
     private const int NameBytesMax = 255;
-    private const int LinksMax = 40;
+    public const int LinksMax = 40;
 
     // The disk refuses a backslash, which Linux allows in a name. It is stored as a character of the private use area.
     private const char Backslash = '\uF05C';

@@ -13,6 +13,9 @@ internal readonly record struct NodeStatus(int Mode, long Number, long Length)
 
     public int Links { get; init; } = 1;
 
+    /// <summary>Null if the node belongs to whichever user asks, as real files and bind mounts do.</summary>
+    public (int User, int Group)? Owner { get; init; }
+
     /// <summary>For a device: 256 times its major number, plus its minor number.</summary>
     public int DeviceNumber { get; init; }
 

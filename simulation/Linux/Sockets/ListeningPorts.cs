@@ -14,6 +14,10 @@ internal sealed class ListeningPorts
 
     public int[] Numbers => [.. _ports.Keys.Order()];
 
+    /// <summary>The ports to which other machines can connect.</summary>
+    public int[] Reachable => Array.FindAll(
+        Numbers, number => _ports[number].Sockets.Exists(static socket => socket.Covers(MachineAddresses.Of(socket.Process.Machine))));
+
     public bool IsInUse(TcpSocket socket, uint address, int port) =>
         _ports.TryGetValue(port, out Port? found) && found.Sockets.Exists(other => socket.Collides(address, other));
 

@@ -49,10 +49,24 @@ internal static class AttributeCalls
         return Change(call, target, node => node.Mode = permissions);
     }
 
-    private static long SetOwner(SystemCall call, Target target, long user, long group) =>
-        FileStatusCalls.Find(call, target, out _) is var error and not 0 ? -error
-        : (int)user is -1 or NativeProcess.User && (int)group is -1 or NativeProcess.User ? 0
-        : -ErrorNumber.NotPermitted;
+    private static long SetOwner(SystemCall call, Target target, long user, long group)
+    {
+        const int Unchanged = -1;
+        if (FileStatusCalls.Find(call, target, out NodeStatus status) is var error and not 0)
+        {
+            return -error;
+        }
+
+        (int User, int Group) old = status.Owner ?? call.Process.Credentials.Owner;
+        (int, int) wanted = ((int)user == Unchanged ? old.User : (int)user, (int)group == Unchanged ? old.Group : (int)group);
+        if (wanted == old)
+        {
+            return 0;
+        }
+
+        bool isAllowed = call.Process.Credentials.MayChangeOwner(old, wanted);
+        return isAllowed ? Change(call, target, node => node.Owner = wanted) : -ErrorNumber.NotPermitted;
+    }
 
     // Each time has seconds and, unless the unit is 0, a fraction in units of that many nanoseconds.
     private static long SetTimes(SystemCall call, Target target, long address, long unit)

@@ -5,11 +5,11 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Native.Files;
 
-/// <summary>The calls that describe files. All files are on one device and belong to the program's user.</summary>
+/// <summary>The calls that describe files.</summary>
 internal static class FileStatusCalls
 {
     private const int Here = NativeFiles.WorkingFolder;
-    private const long User = NativeProcess.User, Device = 1, BlockBytes = 4096, SectorBytes = 512;
+    private const long Device = 1, BlockBytes = 4096, SectorBytes = 512;
 
     public static void Register(CallTable table)
     {
@@ -48,6 +48,7 @@ internal static class FileStatusCalls
 
         // MariaDB takes its log for persistent memory, and never flushes it, if it is on the same device as /dev/shm.
         long device = MachineFiles.IsWithin(target.Place, MemoryFiles.Folder) ? Device + 1 : Device;
+        (int user, int group) = status.Owner ?? call.Process.Credentials.Owner;
         long length = status.Type == NodeStatus.Folder ? BlockBytes : status.Length;
         long sectors = (length + BlockBytes - 1) / BlockBytes * (BlockBytes / SectorBytes);
         (long accessed, long accessedPart) = Split(status.AccessedAt);
@@ -55,13 +56,13 @@ internal static class FileStatusCalls
         (long changed, long changedPart) = Split(status.ChangedAt);
         ReadOnlySpan<long> fields = isExtended
             ? [
-                Pair(BasicFields, BlockBytes), 0, Pair(status.Links, User), Pair(User, status.Mode), status.Number, length, sectors, 0,
-                accessed, accessedPart, 0, 0, changed, changedPart, written, writtenPart,
+                Pair(BasicFields, BlockBytes), 0, Pair(status.Links, user), Pair((uint)group, status.Mode), status.Number, length,
+                sectors, 0, accessed, accessedPart, 0, 0, changed, changedPart, written, writtenPart,
                 Pair(status.DeviceNumber >> 8, (byte)status.DeviceNumber), Pair(0, device), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             ]
             : [
-                device, status.Number, status.Links, Pair(status.Mode, User), User, status.DeviceNumber, length, BlockBytes, sectors,
-                accessed, accessedPart, written, writtenPart, changed, changedPart, 0, 0, 0,
+                device, status.Number, status.Links, Pair(status.Mode, user), (uint)group, status.DeviceNumber, length, BlockBytes,
+                sectors, accessed, accessedPart, written, writtenPart, changed, changedPart, 0, 0, 0,
             ];
         call.Thread.Write(address, MemoryMarshal.AsBytes(fields));
         return 0;
@@ -99,7 +100,7 @@ internal static class FileStatusCalls
             : Find(call, target, out NodeStatus status) is var error and not 0 ? error
             : (mode & Executes) != 0 && status.Type != NodeStatus.Folder && (status.Mode & Executable) == 0 ? ErrorNumber.AccessDenied
             : (mode & Writes) != 0 && (call.Program.Files.IsReadOnly(target.Place)
-                || (status.Mode == (NodeStatus.Regular | SystemFiles.ReadOnly) && files.NodeOf(target) is null))
+                || (status is { Mode: NodeStatus.Regular | SystemFiles.ReadOnly, Owner: null } && files.NodeOf(target) is null))
                 ? ErrorNumber.ReadOnlyFileSystem
             : 0);
     }

@@ -72,7 +72,7 @@ internal sealed class NativeFiles
         { } file => new Target(0, File: file),
         null when DescriptorCalls.IsReal((int)descriptor)
             && new FileInfo($"/proc/{call.Thread.Tracee.Id}/fd/{(int)descriptor}").LinkTarget is { } path =>
-            new Target(0, call.Program.Files.Lower.Mounts.PlaceOf(path)),
+            new Target(0, Of(call.Program).Lower.PlaceOf(path)),
         null => new Target(ErrorNumber.BadDescriptor),
     };
 
@@ -85,9 +85,21 @@ internal sealed class NativeFiles
     };
 
     /// <summary>Returns null if the target does not exist.</summary>
-    public NodeStatus? StatusOf(Target target) => target.File is { } file ? StatusOf(file)
-        : NodeOf(target) is { } node ? FileOverlay.StatusOf(node, target.Place)
-        : Lower.Find(target.Place)?.Status;
+    public NodeStatus? StatusOf(Target target)
+    {
+        if (target.File is { } file)
+        {
+            return StatusOf(file);
+        }
+
+        if (NodeOf(target) is not { } node)
+        {
+            return Lower.Find(target.Place)?.Status;
+        }
+
+        _program.Files.InheritAttributes(node, target.Place);
+        return FileOverlay.StatusOf(node, target.Place);
+    }
 
     public NodeStatus StatusOf(OpenFile file)
     {

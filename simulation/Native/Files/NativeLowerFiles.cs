@@ -1,12 +1,14 @@
 using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Native.Files;
 
 /// <summary>
 /// What a native program sees below its simulated disk: shared memory, the generated <see cref="SystemFiles"/>, and the real files. Of a
 /// real file it learns only the type, the length, the content and <see cref="RealFiles.Status.Permissions"/>.
+/// An image replaces the real files.
 /// </summary>
 internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory) : LowerFiles(program.Machine)
 {
@@ -18,10 +20,16 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     private const long LoaderCacheUnit = 4 << 20;
 
     private readonly Dictionary<string, LowerNode?> _real = [];
+    private readonly Dictionary<string, StoredNode?> _stored = [];
     private readonly Dictionary<(long Device, long Inode), long> _numbers = [];
+    private readonly Dictionary<(long Device, long Inode), string> _loaded = [];
 
     /// <summary>The process that /proc/self stands for: the last one that has resolved a path.</summary>
     public NativeProcess? Self { get; set; }
+
+    public override (int User, int Group)? Creator => Image is null ? null : Self?.Credentials.Owner;
+
+    private ImageIndex? Image => program.Command.Image;
 
     /// <summary>Makes the real files that a command names visible.</summary>
     public void Expose(NativeCommand command)
@@ -33,7 +41,44 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
         Private.Reveal(Mounts.All.Select(static mount => $"/{mount.Source}"));
     }
 
-    public override string? RealPathOf(string place) => IsGenerated(place) ? null : base.RealPathOf(place);
+    public override string? RealPathOf(string place)
+    {
+        if (Image is not null)
+        {
+            return Describe(place)?.RealPath;
+        }
+
+        return IsGenerated(place) ? null : base.RealPathOf(place);
+    }
+
+    public override StoredNode? Describe(string place, bool followsLink = false)
+    {
+        if (Image is null)
+        {
+            return base.Describe(place, followsLink);
+        }
+
+        if (!_stored.TryGetValue(place, out StoredNode? node))
+        {
+            _stored[place] = node = !IsGenerated(place) && Image.Find(place) is { } entry ? Describe(place, entry) : null;
+        }
+
+        return node is null || IsReplaced(place) || VolumeOf(place) is not null ? null : node;
+    }
+
+    /// <summary>Returns null unless the place has a real regular file.</summary>
+    public RealFile? OpenReal(string place) => Find(place) is { Real: not null, Open: { } open } ? (RealFile)open() : null;
+
+    /// <summary>Returns the real path of a file of the image, for which a process is about to get a real descriptor.</summary>
+    public string PrepareRealOpen(string place)
+    {
+        string path = RealPathOf(place)!;
+        _loaded[IdentityOf(path)] = place;
+        return path;
+    }
+
+    /// <summary>The place of the file to which a real descriptor has been opened.</summary>
+    public string PlaceOf(string real) => Image is null ? Mounts.PlaceOf(real) : _loaded.GetValueOrDefault(IdentityOf(real), string.Empty);
 
     public override bool Exists(string place) => Find(place) is not null;
 
@@ -63,14 +108,43 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     }
 
     /// <summary>The names in a folder, some of which <see cref="Find"/> may hide.</summary>
-    public override IEnumerable<string> Names(string place) => SystemFiles.Names(Self, place).Concat(memory.Names(place))
-        .Concat(place == DefaultLocale.Folder ? [DefaultLocale.Name] : [])
-        .Concat(Find(place) is { IsFolder: true, Real: not null } ? base.Names(place) : []);
+    public override IEnumerable<string> Names(string place) => SystemFiles.Names(Self, place)
+        .Where(name => Image is null || IsGenerated(DiskPath.Join(place, name))).Concat(memory.Names(place))
+        .Concat(place == DefaultLocale.Folder && Image is null ? [DefaultLocale.Name] : [])
+        .Concat(Find(place) is { IsFolder: true, Real: not null } ? StoredNames(place) : []);
 
-    private static bool IsGenerated(string place) => MemoryFiles.Covers(place) || SystemFiles.Covers(place);
+    private static (long, long) IdentityOf(string path) =>
+        RealFiles.StatusOf(path, followsLink: true) is { } real ? (real.Device, real.Inode) : default;
+
+    private bool IsGenerated(string place) => Image is null ? SystemFiles.Covers(place) : SystemFiles.CoversImage(place);
+
+    private IEnumerable<string> StoredNames(string place) =>
+        Image?.Find(place)!.Children!.Keys.Where(name => Exists(DiskPath.Join(place, MachineFiles.Encode(name)))) ?? base.Names(place);
+
+    private StoredNode Describe(string place, ImageEntry entry)
+    {
+        // A folder keeps its number when it is copied to the disk.
+        long number = entry.Type == NodeStatus.Folder ? FileOverlay.StatusOf(node: null, place).Number : FirstNumber + entry.Number;
+        var status = new NodeStatus(entry.Mode, number, entry.Link is null ? entry.Length : Encoding.UTF8.GetByteCount(entry.Link))
+        {
+            Owner = (entry.User, entry.Group),
+            AccessedAt = entry.WrittenAt,
+            WrittenAt = entry.WrittenAt,
+            ChangedAt = entry.WrittenAt,
+        };
+        return new StoredNode(status, Image!.RealPathOf(entry), entry.Link);
+    }
 
     private LowerNode? FindReal(string place, string path)
     {
+        if (Image is not null && Describe(place) is { Status: var stored, Link: var target })
+        {
+            return new(stored, target, stored.Type == NodeStatus.Regular ? () => new RealFile(place, path, stored) : null)
+            {
+                Real = (0, stored.Number),
+            };
+        }
+
         if (RealFiles.StatusOf(path, followsLink: false) is not { Type: NodeStatus.Regular or NodeStatus.Folder or NodeStatus.Link } real)
         {
             return place == DefaultLocale.Place ? DefaultLocale.Link() : null;

@@ -63,7 +63,8 @@ internal static class OpenCalls
 
         if (IsForLoader(call, path, target.Place, flags))
         {
-            return SystemCall.Real;
+            return call.Program.Command.Image is null ? SystemCall.Real
+                : call.Thread.Inject("open", call.Thread.Stage(NativeFiles.Of(call.Program).Lower.PrepareRealOpen(target.Place)), flags);
         }
 
         if (call.Process.Descriptors.IsFull)
@@ -85,7 +86,8 @@ internal static class OpenCalls
             || path.StartsWith("/usr/lib/locale/", StringComparison.Ordinal))
         && !MachineFiles.Exists(call.Program.Machine, place)
         && NativeFiles.Of(call.Program).Lower.Find(place) is { IsFolder: false, Real: { } identity }
-        && RealFiles.StatusOf(path, followsLink: true) is { } real && (real.Device, real.Inode) == identity;
+        && (call.Program.Command.Image is not null
+            || (RealFiles.StatusOf(path, followsLink: true) is { } real && (real.Device, real.Inode) == identity));
 
     private static async ValueTask<(OpenFile? File, int Error)> OpenUnnamedAsync(SystemCall call, Target folder, int flags, int mode)
     {

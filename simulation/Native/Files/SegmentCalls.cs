@@ -84,7 +84,7 @@ internal sealed class SegmentCalls(NativeProgram program)
     private long Control(SystemCall call, Segment segment)
     {
         const int Remove = 0, Describe = 2, Command = 0xFF;
-        const long Users = NativeProcess.User * ((1L << 32) + 1);
+        (long user, long group) = call.Process.Credentials.Owner;
         switch (call.B & Command)
         {
             case Remove:
@@ -94,8 +94,8 @@ internal sealed class SegmentCalls(NativeProgram program)
             case Describe:
                 ReadOnlySpan<long> fields =
                 [
-                    (uint)(segment.IsRemoved ? Private : segment.Key) | ((long)NativeProcess.User << 32), Users,
-                    NativeProcess.User | ((long)segment.Node.Permissions << 32), 0, 0, 0,
+                    (uint)(segment.IsRemoved ? Private : segment.Key) | (user << 32), group | (user << 32),
+                    group | ((long)segment.Node.Permissions << 32), 0, 0, 0,
                     segment.Length, 0, 0, 0, segment.Creator, CountAttachments(segment), 0, 0,
                 ];
                 call.Thread.Write(call.C, MemoryMarshal.AsBytes(fields));

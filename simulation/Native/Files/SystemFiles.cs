@@ -16,7 +16,7 @@ internal static class SystemFiles
     public const int ReadOnly = 0b100_100_100;
 
     private const string Descriptors = "proc/self/fd";
-    private const int User = NativeProcess.User;
+    private const int User = ProgramUser.Id;
     private const long MemoryKibibytes = MachineCalls.MemoryBytes >> 10;
 
     private static readonly string[] HiddenPrefixes = ["dev/", "proc/", "run/", "sys/", "var/run/", "var/lock/"];
@@ -79,6 +79,10 @@ internal static class SystemFiles
     public static bool Covers(string place) =>
         IsKernels(place) || place == "run" || Hidden.Contains(place) || Texts.ContainsKey(place) || Links.ContainsKey(place)
         || Array.Exists(HiddenPrefixes, prefix => place.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <summary>Whether a container engine replaces what an image has at this place.</summary>
+    public static bool CoversImage(string place) =>
+        IsKernels(place) || place is "etc/hostname" or "etc/hosts" or "etc/resolv.conf" or "etc/mtab";
 
     /// <summary>Whether the place is in a file system of the kernel, where programs create nothing.</summary>
     public static bool IsKernels(string place) =>

@@ -27,9 +27,21 @@ internal static class ExecCalls
     {
         SharedPages pages = thread.Process.Program.Tracer.Pages;
         Files.NativeFiles.Of(thread.Process.Program).Lower.Expose(command);
+        if (command.Image is not null)
+        {
+            if (ImageUser.Find(thread.Process, command.User) is not { } user)
+            {
+                return $"the image has no user or group '{command.User}'";
+            }
+
+            thread.Process.Credentials = user.Credentials;
+            command = ValueOf(command, "HOME") is null ? command with { Variables = [.. command.Variables, $"HOME={user.Home}"] } : command;
+        }
+
         try
         {
-            long result = Load(thread, command.Program, Stage([command.Program, .. command.Arguments]), Stage(command.Variables));
+            string path = Search(thread.Process, command);
+            long result = Load(thread, path, Stage([command.Program, .. command.Arguments]), Stage(command.Variables));
             return result == 0 ? null : Marshal.GetPInvokeErrorMessage((int)-result);
         }
         catch (BadAddressException)
@@ -38,6 +50,16 @@ internal static class ExecCalls
         }
 
         long Stage(IEnumerable<string> words) => pages.StageWords([.. words.Select(pages.Stage), 0]);
+    }
+
+    private static string? ValueOf(NativeCommand command, string name) =>
+        command.Variables.FirstOrDefault(variable => variable.StartsWith($"{name}=", StringComparison.Ordinal))?[(name.Length + 1)..];
+
+    private static string Search(NativeProcess process, NativeCommand command)
+    {
+        string[] folders = command.Program.Contains('/') ? [] : ValueOf(command, "PATH")?.Split(':') ?? [];
+        return folders.Select(folder => Path.Join(folder, command.Program))
+            .FirstOrDefault(path => ExecutableFile.Find(process, path, out _) is not null, command.Program);
     }
 
     private static long Load(NativeThread thread, string path, long arguments, long variables)
@@ -52,7 +74,8 @@ internal static class ExecCalls
 
             if (ExecutableFile.IsProgram(file.Head))
             {
-                return Replace(thread, file, arguments, variables);
+                return thread.Process.Program.Command.Image is null ? Replace(thread, file, file, arguments, variables)
+                    : ReplaceInImage(thread, file, path, arguments, variables);
             }
 
             if (InterpreterOf(file.Head) is not [var interpreter, ..] line)
@@ -72,7 +95,7 @@ internal static class ExecCalls
         : Encoding.UTF8.GetString(head.AsSpan(2)).Split('\n')[0].Trim(' ', '\t')
             .Split([' ', '\t'], 2, StringSplitOptions.RemoveEmptyEntries);
 
-    private static List<long> ReadList(NativeThread thread, long address)
+    public static List<long> ReadList(NativeThread thread, long address)
     {
         List<long> list = [];
         while (address != 0 && thread.Read<long>(address + (list.Count * sizeof(long))) is not 0 and long item)
@@ -83,19 +106,56 @@ internal static class ExecCalls
         return list;
     }
 
-    private static long Replace(NativeThread thread, ExecutableFile file, long arguments, long variables)
+    private static long ReplaceInImage(NativeThread thread, ExecutableFile file, string path, long arguments, long variables)
+    {
+        var program = new ElfProgram(file);
+        if (ExecutableFile.Find(thread.Process, program.Loader ?? path, out int error) is not { } first)
+        {
+            return -error;
+        }
+
+        // The real kernel would look for a further interpreter outside the image.
+        if (!ExecutableFile.IsProgram(first.Head) || new ElfProgram(first) is not { Loader: null } loader)
+        {
+            return -ProcessErrors.NotExecutable;
+        }
+
+        if (Replace(thread, file, first, arguments, variables) is < 0 and long failure)
+        {
+            return failure;
+        }
+
+        var vector = new AuxiliaryVector(thread);
+        ElfProgram.SetName(thread, path, vector);
+        if (program.Loader is not null)
+        {
+            long descriptor = file.OpenIn(thread);
+            if (!program.TryMap(thread, descriptor, loader, vector))
+            {
+                thread.Signal(Signals.SegmentationFault);
+                return 0;
+            }
+
+            thread.Inject("close", descriptor);
+        }
+
+        return 0;
+    }
+
+    // The real kernel loads the executed file, which is the program or its loader.
+    private static long Replace(NativeThread thread, ExecutableFile file, ExecutableFile executed, long arguments, long variables)
     {
         (NativeProcess process, NativeProgram program) = (thread.Process, thread.Process.Program);
 
         // The real call would wait until the tracer has reaped the other threads.
         process.Threads.FindAll(other => other != thread && other.IsAlive).ForEach(static other => other.Exit());
-        if (file.Execute(thread, arguments, variables) is < 0 and long error)
+        if (executed.Execute(thread, arguments, variables) is < 0 and long error)
         {
             return error;
         }
 
         (process.Leader, process.HasExecuted, thread.Id, thread.ClearsOnExit, thread.Name) = (thread.Tracee, true, process.Id, 0, null);
-        process.Executable = file.Path;
+        (process.Executable, process.Credentials) = (file.Path, process.Credentials.AfterExecuting(file.Status));
         process.Signals.RemoveHandlers();
         process.DisposeTimers(static id => id != TimerCalls.AlarmId);
         program.Tracer.Run(() =>
@@ -107,23 +167,17 @@ internal static class ExecCalls
         return 0;
     }
 
-    // The auxiliary vector follows the number of arguments, the arguments and the variables on the stack.
     private static void HideRealMachine(NativeThread thread)
     {
-        const int FirstIdentity = 11, LastIdentity = 14, RandomBytes = 25, ClockLibraryAddress = 33;
-        long address = thread.Tracee.Registers.Rsp;
-        address += sizeof(long) * (thread.Read<long>(address) + 2);
-        address += sizeof(long) * (ReadList(thread, address).Count + 1);
-        for (; thread.Read<long>(address) is not 0 and long kind; address += 2 * sizeof(long))
+        (Credentials.Ids user, Credentials.Ids group) = thread.Process.Credentials;
+        var vector = new AuxiliaryVector(thread)
         {
-            if (kind is (>= FirstIdentity and <= LastIdentity) or ClockLibraryAddress)
-            {
-                thread.Write(address + sizeof(long), kind == ClockLibraryAddress ? SharedPages.Address : NativeProcess.User);
-            }
-            else if (kind == RandomBytes)
-            {
-                MachineCalls.WriteRandom(thread, thread.Read<long>(address + sizeof(long)), 16);
-            }
-        }
+            [AuxiliaryVector.User] = user.Real,
+            [AuxiliaryVector.EffectiveUser] = user.Effective,
+            [AuxiliaryVector.Group] = group.Real,
+            [AuxiliaryVector.EffectiveGroup] = group.Effective,
+            [AuxiliaryVector.ClockLibrary] = SharedPages.Address,
+        };
+        MachineCalls.WriteRandom(thread, vector[AuxiliaryVector.RandomBytes], count: 16);
     }
 }

@@ -8,12 +8,16 @@ namespace SimGraph.Hosting.Native.Processes;
 
 /// <summary>A file that a native process may execute.</summary>
 /// <param name="Path">Its full path, without symbolic links.</param>
-/// <param name="Head">Its first bytes.</param>
-/// <param name="Simulated">Its content if it is on the simulated disk; null for a real file.</param>
-internal sealed record ExecutableFile(string Path, byte[] Head, SparseBytes? Simulated)
+/// <param name="Status">Its attributes.</param>
+/// <param name="Simulated">Its content if it is on the simulated disk.</param>
+/// <param name="Real">The file if it is not.</param>
+internal sealed record ExecutableFile(string Path, NodeStatus Status, SparseBytes? Simulated, RealFile? Real)
 {
     /// <summary>As much as Linux reads to recognize a file.</summary>
     public const int HeadBytes = 256;
+
+    /// <summary>Its first bytes.</summary>
+    public byte[] Head { get; private init; } = [];
 
     /// <summary>Whether a file begins like an ELF program for x64.</summary>
     public static bool IsProgram(ReadOnlySpan<byte> head) =>
@@ -38,20 +42,39 @@ internal sealed record ExecutableFile(string Path, byte[] Head, SparseBytes? Sim
 
         byte[] head = new byte[HeadBytes];
         SparseBytes? simulated = (files.NodeOf(target) as DiskInode)?.Visible;
-        int count = simulated?.Read(0, head)
-            ?? (files.Lower.Find(target.Place) is { Real: not null } real ? ((RealFile)real.Open!()).Read(0, head) : -1);
+        var file = new ExecutableFile(
+            MachineFiles.Decode($"/{target.Place}"), files.StatusOf(target)!.Value, simulated,
+            simulated is null ? files.Lower.OpenReal(target.Place) : null);
+        int count = file.Read(0, head);
         error = count < 0 ? ErrorNumber.AccessDenied : 0;
-        return count < 0 ? null : new ExecutableFile(MachineFiles.Decode($"/{target.Place}"), head[..count], simulated);
+        return count < 0 ? null : file with { Head = head[..count] };
     }
+
+    /// <summary>Returns a count, or a negative number.</summary>
+    public int Read(long offset, Span<byte> bytes) =>
+        (ulong)offset > (ulong)Status.Length ? 0 : Simulated?.Read(offset, bytes) ?? Real?.Read(offset, bytes) ?? -1;
 
     /// <summary>Makes the real call. The arguments are the addresses of two lists in the thread's memory.</summary>
     public long Execute(NativeThread thread, long arguments, long variables)
     {
-        const int ClosesOnExec = 0x80000;
+        if (Real is not null && thread.Process.Program.Command.Image is null)
+        {
+            return thread.Substitute("execve", thread.Stage(Real.RealPath), arguments, variables);
+        }
+
+        // The real path differs between users and processes of the simulator, so it must not reach the program's stack.
+        long file = OpenIn(thread);
+        long result = thread.Inject("execveat", file, thread.Stage(string.Empty), arguments, variables, NativeFiles.EmptyPath);
+        _ = result < 0 ? thread.Inject("close", file) : 0;
+        return result;
+    }
+
+    /// <summary>Gives a thread a real descriptor for the content.</summary>
+    public long OpenIn(NativeThread thread)
+    {
         if (Simulated is null)
         {
-            string real = thread.Process.Program.Files.Lower.RealPathOf(MachineFiles.PathOf(Path))!;
-            return thread.Substitute("execve", thread.Stage(real), arguments, variables);
+            return Open(Real!.RealPath);
         }
 
         var copy = new SharedMemory();
@@ -59,19 +82,18 @@ internal sealed record ExecutableFile(string Path, byte[] Head, SparseBytes? Sim
         {
             if (Simulated.Length > int.MaxValue || !copy.TryResize(Simulated.Length))
             {
-                return -ErrorNumber.NoMemory;
+                throw new TracingException($"there is not enough memory to execute {Path}");
             }
 
-            // The path of the copy contains the id of the simulator's process, which must not reach the program's stack.
             Simulated.Read(0, copy.Slice(0, (int)Simulated.Length));
-            long file = RealKernel.Require(thread.Inject("open", thread.Stage(copy.Path), ClosesOnExec), "opening the copy of a program");
-            long result = thread.Inject("execveat", file, thread.Stage(string.Empty), arguments, variables, NativeFiles.EmptyPath);
-            _ = result < 0 ? thread.Inject("close", file) : 0;
-            return result;
+            return Open(copy.Path);
         }
         finally
         {
             copy.Close();
         }
+
+        long Open(string real) =>
+            RealKernel.Require(thread.Inject("open", thread.Stage(real), OpenFlags.CloseOnExecute), $"opening {Path}");
     }
 }

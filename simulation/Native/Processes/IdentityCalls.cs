@@ -3,10 +3,9 @@ using SimGraph.Hosting.Linux;
 
 namespace SimGraph.Hosting.Native.Processes;
 
-/// <summary>Handles the calls for the ids, groups and attributes of a process. All processes run as one unprivileged user.</summary>
+/// <summary>Handles the calls for the ids, groups and attributes of a process.</summary>
 internal static class IdentityCalls
 {
-    private const int User = NativeProcess.User;
     private const int NameBytes = 16;
 
     public static void Register(CallTable table)
@@ -20,26 +19,13 @@ internal static class IdentityCalls
         table.Add("setpgid", SetGroup);
         table.Add("setsid", static call => call.Program.Processes.Exists(other => other.Group == call.Process.Id)
             ? -ErrorNumber.NotPermitted : call.Process.Session = call.Process.Group = call.Process.Id);
-        table.Add("getuid geteuid getgid getegid setfsuid setfsgid", static _ => User);
-        table.Add("getresuid getresgid", static call =>
-        {
-            Array.ForEach([call.A, call.B, call.C], address => call.Thread.Write(address, User));
-            return 0;
-        });
-        table.Add("setuid setgid", static call => SetIds(call.A));
-        table.Add("setreuid setregid", static call => SetIds(call.A, call.B));
-        table.Add("setresuid setresgid", static call => SetIds(call.A, call.B, call.C));
-        table.Add("getgroups", static _ => 0);
-        table.Add("capget", static call => call.Thread.WriteOptional(call.B, 0, 0, 0));
-        table.Add("setgroups capset chroot sethostname unshare setns", static _ => -ErrorNumber.NotPermitted);
+        UserCalls.Register(table);
+        table.Add("chroot sethostname unshare setns", static _ => -ErrorNumber.NotPermitted);
         table.Add("prctl", Control);
     }
 
     private static NativeProcess? Find(SystemCall call) =>
         call.Program.Processes.Find(other => other.Id == ((int)call.A == 0 ? call.Process.Id : (int)call.A));
-
-    private static long SetIds(params long[] ids) =>
-        Array.TrueForAll(ids, static id => (int)id == User || (int)id == -1) ? 0 : -ErrorNumber.NotPermitted;
 
     private static long SetGroup(SystemCall call)
     {
@@ -62,7 +48,7 @@ internal static class IdentityCalls
     private static long Control(SystemCall call)
     {
         const int SetParentSignal = 1, GetParentSignal = 2, GetDumpable = 3, SetDumpable = 4, SetName = 15, GetName = 16, SetSeccomp = 22;
-        const int ReadCapability = 23, SetTimerSlack = 29, SetSubreaper = 36, SetNoNewPrivileges = 38, DisableHugePages = 41;
+        const int SetTimerSlack = 29, SetSubreaper = 36, SetNoNewPrivileges = 38, DisableHugePages = 41;
         NativeThread thread = call.Thread;
         switch ((int)call.A)
         {
@@ -81,13 +67,12 @@ internal static class IdentityCalls
                 return 0;
             case GetDumpable:
                 return 1;
-            case SetDumpable or ReadCapability or SetTimerSlack or SetNoNewPrivileges or DisableHugePages:
+            case SetDumpable or SetTimerSlack or SetNoNewPrivileges or DisableHugePages:
                 return 0;
             case SetSeccomp or SetSubreaper:
                 return call.Program.Refuse(call, $"option {call.A}");
             default:
-                // The answer of a kernel that lacks the option.
-                return -ErrorNumber.InvalidArgument;
+                return UserCalls.Control(call.Process, option: (int)call.A, value: call.B);
         }
     }
 }

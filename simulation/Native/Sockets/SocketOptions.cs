@@ -67,7 +67,7 @@ internal static class SocketOptions
             (SocketLevel, Linger) => [socket.Linger is null ? 0 : 1, socket.Linger ?? 0],
             (SocketLevel, ReceiveTimeout) => TimeOf(socket.ReceiveTimeout),
             (SocketLevel, SendTimeout) => TimeOf(socket.SendTimeout),
-            (SocketLevel, PeerCredentials) => socket is UnixSocket { Peer: { } peer } ? [peer.Owner, NativeProcess.User, NativeProcess.User]
+            (SocketLevel, PeerCredentials) => socket is UnixSocket { Peer: { } peer } ? CredentialsOf(call, peer.Owner)
                 : [0, -1, -1],
             (SocketLevel, Protocol) => [socket is TcpSocket ? 6 : socket is UdpSocket ? 17 : 0],
             (SocketLevel, Domain) => [SocketAddress.Of(socket, ofPeer: false)[0]],
@@ -114,5 +114,11 @@ internal static class SocketOptions
             : socket.Poll.HasFlag(PollEvents.ReadHangUp) ? CloseWait : Established;
         (words[BytesReceivedAt], words[BytesReceivedAt + 1]) = ((int)socket.BytesReceived, (int)(socket.BytesReceived >> 32));
         return words;
+    }
+
+    private static int[] CredentialsOf(SystemCall call, int id)
+    {
+        (int user, int group) = (call.Program.Processes.Find(process => process.Id == id) ?? call.Process).Credentials.Owner;
+        return [id, user, group];
     }
 }

@@ -6,8 +6,10 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
@@ -27,6 +29,8 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
 
     private readonly List<string> _used = [];
 
+    private static string Build => PlanText.Write(BuildIdentity.Of(typeof(DataFolders).Assembly));
+
     /// <summary>Returns whether a folder that this instance has returned was deleted since the last call.</summary>
     public bool HasLostFolder() => _used.RemoveAll(static folder => !Directory.Exists(folder)) > 0;
 
@@ -39,29 +43,75 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
             Volumes = ServiceFiles.Mount(job.Volumes, data),
             WorkingFolder = job.WorkingFolder ?? "/",
         };
+
+        // The data is in a subfolder, so that the server does not see the manifest. Its name is part of the keys of later jobs.
+        string entry = Ensure(what, job.Name, () => KeyOf(server, anonymous, data), Fill, cancellation);
+        return Path.Join(entry, Path.GetFileName(entry));
+
+        void Fill(string empty, string key)
+        {
+            HostedRequest request = RequestOf(anonymous) with { Export = new DiskExport(data.Target, Path.Join(empty, key)) };
+            Run(request, $"{what} of '{job.Name}'", isAccepted: static _ => false, cancellation);
+        }
+    }
+
+    /// <summary>Boots the service of an image alone. Returns null if it does not become healthy, or does not stop.</summary>
+    /// <exception cref="FormatException">The simulator cannot run the image, or the cache cannot be written.</exception>
+    public FirstBoot? Boot(HostedService service, CancellationToken cancellation)
+    {
+        var job = new HostedService(service.Name, service.Program)
+        {
+            Health = service.Health,
+            Volumes = service.Volumes,
+            WorkingFolder = service.WorkingFolder,
+            StopSignal = service.StopSignal,
+        };
+        return FirstBoot.Read(Ensure("the first boot", job.Name, Key, Fill, cancellation));
+
+        string Key()
+        {
+            HostedProgram portable = job.Program with { Path = ImageRoot.Unresolved, Root = job.Program.Root! with { Archive = null } };
+            return ContentCache.KeyOf(
+                [], Build, PlanText.Write(job with { Program = portable, Volumes = [] }), ServiceFiles.Hash(job.Volumes),
+                string.Concat(job.Volumes.Select(static volume => volume.Source is null)));
+        }
+
+        // The runs report a failure of the server. A failure that may depend on the real machine must not be kept.
+        void Fill(string empty, string key) => Run(
+            RequestOf(job) with { FirstBootFolder = empty }, $"the first boot of '{job.Name}'",
+            isAccepted: static found => found is { Class: not ViolationClass.Harness, Name: not UnfinishedRun.Stuck }, cancellation);
+    }
+
+    // The data is older than any run that starts on the default date.
+    private static HostedRequest RequestOf(HostedService job)
+    {
+        var system = new HostedSystem([job], job.Name) { Start = World.Epoch - TimeSpan.FromDays(1), Duration = TimeSpan.FromHours(12) };
+        return new HostedRequest(1, SystemPlan.Of(system, new HostedPlan()));
+    }
+
+    private string Ensure(string what, string service, Func<string> hashInputs, Action<string, string> fill, CancellationToken cancellation)
+    {
         try
         {
-            // The data is in a subfolder, so that the server does not see the manifest. Its name is part of the keys of later jobs.
-            string key = KeyOf(server, anonymous, data);
-            string entry = Path.Join(cache, key);
+            string key = hashInputs(), entry = Path.Join(cache, key);
             if (!CachedFolder.TryUse(entry))
             {
                 Directory.CreateDirectory(cache);
                 using FileStream exclusive = Lock(cancellation);
                 CachedFolder.Ensure(entry, CacheLimits.DataFolders, empty =>
                 {
-                    progress(Path.Exists(entry) ? $"Running {what} of {job.Name} again, because {entry} is damaged."
-                        : $"Running {what} of {job.Name}; this happens once, and the result is kept in {cache}.");
-                    Run(anonymous, new DiskExport(data.Target, Path.Join(empty, key)), $"{what} of '{job.Name}'", cancellation);
+                    progress(Path.Exists(entry) ? $"Running {what} of {service} again, because {entry} is damaged."
+                        : $"Running {what} of {service}; this happens once, and the result is kept in {cache}.");
+                    fill(empty, key);
                 });
             }
 
             _used.Add(entry);
-            return Path.Join(entry, key);
+            return entry;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new FormatException($"the data folder of '{job.Name}' cannot be created in {cache}: {e.Message}", e);
+            throw new FormatException($"the data folder of '{service}' cannot be created in {cache}: {e.Message}", e);
         }
     }
 
@@ -69,7 +119,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
     {
         using FileStream program = File.OpenRead(server.Path);
         return ContentCache.KeyOf(
-            SHA256.HashData(program), PlanText.Write(BuildIdentity.Of(typeof(DataFolders).Assembly)),
+            SHA256.HashData(program), Build,
             PlanText.Write(job with { Volumes = [] }), ServiceFiles.Hash(job.Volumes.Where(volume => volume != data)),
             data.Target, Path.GetFileName(data.Source) ?? string.Empty);
     }
@@ -97,16 +147,13 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         }
     }
 
-    private void Run(HostedService job, DiskExport export, string subject, CancellationToken cancellation)
+    private void Run(HostedRequest request, string subject, Func<Violation, bool> isAccepted, CancellationToken cancellation)
     {
-        // The data is older than any run that starts on the default date.
-        var system = new HostedSystem([job], job.Name) { Start = World.Epoch - TimeSpan.FromDays(1), Duration = TimeSpan.FromHours(12) };
-        var request = new HostedRequest(1, SystemPlan.Of(system, new HostedPlan())) { Export = export };
         List<string> printed = [];
         using RunProcess process = launcher.Start(request);
         RunResult result = process.Run(request, new ScenarioRequest { Seed = request.Seed, Abort = cancellation }, Keep);
         cancellation.ThrowIfCancellationRequested();
-        if (result.Violation is { } violation)
+        if (result.Violation is { } violation && !isAccepted(violation))
         {
             string? reason = violation.Name == HostedChecks.ExitCode ? null : $" {violation.Message}";
             throw new FormatException(string.Join('\n', [$"{subject} failed:{reason}", .. printed]));

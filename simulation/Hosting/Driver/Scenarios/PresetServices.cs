@@ -1,6 +1,7 @@
 // A recording has a service as the user has described it. What the image adds depends on this machine, so it is added before the runs.
 
 using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
@@ -38,7 +39,7 @@ internal sealed class PresetServices(Action<string> progress)
     /// <exception cref="FormatException">A server is not installed, or its data folder cannot be initialised.</exception>
     public HostedPlan Prepare(HostedPlan plan, RunLauncher launcher, CancellationToken cancellation)
     {
-        if (!PlanServers.Of(plan).Any())
+        if (!PlanServers.Of(plan).Any() && !plan.System.Services.Any(service => BootsAlone(plan.System, service)))
         {
             return plan;
         }
@@ -61,6 +62,27 @@ internal sealed class PresetServices(Action<string> progress)
         }
     }
 
+    // The first boot of any other service depends on its peers, or on what a script has prepared.
+    private static bool BootsAlone(HostedSystem system, HostedService service) =>
+        SystemPlan.IsImageServer(system, service) && service is { Replicas: 1, DependsOn: [], StartsOnDemand: false }
+        && !system.Scripts.Any(one => one.Phase == ScriptPhase.Setup && one.Steps.Any(step => step.Targets.Contains(service.Name)));
+
+    private FirstBoot? Boot(HostedSystem system, HostedService service, DataFolders folders, CancellationToken cancellation)
+    {
+        var variables = service.Program.Environment.UnionBy(system.Environment, static one => one.Key).ToDictionary();
+        FirstBoot? boot = folders.Boot(service with { Program = service.Program with { Environment = variables } }, cancellation);
+        string? peer = system.Services.SelectMany(static other => SystemPlan.MachinesOf(other).Append(other.Name).Concat(other.Aliases))
+            .Intersect(boot?.UnknownNames ?? [], StringComparer.OrdinalIgnoreCase).FirstOrDefault();
+        if (boot is not null && peer is null)
+        {
+            return boot;
+        }
+
+        string reason = peer is null ? "it does not become healthy and stop when it runs alone" : $"it looks for {peer}";
+        progress($"Every run repeats the first boot of {service.Name}, because {reason}.");
+        return null;
+    }
+
     private HostedSystem Prepare(HostedSystem system, DataFolders folders, CancellationToken cancellation)
     {
         var setup = new ServerSetup(system, ServerOf, folders);
@@ -74,6 +96,11 @@ internal sealed class PresetServices(Action<string> progress)
 
         HostedService OfService(HostedService service)
         {
+            if (BootsAlone(system, service))
+            {
+                return service with { FirstBoot = Boot(system, service, folders, cancellation) };
+            }
+
             HostedService withData = Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
             return withData with { Program = OfProgram(service, service.Program)!, Upgrade = OfProgram(service, service.Upgrade) };
         }

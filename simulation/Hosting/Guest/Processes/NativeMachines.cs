@@ -27,8 +27,11 @@ internal sealed class NativeMachines(HostedPlan plan)
         string[] all = [.. command.Defaults, .. command.Variables];
         string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
         string folder = ProgramEnvironment.WorkingFolderOf(command);
-        var native = new NativeCommand(command.Mounts.Show(command.Program), command.Arguments, environment, folder)
+        string[] words = command.Root is null ? [command.Mounts.Show(command.Program), .. command.Arguments] : [.. command.Arguments];
+        var native = new NativeCommand(words[0], words[1..], environment, folder)
         {
+            Image = command.Image,
+            User = command.Root?.User ?? string.Empty,
             StopSignal = command.StopSignal,
             Mounts = command.Mounts,
         };

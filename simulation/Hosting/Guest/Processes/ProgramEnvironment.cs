@@ -32,7 +32,8 @@ internal static class ProgramEnvironment
         RunCalendar calendar = plan.Calendar;
         bool isWorkload = service.Name == plan.System.Workload;
         string? zone = (isWorkload ? calendar.TimeZoneOfTests : null) ?? calendar.TimeZoneOfMachines();
-        List<string> defaults = [$"HOME={HomeOf(service)}", $"HOSTNAME={command.Machine}"];
+        List<string> defaults = command.Root is null ? [$"HOME={HomeOf(service)}"] : [];
+        defaults.Add($"HOSTNAME={command.Machine}");
         if (ProgramKind.IsNative(command.Program))
         {
             // It receives no culture, because servers refuse to start with a locale that is not installed.

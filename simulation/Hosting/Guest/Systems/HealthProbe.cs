@@ -3,6 +3,7 @@ using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -22,7 +23,8 @@ internal sealed class HealthProbe
     public HealthProbe(Replica replica, HealthCheck check, int attempt)
     {
         Process = replica.Process!;
-        Process.Kernel.Run("health", _ => RunAsync(check, replica.Program, attempt));
+        Process.Kernel.Run("health", _ => check.Command is { } words && Process is NativeProgram native
+            ? ExecuteAsync(native, words, check.Timeout) : RunAsync(check, replica.Program, attempt));
     }
 
     public MachineProgram Process { get; }
@@ -49,6 +51,21 @@ internal sealed class HealthProbe
         return length < StatusEnd || !answer.AsSpan().StartsWith("HTTP/"u8)
             || !int.TryParse(answer.AsSpan(StatusEnd - 3, 3), CultureInfo.InvariantCulture, out int status) ? "does not answer with HTTP/1"
             : status >= FirstErrorStatus ? string.Create(CultureInfo.InvariantCulture, $"answers with the status {status}") : null;
+    }
+
+    private async Task ExecuteAsync(NativeProgram program, IReadOnlyList<string> words, TimeSpan limit)
+    {
+        using var timeout = new CancellationTokenSource(limit, program.Platform.Clock);
+        var output = new LastLine();
+        NativeCommand command = program.Command with { Program = words[0], Arguments = [.. words.Skip(1)] };
+        int code = await program.RunAsync(command, output, timeout.Token);
+        if (code != 0)
+        {
+            Failure = timeout.IsCancellationRequested ? "does not end in time"
+                : string.Create(CultureInfo.InvariantCulture, $"ends with exit code {code}{output.Quote}");
+        }
+
+        EndedAt = program.Machine.World.Now;
     }
 
     private async Task RunAsync(HealthCheck check, HostedProgram program, int attempt)
@@ -83,5 +100,13 @@ internal sealed class HealthProbe
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, place, place)!;
         attempt.Route = new TcpRoute(machine, target, target);
         return attempt.RunAsync(cancellationToken);
+    }
+
+    private sealed class LastLine : IProgramOutput
+    {
+        public string? Quote { get; private set; }
+
+        public void Write(TimeSpan time, string machine, bool isError, string text) =>
+            Quote = text.Trim().Split('\n')[^1] is [_, ..] line ? $" ({line})" : Quote;
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
@@ -21,12 +22,17 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
 
     // Longer than a connect takes to time out, which a service may be waiting for when the faults end.
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan FirstRetry = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PollMin = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan PollMax = TimeSpan.FromSeconds(1);
 
+    private readonly ImagePorts _ports = new(replica);
     private HealthProbe? _probe;
     private string? _lastFailure;
     private int _attempts;
+
+    /// <summary>Whether another service starts only when this one is healthy.</summary>
+    public bool IsAwaited { get; init; }
 
     private World World => replica.Machine.World;
 
@@ -34,6 +40,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
     {
         HealthCheck? check = replica.Service.Health;
         TimeSpan allowed = check is null ? DefaultStartTime : check.StartPeriod + (check.Retries * check.Interval);
+        allowed += _ports.WaitMax;
         TimeSpan began = World.Now;
         TimeSpan deadline = began + (timeout ?? (phase() <= RunPhase.Start ? allowed : allowed + RecoveryTime));
         while (FindProblem(check) is { } problem)
@@ -53,6 +60,13 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
 
             await clock.DelayAsync(
                 TimeSpan.FromTicks(Math.Clamp((World.Now - began).Ticks / 4, PollMin.Ticks, PollMax.Ticks)), cancellationToken);
+        }
+
+        // A .NET job may inherit a health check from the Dockerfile that it shares with a server.
+        bool mustPass = check is not null && (replica.Process is NativeProgram || IsAwaited);
+        if (mustPass && replica is { HasBeenHealthy: false, HasCompleted: true } && phase() == RunPhase.Start)
+        {
+            Fail($"has ended with exit code 0 before its health check {check!.Address} passed");
         }
     }
 
@@ -81,14 +95,30 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
             return replica.Exit is { } exit ? $"its program has ended with exit code {exit.Code}" : "its program is not running";
         }
 
+        if (_ports.FindProblem(process) is { } closed)
+        {
+            return closed;
+        }
+
         return replica.Machine.IsPaused ? "it is paused"
             : check is not null ? Probe(check, process)
             : process.HasListened || World.Now - replica.StartedAt >= SettleTime ? null : "its program has only just started";
     }
 
+    // A server often listens just before it is ready, and idle servers make a long interval expensive. So does each start of a command.
+    private TimeSpan IntervalOf(HealthCheck check)
+    {
+        if (check.Command is not null)
+        {
+            return TimeSpan.FromSeconds(Math.Min(check.Interval.TotalSeconds, Math.ScaleB(FirstRetry.TotalSeconds, _attempts - 1)));
+        }
+
+        return replica.Server is null ? check.Interval : TimeSpan.Zero;
+    }
+
     private string? Probe(HealthCheck check, MachineProgram process)
     {
-        if (!process.HasListened)
+        if (!process.HasListened && check.Command is null)
         {
             return $"it does not listen on any port, so {check.Address} fails";
         }
@@ -102,9 +132,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
             }
         }
 
-        // A server often listens just before it is ready, and idle servers make a long interval expensive.
-        TimeSpan interval = replica.Server is null ? check.Interval : TimeSpan.Zero;
-        if (_probe?.Process != process || (_probe.HasEnded && World.Now - _probe.EndedAt >= interval))
+        if (_probe?.Process != process || (_probe.HasEnded && World.Now - _probe.EndedAt >= IntervalOf(check)))
         {
             _probe = new HealthProbe(replica, check, _attempts++);
         }

@@ -14,19 +14,21 @@ namespace SimGraph.Hosting.Guest.Systems;
 /// <summary>The volumes of a service on the disk of one machine.</summary>
 internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
 {
-    // Each volume comes after those that contain it.
-    private readonly (string Place, ServiceVolume Volume)[] _volumes =
-    [
-        .. service.Volumes.Select(static volume => (Place: PathOf(volume.Target), volume))
-            .OrderBy(static mount => mount.Place.Length),
-    ];
-
+    private readonly Dictionary<string, ImageIndex> _images = [];
     private DiskImage? _filled;
+
+    // Each volume comes after those that contain it.
+    private (string Place, ServiceVolume Volume)[] Volumes => field ??=
+        [.. service.Volumes.Select(volume => (Place: PlaceOf(volume.Target), volume)).OrderBy(static mount => mount.Place.Length)];
 
     private DiskImage Image => disk.Image;
 
     /// <summary>Whether a path of the simulated disk is in a read-only volume.</summary>
-    public bool IsReadOnly(string place) => _volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
+    public bool IsReadOnly(string place) => Volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
+
+    /// <summary>The image of a program that has one.</summary>
+    public ImageIndex FilesOf(HostedProgram program) =>
+        _images.GetValueOrDefault(program.Path) ?? (_images[program.Path] = ImageIndex.Load(program.Path));
 
     /// <summary>Fills the volumes if the disk is new or wiped, and creates the folders that the next program expects.</summary>
     public void Mount(HostedProgram program, FolderMounts mounts)
@@ -36,12 +38,10 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         if (_filled != Image)
         {
             _filled = Image;
-            Array.ForEach(_volumes, mount => Fill(mount.Place, mount.Volume.Source));
+            FillAll();
         }
 
-        string[] folders = service.WorkingFolder is null ? [] : [service.ImageFolder, service.WorkingFolder];
-        string[] temporary = service.WorkingFolder is null && !ProgramKind.IsNative(program.Path) ? [ProgramUser.TemporaryFolder] : [];
-        foreach (string folder in folders.Concat(temporary).Append(ProgramEnvironment.HomeOf(service)).Select(PathOf))
+        foreach (string folder in ExpectedFolders(program).Select(PlaceOf))
         {
             if (!IsInFile(folder))
             {
@@ -49,7 +49,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
             }
         }
 
-        if (service.WorkingFolder is null)
+        if (service.WorkingFolder is null && program.Root is null)
         {
             LinkVolumes(program, mounts);
         }
@@ -61,7 +61,34 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     public void DiscardOtherFiles()
     {
         Discard(string.Empty);
-        LowerFiles.ReplacedOn(Image).RemoveWhere(place => !_volumes.Any(mount => IsWithin(place, mount.Place)));
+        LowerFiles.ReplacedOn(Image).RemoveWhere(place => !Volumes.Any(mount => IsWithin(place, mount.Place)));
+    }
+
+    // A folder on the disk would hide a link of the image, such as /var/run.
+    private string PlaceOf(string path) => service.Program.Root is null ? PathOf(path) : FilesOf(service.Program).PlaceOf(path);
+
+    private string[] ExpectedFolders(HostedProgram program)
+    {
+        if (program.Root is not null)
+        {
+            // The generated files need /etc, which an image may lack.
+            return ["/etc", service.WorkingFolder ?? "/"];
+        }
+
+        string[] folders = service.WorkingFolder is null ? [] : [service.ImageFolder, service.WorkingFolder];
+        string[] temporary = service.WorkingFolder is null && !ProgramKind.IsNative(program.Path) ? [ProgramUser.TemporaryFolder] : [];
+        return [.. folders, .. temporary, ProgramEnvironment.HomeOf(service)];
+    }
+
+    private void FillAll()
+    {
+        if (service.FirstBoot is { } boot)
+        {
+            SavedDisk.Load(boot.Folder, Image);
+            return;
+        }
+
+        Array.ForEach(Volumes, mount => Fill(mount.Place, mount.Volume.Source));
     }
 
     // Outside a container, a program does not run in the image's folder, where its volumes are.
@@ -69,7 +96,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     {
         string image = $"{PathOf(service.ImageFolder)}/", own = mounts.PlaceOf(Path.GetFullPath(program.Path));
         string[] folders = [DiskPath.DirectoryOf(own), mounts.PlaceOf(Path.GetFullPath(program.WorkingFolder ?? "."))];
-        foreach ((string place, _) in _volumes)
+        foreach ((string place, _) in Volumes)
         {
             IEnumerable<string> links = place.StartsWith(image, StringComparison.Ordinal)
                 ? folders.Select(folder => DiskPath.Join(folder, place[image.Length..])) : [];
@@ -110,14 +137,15 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
             }
         }
 
-        Image.FindDirectory(target)?.IsVolume = true;
+        // As in Docker, a new volume starts with what the image has at its place.
+        Image.FindDirectory(target)?.IsVolume = source is not null || service.Program.Root is null;
     }
 
     private void Discard(string folder)
     {
-        foreach (string place in EntriesOf(folder).Where(place => !_volumes.Any(mount => mount.Place == place)))
+        foreach (string place in EntriesOf(folder).Where(place => !Volumes.Any(mount => mount.Place == place)))
         {
-            if (Image.FindDirectory(place) is not null && _volumes.Any(mount => IsWithin(mount.Place, place)))
+            if (Image.FindDirectory(place) is not null && Volumes.Any(mount => IsWithin(mount.Place, place)))
             {
                 Discard(place);
             }

@@ -16,6 +16,11 @@ internal static class ProgramMounts
     /// <param name="program">The full path of the program that starts.</param>
     public static FolderMount[] Of(HostedService service, string program)
     {
+        if (service.Program.Root is not null)
+        {
+            return [];
+        }
+
         // A volume at a real path must stay reachable by that path.
         bool HasVolume(FolderMount mount) =>
             service.Volumes.Any(volume => MachineFiles.IsWithin(MachineFiles.PathOf(volume.Target), mount.Source));

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;
@@ -22,10 +21,10 @@ internal sealed class Replica(HostedService service, Machine machine)
     /// <summary>Whether this is a second process on the disk of another replica.</summary>
     public bool IsCopy { get; init; }
 
-    public MachineVolumes Volumes { get; init; } = new(service, machine.Disk);
+    public required MachineVolumes Volumes { get; init; }
 
-    /// <summary>Null unless the service is the server of a preset.</summary>
-    public RunningServer? Server { get; } = Preset.OfServer(service) is { } preset ? new RunningServer(preset, machine) : null;
+    /// <summary>Null unless the service is the server of a preset or an image.</summary>
+    public RunningServer? Server { get; init; }
 
     /// <summary>Whether it is the server of a preset, or another native program that listens.</summary>
     public bool IsServer => Server is not null || Process is { HasListened: true } and not HostedProcess;

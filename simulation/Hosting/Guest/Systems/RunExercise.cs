@@ -74,6 +74,13 @@ internal sealed class RunExercise(HostedPlan plan, SystemMachines machines, RunT
     {
         string name = server.Service.Name;
         bool hasListened = traffic.PortsOf(server.Machine) is not [];
+        if (server is { Server: not null, Service: { Program.Root: not null, Health: null, StartsOnDemand: false } })
+        {
+            Require(
+                hasListened || traffic.Pairs.Any(pair => pair.Client == server.Machine && pair.HasData),
+                $"the server {name} never listened on a port. Read its output with --seed 1, depend on its completion if it is a job");
+        }
+
         if (!hasListened && !traffic.Pairs.Any(pair => pair.Server == server.Machine && pair.Client != pair.Server))
         {
             return;

@@ -1,15 +1,17 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;
 
-/// <summary>The server of a preset on one machine: its latest log lines, its repairs, and the report of its failure.</summary>
-/// <param name="preset">The preset of the server.</param>
+/// <summary>The server of a preset or an image: its latest log lines, its repairs, and the report of its failure.</summary>
+/// <param name="title">Names the server in reports.</param>
+/// <param name="preset">Knows its repairs, if any.</param>
 /// <param name="machine">Its machine.</param>
-internal sealed class RunningServer(Preset preset, Machine machine) : IProgramOutput
+internal sealed class RunningServer(string title, Preset? preset, Machine machine) : IProgramOutput
 {
     public const string Failure = "hosted.database-failure";
 
@@ -19,6 +21,17 @@ internal sealed class RunningServer(Preset preset, Machine machine) : IProgramOu
     private IProgramOutput? _next;
     private string? _repair;
     private bool _isRepaired;
+
+    /// <summary>Returns null for the user's own programs, and for jobs.</summary>
+    public static RunningServer? Of(HostedSystem system, HostedService service, Machine machine)
+    {
+        if (service.Program.Root is { } image)
+        {
+            return SystemPlan.IsImageServer(system, service) ? new(image.Name, Preset.Of(image.Name), machine) : null;
+        }
+
+        return Preset.OfServer(service) is { } preset ? new(preset.Title, preset, machine) : null;
+    }
 
     /// <summary>Returns the output of a new process, whose lines are kept and forwarded.</summary>
     public IProgramOutput Watch(IProgramOutput next)
@@ -42,23 +55,26 @@ internal sealed class RunningServer(Preset preset, Machine machine) : IProgramOu
     }
 
     /// <summary>Plans the repair that the log asks for, unless it has just been tried. Returns its command, or null.</summary>
-    public string? PlanRepair() => _repair = _isRepaired ? null : preset.FindRepair(
+    public string? PlanRepair() => _repair = _isRepaired ? null : preset?.FindRepair(
         string.Join('\n', _lines), machine.Disk.Image.Files().Select(static file => $"/{MachineFiles.Decode(file.Path)}"));
 
     /// <summary>Returns the command of the next start, which begins with the planned repair.</summary>
     public HostedCommand WithRepair(HostedCommand command)
     {
         (string? repair, _repair, _isRepaired) = (_repair, null, _repair is not null);
-        return repair is null ? command : command with
+        if (repair is null)
         {
-            Program = "/bin/sh",
-            Arguments = ["-c", $"{repair}; exec \"$0\" \"$@\"", command.Program, .. command.Arguments],
-        };
+            return command;
+        }
+
+        string script = $"{repair}; exec \"$0\" \"$@\"";
+        return command.Root is not null ? command with { Arguments = ["/bin/sh", "-c", script, .. command.Arguments] }
+            : command with { Program = "/bin/sh", Arguments = ["-c", script, command.Program, .. command.Arguments] };
     }
 
     /// <summary>Ends the run with a violation that does not blame the user's services.</summary>
     public void Fail(ViolationClass violationClass, string problem, int? exitCode = null) => machine.World.Fail(
-        new Violation(violationClass, Failure, $"the {preset.Title} server on {machine.Name} {problem}")
+        new Violation(violationClass, Failure, $"the {title} server on {machine.Name} {problem}")
         {
             Machine = machine.Name,
             ExitCode = exitCode,

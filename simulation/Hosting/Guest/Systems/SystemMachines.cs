@@ -199,7 +199,9 @@ internal sealed class SystemMachines
     public async Task WaitUntilHealthyAsync(Machine machine, TimeSpan? timeout, CancellationToken cancellationToken)
     {
         Replica replica = ReplicaOf(machine);
-        await new HealthWatch(replica, _clock, () => Phase).WaitAsync(timeout, cancellationToken);
+        bool isAwaited = System.Services.SelectMany(static other => other.DependsOn)
+            .Any(dependency => dependency.Service == replica.Service.Name && dependency.Condition == ServiceCondition.Healthy);
+        await new HealthWatch(replica, _clock, () => Phase) { IsAwaited = isAwaited }.WaitAsync(timeout, cancellationToken);
         replica.FirstHealthyAt ??= replica.Machine.World.Now;
         Notify();
     }
@@ -245,7 +247,12 @@ internal sealed class SystemMachines
     {
         Machine machine = _world.AddMachine(name, Options with { SharesDiskOf = original?.Machine });
         machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = System.PowerLoss ?? default };
-        _replicas.Add(original is null ? new(service, machine) : new(service, machine) { IsCopy = true, Volumes = original.Volumes });
+        _replicas.Add(new Replica(service, machine)
+        {
+            IsCopy = original is not null,
+            Volumes = original?.Volumes ?? new MachineVolumes(service, machine.Disk),
+            Server = RunningServer.Of(System, service, machine),
+        });
         return _replicas[^1];
     }
 
@@ -270,6 +277,11 @@ internal sealed class SystemMachines
         // A copy has the settings of its original.
         string name = All.First(machine => machine.Disk == replica.Machine.Disk).Name;
         HostedCommand command = program.ToCommand(name) with { StopSignal = service.StopSignal, Mounts = mounts };
+        if (program.Root is not null)
+        {
+            command = command with { Image = replica.Volumes.FilesOf(program), WorkingFolder = "/" };
+        }
+
         command = replica.Server?.WithRepair(command) ?? command;
         if (service.WorkingFolder is { } folder)
         {

@@ -33,6 +33,9 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>The files to keep after the run, if any.</summary>
     public DiskExport? Export { get; init; }
 
+    /// <summary>If set, the run only starts and stops its one service, and saves a <see cref="Images.FirstBoot"/> there.</summary>
+    public string? FirstBootFolder { get; init; }
+
     /// <summary>The path of the assembly that executes <see cref="HostedPlan.Test"/>.</summary>
     public string? TestRunner { get; init; }
 

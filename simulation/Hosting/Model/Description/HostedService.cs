@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 
 namespace SimGraph.Hosting;
@@ -78,6 +79,11 @@ public sealed partial record HostedService(string Name, HostedProgram Program)
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsNative { get; init; }
+
+    /// <summary>The state with which the machine of an image starts. The driver adds it before the runs.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal FirstBoot? FirstBoot { get; init; }
 
     /// <summary>The ports through which tests reach its first replica.</summary>
     [JsonInclude]

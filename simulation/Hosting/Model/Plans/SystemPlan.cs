@@ -53,6 +53,11 @@ internal static class SystemPlan
     public static bool IsTest(HostedSystem system, HostedService service) =>
         service.Name == system.Workload || service.Name == system.Check;
 
+    /// <summary>Whether a service runs in an image, and is expected to serve others until it is stopped.</summary>
+    public static bool IsImageServer(HostedSystem system, HostedService service) =>
+        service is { Program.Root.Ports: [_, ..] } or { Program.Root: not null, Health: not null }
+        && !IsTest(system, service) && !system.Services.Any(other => AwaitsCompletion(other, service));
+
     public static bool AwaitsCompletion(HostedService dependent, HostedService service) =>
         dependent.DependsOn.Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Completed);
 

@@ -21,6 +21,9 @@ internal sealed record HostedCommand(string Machine, string Program, IReadOnlyLi
     /// <summary>See <see cref="HostedProgram.Root"/>. The text form lacks it.</summary>
     public ImageRoot? Root { get; init; }
 
+    /// <summary>The files of <see cref="Root"/>, during a run.</summary>
+    public ImageIndex? Image { get; init; }
+
     /// <summary>Where the program sees its real folders. The text form lacks it.</summary>
     public FolderMounts Mounts { get; init; } = FolderMounts.None;
 
