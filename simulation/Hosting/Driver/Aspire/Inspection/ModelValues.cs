@@ -153,9 +153,13 @@ internal sealed class ModelValues(Reflected application)
         Reflected context = Reflected.Create(
             TypeOf($"{kind}CallbackContext"), results, ("resource", resource.Value), ("executionContext", Execution));
         context.Set("ExecutionContext", Execution);
-        foreach (Reflected annotation in resource.All($"{kind}CallbackAnnotation"))
+        foreach (Reflected callback in resource.All($"{kind}CallbackAnnotation").Select(static one => one["Callback"]))
         {
-            ResultOf(annotation["Callback"].Call("Invoke", context.Value));
+            // In Aspire 9, the callback for telemetry starts the orchestrator to ask for its version.
+            if (((Delegate)callback.Value!).Method.DeclaringType?.DeclaringType?.Name != "OtlpConfigurationExtensions")
+            {
+                ResultOf(callback.Call("Invoke", context.Value));
+            }
         }
     }
 
