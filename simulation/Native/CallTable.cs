@@ -12,6 +12,13 @@ internal sealed class CallTable
     private readonly List<(Type File, Func<SystemCall, OpenFile, ValueTask<long>> Handler)>?[] _ofFiles =
         new List<(Type, Func<SystemCall, OpenFile, ValueTask<long>>)>?[CallNames.Count];
 
+    private readonly Dictionary<long, CallSupport> _support = CallSupport.Rows
+        .SelectMany(static row => row.Calls, static (row, name) => ((long)CallNames.NumberOf(name), row)).ToDictionary();
+
+    public CallSupport SupportOf(long number) => _support.GetValueOrDefault(number, CallSupport.Newer);
+
+    public bool HasHandler(int number) => _general[number] is not null || _ofFiles[number] is not null;
+
     public void Add(string names, Func<SystemCall, long> handler) => AddBlocking(names, call => new(handler(call)));
 
     public void AddBlocking(string names, Func<SystemCall, ValueTask<long>> handler)
@@ -45,8 +52,12 @@ internal sealed class CallTable
             return new(-ErrorNumber.BadDescriptor);
         }
 
-        bool isKnown = call.Number >= 0 && call.Number < _general.Length;
-        var handlers = isKnown ? _ofFiles[call.Number] : null;
+        if (SupportOf(call.Number) is { HasHandlers: false } row)
+        {
+            return new(row.Level is SupportLevel.Ignored or SupportLevel.Fails ? -row.Error : call.Program.Refuse(call));
+        }
+
+        var handlers = _ofFiles[call.Number];
         OpenFile? file = handlers is null ? null : call.Process.Descriptors.Get<OpenFile>((int)call.A);
         for (int i = 0; file is not null && i < handlers!.Count; i++)
         {
@@ -56,7 +67,7 @@ internal sealed class CallTable
             }
         }
 
-        return isKnown && _general[call.Number] is { } general ? general(call)
+        return _general[call.Number] is { } general ? general(call)
             : new(handlers is not null && file is null ? -ErrorNumber.BadDescriptor : call.Program.Refuse(call));
     }
 }

@@ -5,6 +5,7 @@ internal static class Signals
 {
     public const int Kill = 9;
     public const int SegmentationFault = 11;
+    public const int BrokenPipe = 13;
     public const int Alarm = 14;
     public const int Child = 17;
     public const int Continue = 18;

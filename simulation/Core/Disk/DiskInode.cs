@@ -45,8 +45,8 @@ internal sealed class DiskInode(long id) : DiskNode
     /// <summary>The number of visible names. Hard links and a power loss during a rename between folders make it exceed one.</summary>
     internal int Links { get; set; }
 
-    /// <summary>Whether the file is the name of a Unix socket.</summary>
-    internal bool IsSocket { get; set; }
+    /// <summary>For the name of a Unix socket or a pipe: the type bits of its mode.</summary>
+    internal int? SpecialType { get; set; }
 
     /// <summary>The sequence number of the latest change.</summary>
     internal long Mark => _sequence;

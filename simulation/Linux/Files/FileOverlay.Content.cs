@@ -29,7 +29,7 @@ internal sealed partial class FileOverlay
             : node is not null && OpenFlags.CreatesNew(flags) ? ErrorNumber.FileExists
             : node is DiskInode && (flags & OpenFlags.Folder) != 0 ? ErrorNumber.NotDirectory
             : node?.LinkTarget is not null ? ErrorNumber.TooManyLinks
-            : node is DiskInode { IsSocket: true } ? ErrorNumber.NoSuchAddress
+            : node is DiskInode { SpecialType: not null } ? ErrorNumber.NoSuchAddress
             : (node is null || OpenFlags.Writes(flags)) && IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
             : node is DiskDirectory && (creates || OpenFlags.Writes(flags)) ? ErrorNumber.IsDirectory
             : 0;

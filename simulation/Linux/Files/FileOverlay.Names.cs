@@ -16,9 +16,9 @@ internal sealed partial class FileOverlay
     public FileOperation CreateSymbolicLink(string place, string target) => target.Length == 0 ? FileOperation.Ends(ErrorNumber.NoSuchFile)
         : Create(place, FileChanges.None, image => CreateEmpty(image, place, NodeStatus.AllPermissions).LinkTarget = target);
 
-    /// <summary>Creates the name of a Unix socket. As on Linux, it outlives a crash. Fails with EEXIST if the name is taken.</summary>
-    public FileOperation CreateSocket(string place, int mode) =>
-        Create(place, FileChanges.None, image => CreateEmpty(image, place, mode).IsSocket = true);
+    /// <summary>Creates an empty file, or the name of a Unix socket or a pipe. Fails with EEXIST if the name is taken.</summary>
+    public FileOperation CreateNode(string place, int? specialType, int mode) =>
+        Create(place, FileChanges.None, image => CreateEmpty(image, place, mode).SpecialType = specialType);
 
     public FileOperation CreateHardLink(string source, string target) =>
         !Exists(source) ? FileOperation.Ends(ErrorNumber.NoSuchFile)

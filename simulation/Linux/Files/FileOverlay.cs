@@ -70,7 +70,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
             DiskInode { LinkTarget: { } target } link =>
                 new(NodeStatus.Link | NodeStatus.AllPermissions, link.Id, Encoding.UTF8.GetByteCount(target)),
             DiskInode file => new(
-                (file.IsSocket ? NodeStatus.Socket : NodeStatus.Regular) | (file.Mode ?? FilePermissions), file.Id, file.Visible.Length),
+                (file.SpecialType ?? NodeStatus.Regular) | (file.Mode ?? FilePermissions), file.Id, file.Visible.Length),
             _ => new(NodeStatus.Folder | (node?.Mode ?? FolderPermissions), (long)(StableHash.Of(place) >> 1), 0),
         };
         return status with
@@ -141,7 +141,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
         Watcher?.Invoke(place, what, cookie);
     }
 
-    private void Notify(HostedFile file, FileChanges what)
+    public void Notify(HostedFile file, FileChanges what)
     {
         if (Watcher is not null && MachineFiles.CurrentPathOf(Machine, file) is { } place)
         {

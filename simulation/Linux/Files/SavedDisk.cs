@@ -17,6 +17,7 @@ internal static class SavedDisk
         HardLink,
         Folder,
         Volume,
+        Pipe,
     }
 
     public static void Save(DiskImage disk, string folder)
@@ -66,7 +67,8 @@ internal static class SavedDisk
     private static Kind KindOf(DiskNode node) => node switch
     {
         DiskDirectory folder => folder.IsVolume ? Kind.Volume : Kind.Folder,
-        DiskInode { IsSocket: true } => Kind.Socket,
+        DiskInode { SpecialType: NodeStatus.Socket } => Kind.Socket,
+        DiskInode { SpecialType: NodeStatus.Pipe } => Kind.Pipe,
         _ => Kind.File,
     };
 
@@ -85,7 +87,7 @@ internal static class SavedDisk
                 return disk.Find(place)!;
             default:
                 DiskInode file = disk.Preload(place, ReadContent(reader));
-                file.IsSocket = kind == Kind.Socket;
+                file.SpecialType = kind switch { Kind.Socket => NodeStatus.Socket, Kind.Pipe => NodeStatus.Pipe, _ => null };
                 return file;
         }
     }

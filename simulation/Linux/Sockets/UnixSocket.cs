@@ -6,11 +6,11 @@ namespace SimGraph.Hosting.Linux.Sockets;
 /// <summary>A Unix domain stream socket. It writes directly into its peer's buffer, so network faults do not affect it.</summary>
 internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process, isV6: false)
 {
+    /// <summary>PIPE_BUF: a pipe does not split a write of up to this length.</summary>
+    public const int AtomicBytes = 4096;
+
     // The default of net.core.wmem_default.
     private const int BufferBytes = 212_992;
-
-    // PIPE_BUF: a pipe does not split a write of up to this length.
-    private const int AtomicBytes = 4096;
 
     private readonly ReceivedBytes _received = new();
     private readonly Queue<StreamSocket> _backlog = new();
@@ -100,7 +100,7 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
         int error = Resolve(path, followsLast: false, out string place);
         return error != 0 ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
-            long result = await Process.Files.RunAsync(Process.Files.CreateSocket(place, AllPermissions & ~umask));
+            long result = await Process.Files.RunAsync(Process.Files.CreateNode(place, NodeStatus.Socket, AllPermissions & ~umask));
             return result == 0 ? -Claim(name, (object?)MachineFiles.Find(Process.Machine, place) ?? place)
                 : result == -ErrorNumber.FileExists ? -ErrorNumber.AddressInUse
                 : result;

@@ -9,7 +9,8 @@ internal readonly struct Buffers
     private const int PartsMax = 1024;
     private const int BytesMax = 0x7FFFF000;
 
-    private readonly NativeThread _thread;
+    private readonly NativeThread? _thread;
+    private readonly byte[]? _own;
     private readonly long[] _parts;
 
     public Buffers(NativeThread thread, long address, long count)
@@ -17,7 +18,11 @@ internal readonly struct Buffers
     {
     }
 
-    private Buffers(NativeThread thread, long[] parts)
+    /// <summary>Memory of the simulator, for a call that copies between two descriptors.</summary>
+    public Buffers(byte[] own, int count)
+        : this(thread: null, [0, count]) => _own = own;
+
+    private Buffers(NativeThread? thread, long[] parts)
     {
         (_thread, _parts) = (thread, parts);
         for (int i = 1; i < parts.Length && IsValid; i += 2)
@@ -48,6 +53,11 @@ internal readonly struct Buffers
     /// <summary>Reads at most <paramref name="most"/> bytes, beginning at an offset.</summary>
     public byte[] Gather(int offset, int most)
     {
+        if (_thread is null)
+        {
+            return _own.AsSpan(offset, Math.Min(Length - offset, most)).ToArray();
+        }
+
         byte[] bytes = new byte[Math.Min(Length - offset, most)];
         for (int done = 0; done < bytes.Length;)
         {
@@ -63,6 +73,12 @@ internal readonly struct Buffers
     public int Scatter(ReadOnlySpan<byte> bytes, int offset = 0)
     {
         int length = Math.Min(Length - offset, bytes.Length);
+        if (_thread is null)
+        {
+            bytes[..length].CopyTo(_own.AsSpan(offset));
+            return length;
+        }
+
         for (int done = 0; done < length;)
         {
             (long address, int count) = Locate(offset + done, length - done);

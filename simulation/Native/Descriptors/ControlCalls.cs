@@ -26,42 +26,48 @@ internal static class ControlCalls
     {
         table.AddBlocking("fcntl", static call => DescriptorCalls.FileOf(call) is var file && file is not null
             && (int)call.B is GetLock or SetLock or WaitForLock or GetOpenLock or SetOpenLock or WaitForOpenLock
-                ? Files.LockCalls.LockRangeAsync(call, file) : new(Fcntl(call, file)));
-        table.Add("ioctl", static call => Ioctl(call, DescriptorCalls.FileOf(call)));
+                ? Files.LockCalls.LockRangeAsync(call, file)
+                : new(Fcntl(call, file, descriptor: (int)call.A, command: (int)call.B, argument: call.C)));
+        table.Add("ioctl", static call =>
+            Ioctl(call, DescriptorCalls.FileOf(call), descriptor: (int)call.A, command: (int)call.B, argument: call.C));
     }
 
-    private static long Fcntl(SystemCall call, OpenFile? file) => ((int)call.B, file) switch
+    private static long Fcntl(SystemCall call, OpenFile? file, int descriptor, int command, long argument) => (command, file) switch
     {
-        (Duplicate or DuplicateClosingOnExec, _) => DescriptorCalls.Duplicate(call, (int)call.C, (int)call.B != Duplicate),
-        (_, null) when !DescriptorCalls.IsReal((int)call.A) => -ErrorNumber.BadDescriptor,
+        (Duplicate or DuplicateClosingOnExec, _) => DescriptorCalls.Duplicate(call, (int)argument, command != Duplicate),
+        (_, null) when !DescriptorCalls.IsReal(descriptor) => -ErrorNumber.BadDescriptor,
         (GetDescriptorFlags or SetDescriptorFlags or GetStatusFlags or SetStatusFlags, null) => SystemCall.Real,
-        (GetDescriptorFlags, _) => call.Process.Descriptors.ClosesOnExec((int)call.A) ? 1 : 0,
-        (SetDescriptorFlags, _) => SetClosesOnExec(call, (call.C & 1) != 0),
+        (GetDescriptorFlags, _) => call.Process.Descriptors.ClosesOnExec(descriptor) ? 1 : 0,
+        (SetDescriptorFlags, _) => SetClosesOnExec(call, descriptor, (argument & 1) != 0),
         (GetStatusFlags, not null) => FlagsOf(file) | (file.IsNonBlocking ? DescriptorCalls.NonBlocking : 0),
-        (SetStatusFlags, _) when (call.C & Async) != 0 => call.Program.Refuse(call, "O_ASYNC"),
-        (SetStatusFlags, not null) => SetFlags(file, (int)call.C),
+        (SetStatusFlags, _) when (argument & Async) != 0 => call.Program.Refuse(call, "O_ASYNC"),
+        (SetStatusFlags, not null) => SetFlags(file, (int)argument),
         (SetOwner or GetOwner, _) => 0,
         (GetPipeSize, UnixSocket { IsPipe: true } pipe) => pipe.PipeBytes,
-        (SetPipeSize, UnixSocket { IsPipe: true } pipe) => Resize(pipe, (uint)call.C),
+        (SetPipeSize, UnixSocket { IsPipe: true } pipe) => Resize(pipe, (uint)argument),
+        (GetPipeSize, NamedPipeEnd) => NamedPipe.Capacity,
+        (SetPipeSize, NamedPipeEnd) => (uint)argument > NamedPipe.Capacity ? -ErrorNumber.NotPermitted : NamedPipe.Capacity,
         (GetPipeSize or SetPipeSize, _) => -ErrorNumber.BadDescriptor,
         _ => -ErrorNumber.InvalidArgument,
     };
 
-    private static long Ioctl(SystemCall call, OpenFile? file) => ((int)call.B, file) switch
+    private static long Ioctl(SystemCall call, OpenFile? file, int descriptor, int command, long argument) => (command, file) switch
     {
-        (_, null) when !DescriptorCalls.IsReal((int)call.A) => -ErrorNumber.BadDescriptor,
+        (_, null) when !DescriptorCalls.IsReal(descriptor) => -ErrorNumber.BadDescriptor,
         (BytesToRead or SetNonBlocking or KeepOnExec or CloseOnExec, null) => SystemCall.Real,
-        (KeepOnExec or CloseOnExec, _) => SetClosesOnExec(call, (int)call.B == CloseOnExec),
-        (SetNonBlocking, not null) => SetBlocking(file, call.Thread.Read<int>(call.C) != 0),
+        (KeepOnExec or CloseOnExec, _) => SetClosesOnExec(call, descriptor, command == CloseOnExec),
+        (SetNonBlocking, not null) => SetBlocking(file, call.Thread.Read<int>(argument) != 0),
 
         // nginx asks for SIGIO on the channels to its workers, but does not need it. The signal is never sent.
         (SetAsync, UnixSocket { IsPipe: false }) => 0,
-        (SetAsync, _) => call.Thread.Read<int>(call.C) == 0 ? 0 : call.Program.Refuse(call, "FIOASYNC"),
+        (SetAsync, _) => call.Thread.Read<int>(argument) == 0 ? 0 : call.Program.Refuse(call, "FIOASYNC"),
         (BytesToRead or BytesToSend, StreamSocket { IsListening: true }) => -ErrorNumber.InvalidArgument,
-        (BytesToRead, UnixSocket { IsWriteEnd: true } pipe) => Store(call, pipe.Peer!.Available),
-        (BytesToRead, HostedSocket socket) => Store(call, socket.Available),
-        (BytesToRead, SeekableFile regular) => Store(call, (int)(regular.Length - regular.Position)),
-        (BytesToSend, HostedSocket) => Store(call, 0),
+        (BytesToRead, UnixSocket { IsWriteEnd: true } pipe) => Store(call, argument, pipe.Peer!.Available),
+        (BytesToRead, HostedSocket socket) => Store(call, argument, socket.Available),
+        (BytesToRead, NamedPipeEnd end) => Store(call, argument, end.Pipe.Bytes.Length),
+        (BytesToRead, WatchFile watch) => Store(call, argument, watch.Watcher.UnreadBytes),
+        (BytesToRead, SeekableFile regular) => Store(call, argument, (int)(regular.Length - regular.Position)),
+        (BytesToSend, HostedSocket) => Store(call, argument, 0),
         _ => -ErrorNumber.NotTerminal,
     };
 
@@ -69,7 +75,8 @@ internal static class ControlCalls
     {
         SeekableFile regular => regular.LibcFlags.GetValueOrDefault() & ~(OpenFlags.NonBlocking | OpenFlags.CloseOnExecute),
         ConsoleStream or UnixSocket { IsWriteEnd: true } => WriteOnly,
-        EmptyInput or UnixSocket { IsPipe: true } => ReadOnly,
+        NamedPipeEnd end => end.AccessMode,
+        EmptyInput or WatchFile or UnixSocket { IsPipe: true } => ReadOnly,
         _ => ReadWrite,
     };
 
@@ -85,9 +92,9 @@ internal static class ControlCalls
         return pipe.PipeBytes;
     }
 
-    private static long SetClosesOnExec(SystemCall call, bool closes)
+    private static long SetClosesOnExec(SystemCall call, int descriptor, bool closes)
     {
-        call.Process.Descriptors.SetClosesOnExec((int)call.A, closes);
+        call.Process.Descriptors.SetClosesOnExec(descriptor, closes);
         return 0;
     }
 
@@ -108,9 +115,9 @@ internal static class ControlCalls
         return 0;
     }
 
-    private static long Store(SystemCall call, int value)
+    private static long Store(SystemCall call, long address, int value)
     {
-        call.Thread.Write(call.C, value);
+        call.Thread.Write(address, value);
         return 0;
     }
 }

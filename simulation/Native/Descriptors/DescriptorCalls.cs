@@ -171,18 +171,22 @@ internal static class DescriptorCalls
     private static ValueTask<long> ReadAsync(SystemCall call, Buffers target) => FileOf(call) switch
     {
         null => new(IsReal((int)call.A) ? SystemCall.Real : -ErrorNumber.BadDescriptor),
-        ConsoleStream or UnixSocket { IsWriteEnd: true } => new(-ErrorNumber.BadDescriptor),
+        ConsoleStream or UnixSocket { IsWriteEnd: true } or NamedPipeEnd { Reads: false } => new(-ErrorNumber.BadDescriptor),
         _ when !target.IsValid => new(-ErrorNumber.InvalidArgument),
+        NamedPipeEnd end => end.ReadAsync(call.Thread, target),
         EventFile file => EventCalls.TransferAsync(call, file, target, writes: false),
         HostedSocket socket when target.Length > 0 => SocketTransfer.ReceiveAsync(call, socket, target, flags: 0),
         HostedSocket or EmptyInput => new(0),
         _ => new(call.Program.Refuse(call)),
     };
 
-    private static ValueTask<long> WriteAsync(SystemCall call, Buffers source) => FileOf(call) switch
+    /// <summary>Writes to the descriptor in the first argument, which has no position.</summary>
+    public static ValueTask<long> WriteAsync(SystemCall call, Buffers source) => FileOf(call) switch
     {
         null or EmptyInput or UnixSocket { IsPipe: true, IsWriteEnd: false } => new(-ErrorNumber.BadDescriptor),
+        NamedPipeEnd { Writes: false } or WatchFile => new(-ErrorNumber.BadDescriptor),
         _ when !source.IsValid => new(-ErrorNumber.InvalidArgument),
+        NamedPipeEnd end => end.WriteAsync(call.Thread, source),
         EventFile file => EventCalls.TransferAsync(call, file, source, writes: true),
         UnixSocket { IsPipe: true } when source.Length == 0 => new(0),
         HostedSocket socket => SocketTransfer.SendAsync(call, socket, source, flags: 0, address: []),

@@ -25,10 +25,6 @@ internal static class AttributeCalls
         table.Add("utimes", static call => SetTimes(call, NativeFiles.At(call, Here, call.A), call.B, TimeCalls.Microsecond));
         table.Add("futimesat", static call => SetTimes(call, PathOrDescriptor(call, 0), call.C, TimeCalls.Microsecond));
         table.Add("utimensat", static call => SetTimes(call, PathOrDescriptor(call, call.D), call.C, unit: 1));
-
-        // The file system has no extended attributes.
-        table.Add("getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr", static _ => -ErrorNumber.NotSupported);
-        table.Add("setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr", static _ => -ErrorNumber.NotSupported);
     }
 
     private static Target PathOrDescriptor(SystemCall call, long flags) =>

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting.Native.Files;
@@ -17,11 +16,8 @@ internal static class FileCalls
         StorageCalls.Register(table);
         MappingCalls.Register(table);
         SegmentCalls.Register(table);
+        WatchCalls.Register(table);
         table.AddBlocking("flock", LockCalls.LockFileAsync);
-
-        // As on an older kernel, programs fall back to other calls.
-        table.Add("openat2 copy_file_range", static _ => -ErrorNumber.NotImplemented);
-        table.Add("sendfile", static _ => -ErrorNumber.InvalidArgument);
     }
 
     public static ValueTask<long> RunAsync(this SystemCall call, FileOperation operation) => call.Program.Files.RunAsync(operation);

@@ -14,6 +14,8 @@ internal static class NameCalls
     {
         Add("mkdir", static call => CreateFolder(call, Name(call, Here, call.A), call.B));
         Add("mkdirat", static call => CreateFolder(call, Name(call, call.A, call.B), call.C));
+        Add("mknod", static call => CreateNode(call, Name(call, Here, call.A), mode: (int)call.B));
+        Add("mknodat", static call => CreateNode(call, Name(call, call.A, call.B), mode: (int)call.C));
         Add("rmdir", static call => Remove(call, Here, call.A, RemovesFolder));
         Add("unlink", static call => Remove(call, Here, call.A, 0));
         Add("unlinkat", static call => Remove(call, call.A, call.B, (int)call.C));
@@ -38,6 +40,17 @@ internal static class NameCalls
 
     private static FileOperation CreateSymbolicLink(SystemCall call, Target link) =>
         CheckNew(call, link) ?? call.Program.Files.CreateSymbolicLink(link.Place, call.Thread.ReadText(call.A));
+
+    private static FileOperation CreateNode(SystemCall call, Target name, int mode)
+    {
+        int permissions = mode & ~call.Process.Umask;
+        return CheckNew(call, name) ?? (mode & NodeStatus.TypeBits) switch
+        {
+            0 or NodeStatus.Regular => call.Program.Files.CreateNode(name.Place, specialType: null, permissions),
+            (NodeStatus.Pipe or NodeStatus.Socket) and int type => call.Program.Files.CreateNode(name.Place, type, permissions),
+            _ => FileOperation.Ends(ErrorNumber.NotPermitted),
+        };
+    }
 
     // Returns the failure, or null if the simulated disk decides.
     private static FileOperation? CheckNew(SystemCall call, Target name) => name.Error != 0 ? FileOperation.Ends(name.Error)

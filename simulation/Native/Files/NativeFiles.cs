@@ -109,6 +109,7 @@ internal sealed class NativeFiles
             HostedFile { Inode: null } folder => StatusOf(new Target(0, folder.Path)) ?? FileOverlay.StatusOf(node: null, folder.Path),
             HostedFile open => FileOverlay.StatusOf(open.Inode, open.Path),
             PlainFile plain => plain.Status,
+            NamedPipeEnd end => FileOverlay.StatusOf(end.Pipe.Inode, string.Empty),
             _ => new NodeStatus(
                 file is HostedSocket and not UnixSocket { IsPipe: true } ? NodeStatus.Socket | NodeStatus.AllPermissions
                     : NodeStatus.Pipe | OwnerPermissions,

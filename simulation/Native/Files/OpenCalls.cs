@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Native.Descriptors;
 
 namespace SimGraph.Hosting.Native.Files;
 
@@ -72,10 +73,17 @@ internal static class OpenCalls
             return -ErrorNumber.TooManyOpenFiles;
         }
 
+        if (MachineFiles.Find(call.Program.Machine, target.Place) is { SpecialType: NodeStatus.Pipe } pipe
+            && !OpenFlags.CreatesNew(flags) && (flags & (OpenFlags.Folder | OpenFlags.PathOnly)) == 0)
+        {
+            return await NamedPipe.Of(call.Program, pipe).OpenAsync(call, flags);
+        }
+
         mode &= ~call.Process.Umask;
         (OpenFile? file, int error) = (flags & OpenFlags.Unnamed) != 0 ? await OpenUnnamedAsync(call, target, flags, mode)
             : await OpenAsync(call.Program, target.Place, flags, mode);
         (file as SeekableFile)?.DescriptorClosed = NativeFiles.Of(call.Program).Locks.OnClose;
+        WatchCalls.OnOpened(call.Program.Files, file);
         return file is null ? -error : call.Process.Descriptors.Add(file, (flags & OpenFlags.CloseOnExecute) != 0);
     }
 

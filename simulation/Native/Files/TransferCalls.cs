@@ -11,7 +11,7 @@ internal static class TransferCalls
 {
     // A larger transfer is short, as it is on Linux above 2 GiB.
     private const int BytesMax = 256 << 20;
-    private const int PageBytes = 4096;
+    private const int PageBytes = 4096, CopiedBlockBytes = 64 << 10;
 
     public static void Register(CallTable table)
     {
@@ -26,6 +26,8 @@ internal static class TransferCalls
                 : TransferAsync(call, file, writes, VectorsOf(call), call.D == -1 ? null : call.D));
         }
 
+        table.AddBlocking<OpenFile>("sendfile", static (call, target) =>
+            SendFileAsync(call, target, NativeFiles.Of(call, call.B), offsetAt: call.C, count: call.D));
         table.Add<SeekableFile>("lseek", Seek);
         table.Add("lseek pread64 pwrite64 preadv pwritev preadv2 pwritev2", static call =>
             call.Process.Descriptors.Get<OpenFile>((int)call.A) is null ? -ErrorNumber.BadDescriptor : -ErrorNumber.NotSeekable);
@@ -76,6 +78,47 @@ internal static class TransferCalls
         }
 
         return result;
+    }
+
+    private static async ValueTask<long> SendFileAsync(SystemCall call, OpenFile target, Target source, long offsetAt, long count)
+    {
+        if (source.Error != 0 || source.File is SeekableFile { IsReadable: false } || target is SeekableFile { IsWritable: false })
+        {
+            return -ErrorNumber.BadDescriptor;
+        }
+
+        if (source.File is not SeekableFile file || file is HostedFile { Inode: null } || target is SeekableFile { Appends: true }
+            || count < 0)
+        {
+            return -ErrorNumber.InvalidArgument;
+        }
+
+        long start = offsetAt == 0 ? file.Position : call.Thread.Read<long>(offsetAt);
+        long sent = await CopyAsync(call, target, file, start, Math.Min(count, BytesMax));
+        file.Position += offsetAt == 0 ? Math.Max(sent, 0) : 0;
+        call.Thread.WriteOptional(offsetAt, start + Math.Max(sent, 0));
+        return sent;
+    }
+
+    // Ordinary reads and writes, so that they have the same faults.
+    private static async ValueTask<long> CopyAsync(SystemCall call, OpenFile target, SeekableFile source, long start, long count)
+    {
+        byte[] block = new byte[Math.Min(count, CopiedBlockBytes)];
+        long done = 0, result;
+        do
+        {
+            var room = new Buffers(block, (int)Math.Min(block.Length, count - done));
+            if ((result = await TransferAsync(call, source, writes: false, room, start + done)) > 0)
+            {
+                var bytes = new Buffers(block, (int)result);
+                result = target is SeekableFile file ? await TransferAsync(call, file, writes: true, bytes, offset: null)
+                    : await DescriptorCalls.WriteAsync(call, bytes);
+                done += Math.Max(result, 0);
+            }
+        }
+        while (result == block.Length && done < count && call.Thread.IsAlive);
+
+        return done > 0 ? done : result;
     }
 
     private static ValueTask<long> OnDiskAsync(SystemCall call, HostedFile file, bool writes, long offset, Memory<byte> bytes)

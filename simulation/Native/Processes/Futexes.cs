@@ -18,6 +18,7 @@ internal sealed class Futexes
         Wake = 1,
         Requeue = 3,
         CompareAndRequeue = 4,
+        WakeAndChange = 5,
         WaitForBits = 9,
         WakeByBits = 10,
     }
@@ -35,7 +36,10 @@ internal sealed class Futexes
             Operation.Wake or Operation.WakeByBits => new(Wake(call.Process, call.A, Math.Max(1, (int)call.C), isShared, bits)),
             Operation.CompareAndRequeue when call.Thread.Read<int>(call.A) != (int)call.F => new(-ErrorNumber.TryAgain),
             Operation.Requeue or Operation.CompareAndRequeue => new(Requeue(call, isShared)),
-            _ => new(call.Program.Refuse(call, $"operation {(int)operation}")),
+            Operation.WakeAndChange => new(call.Program.Refuse(call, "FUTEX_WAKE_OP")),
+
+            // The C libraries probe for priority inheritance.
+            _ => new(-ErrorNumber.NotImplemented),
         };
     }
 

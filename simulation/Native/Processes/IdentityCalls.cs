@@ -20,8 +20,7 @@ internal static class IdentityCalls
         table.Add("setsid", static call => call.Program.Processes.Exists(other => other.Group == call.Process.Id)
             ? -ErrorNumber.NotPermitted : call.Process.Session = call.Process.Group = call.Process.Id);
         UserCalls.Register(table);
-        table.Add("chroot sethostname unshare setns", static _ => -ErrorNumber.NotPermitted);
-        table.Add("prctl", Control);
+        table.Add("prctl", static call => Control(call, option: (int)call.A, argument: call.B));
     }
 
     private static NativeProcess? Find(SystemCall call) =>
@@ -45,34 +44,32 @@ internal static class IdentityCalls
         return 0;
     }
 
-    private static long Control(SystemCall call)
+    private static long Control(SystemCall call, int option, long argument)
     {
-        const int SetParentSignal = 1, GetParentSignal = 2, GetDumpable = 3, SetDumpable = 4, SetName = 15, GetName = 16, SetSeccomp = 22;
-        const int SetTimerSlack = 29, SetSubreaper = 36, SetNoNewPrivileges = 38, DisableHugePages = 41;
+        const int SetParentSignal = 1, GetParentSignal = 2, GetDumpable = 3, SetDumpable = 4, SetName = 15, GetName = 16;
+        const int SetTimerSlack = 29, SetNoNewPrivileges = 38, DisableHugePages = 41;
         NativeThread thread = call.Thread;
-        switch ((int)call.A)
+        switch (option)
         {
-            case SetParentSignal when call.B is >= 0 and <= Signals.Last:
-                call.Process.SignalAtEndOfParent = (int)call.B;
+            case SetParentSignal when argument is >= 0 and <= Signals.Last:
+                call.Process.SignalAtEndOfParent = (int)argument;
                 return 0;
             case GetParentSignal:
-                thread.Write(call.B, call.Process.SignalAtEndOfParent);
+                thread.Write(argument, call.Process.SignalAtEndOfParent);
                 return 0;
             case SetName:
-                thread.Name = thread.ReadText(call.B);
+                thread.Name = thread.ReadText(argument);
                 return 0;
             case GetName:
                 byte[] name = Encoding.UTF8.GetBytes((thread.Name ?? Path.GetFileName(call.Process.Executable)).PadRight(NameBytes, '\0'));
-                thread.Write(call.B, [.. name.AsSpan(0, NameBytes - 1), 0]);
+                thread.Write(argument, [.. name.AsSpan(0, NameBytes - 1), 0]);
                 return 0;
             case GetDumpable:
                 return 1;
             case SetDumpable or SetTimerSlack or SetNoNewPrivileges or DisableHugePages:
                 return 0;
-            case SetSeccomp or SetSubreaper:
-                return call.Program.Refuse(call, $"option {call.A}");
             default:
-                return UserCalls.Control(call.Process, option: (int)call.A, value: call.B);
+                return UserCalls.Control(call.Process, option: option, value: argument);
         }
     }
 }

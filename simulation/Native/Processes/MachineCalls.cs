@@ -33,16 +33,6 @@ internal static class MachineCalls
         table.Add("sched_get_priority_max", static call => (int)call.A is 1 or 2 ? 99 : 0);
         table.Add("sched_get_priority_min", static call => (int)call.A is 1 or 2 ? 1 : 0);
         table.Add("getpriority", static _ => 20);
-
-        // Nothing that a simulated program can observe depends on these.
-        table.Add("sched_setaffinity sched_setparam sched_setscheduler sched_getscheduler setpriority set_robust_list", static _ => 0);
-        table.Add("mlock mlock2 munlock mlockall munlockall", static _ => 0);
-
-        // Kernels and containers often lack these, so programs have a fallback.
-        table.Add(
-            "clone3 rseq membarrier pidfd_open pkey_alloc io_uring_setup io_setup userfaultfd perf_event_open "
-                + "get_mempolicy set_mempolicy mbind",
-            static _ => -ErrorNumber.NotImplemented);
     }
 
     public static long WriteRandom(NativeThread thread, long address, int count)

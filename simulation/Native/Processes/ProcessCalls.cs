@@ -9,6 +9,7 @@ internal static class ProcessCalls
     private const long SharesMemory = 0x100;
     private const long SharesFiles = 0x200 | 0x400;
     private const long SharesHandlers = 0x800;
+    private const long ReturnsDescriptor = 0x1000;
     private const long HoldsParent = 0x4000;
     private const long Sibling = 0x8000;
     private const long IsThread = 0x1_0000;
@@ -18,6 +19,7 @@ internal static class ProcessCalls
     private const long ClearsChildWord = 0x20_0000;
     private const long Detached = 0x40_0000;
     private const long SetsChildWord = 0x100_0000;
+    private const long NewNamespaces = 0x7E02_0000;
 
     private const int DoesNotBlock = 1;
     private const int ForStopped = 2;
@@ -52,6 +54,11 @@ internal static class ProcessCalls
         const long Simulated = HoldsParent | SetsParentWord | ClearsChildWord | SetsChildWord;
         const long Threads = IsThread | SharesFiles | SharesHandlers;
         (NativeThread parent, NativeProgram program, long flags) = (call.Thread, call.Program, call.A & uint.MaxValue);
+        if ((flags & (NewNamespaces | ReturnsDescriptor)) != 0)
+        {
+            return (flags & NewNamespaces) != 0 ? -ErrorNumber.NotPermitted : -ErrorNumber.InvalidArgument;
+        }
+
         bool isThread = (flags & Threads) == Threads;
         if ((flags & ~(Simulated | SharesMemory | SharesSemaphores | SetsStorage | Detached | 0xFF)) != (isThread ? Threads : 0))
         {

@@ -30,7 +30,6 @@ internal static class TimeCalls
             await call.Thread.WaitAsync(null, "a processor", call.Program.After(Slack), isInterruptible: false);
             return 0;
         });
-        table.Add("settimeofday clock_settime", static _ => -ErrorNumber.NotPermitted);
     }
 
     /// <summary>Returns null for an unknown clock.</summary>

@@ -24,14 +24,13 @@ internal static class SocketCalls
         Add(table, "getsockname", static (call, socket) => AddressArguments.Write(call, SocketAddress.Of(socket, false), call.B, call.C));
         Add(table, "getpeername", static (call, socket) => !socket.IsConnected ? -ErrorNumber.NotConnected
             : AddressArguments.Write(call, SocketAddress.Of(socket, ofPeer: true), call.B, call.C));
-        Add(table, "setsockopt", SocketOptions.Set);
-        Add(table, "getsockopt", SocketOptions.Get);
+        Add(table, "setsockopt", static (call, socket) =>
+            SocketOptions.Set(call, socket, level: (int)call.B, name: (int)call.C, address: call.D, length: (int)call.E));
+        Add(table, "getsockopt", static (call, socket) =>
+            SocketOptions.Get(call, socket, level: (int)call.B, name: (int)call.C, address: call.D, lengthAt: call.E));
         table.Add<RouteSocket>("bind setsockopt", static (_, _) => 0);
         table.Add<RouteSocket>("getsockname", static (call, socket) => AddressArguments.Write(call, socket.Address, call.B, call.C));
         SocketMessages.Register(table);
-
-        // Some file systems do not support it either, so programs then copy the bytes themselves.
-        table.Add("splice", static _ => -ErrorNumber.InvalidArgument);
     }
 
     /// <summary>Handles a call whose first argument must be a socket.</summary>

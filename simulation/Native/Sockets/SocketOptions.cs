@@ -8,15 +8,14 @@ namespace SimGraph.Hosting.Native.Sockets;
 /// <summary>Translates <c>setsockopt</c> and <c>getsockopt</c>. An option without an effect can still be set and read back.</summary>
 internal static class SocketOptions
 {
-    private const int SocketLevel = 1, TcpLevel = 6, V6Level = 41;
+    private const int SocketLevel = 1, TcpLevel = 6, UdpLevel = 17, V6Level = 41;
     private const int ReuseAddress = 2, Type = 3, Error = 4, Broadcast = 6, KeepAlive = 9, Linger = 13, ReusePort = 15;
     private const int PeerCredentials = 17, ReceiveTimeout = 20, SendTimeout = 21, IsListening = 30, Protocol = 38, Domain = 39;
     private const int NoDelay = 1, SegmentSize = 2, KeepAliveIdle = 4, KeepAliveInterval = 5, KeepAliveCount = 6, TcpInfo = 11;
     private const int UserTimeout = 18;
 
-    public static long Set(SystemCall call, HostedSocket socket)
+    public static long Set(SystemCall call, HostedSocket socket, int level, int name, long address, int length)
     {
-        (int level, int name, int length) = ((int)call.B, (int)call.C, (int)call.E);
         int needed = (level, name) switch
         {
             (SocketLevel, Linger) => 2 * sizeof(int),
@@ -30,20 +29,21 @@ internal static class SocketOptions
                 : socket is UnixSocket ? -ErrorNumber.NotSupported : -ErrorNumber.NoProtocolOption;
         }
 
-        int value = length < sizeof(int) ? call.Thread.Read<byte>(call.D) : call.Thread.Read<int>(call.D);
+        int value = length < sizeof(int) ? call.Thread.Read<byte>(address) : call.Thread.Read<int>(address);
         switch (level, name)
         {
             case (SocketLevel, Type or Error or PeerCredentials or IsListening or Protocol or Domain):
+            case var _ when IsMissing(level, name):
                 return -ErrorNumber.NoProtocolOption;
             case (TcpLevel, KeepAliveIdle or KeepAliveInterval) when value is < 1 or > short.MaxValue:
             case (TcpLevel, KeepAliveCount) when value is < 1 or > sbyte.MaxValue:
             case (TcpLevel, UserTimeout) when value < 0:
                 return -ErrorNumber.InvalidArgument;
             case (SocketLevel, Linger):
-                socket.Linger = value == 0 ? null : (int)Math.Min(call.Thread.Read<uint>(call.D + sizeof(int)), int.MaxValue);
+                socket.Linger = value == 0 ? null : (int)Math.Min(call.Thread.Read<uint>(address + sizeof(int)), int.MaxValue);
                 return 0;
             case (SocketLevel, ReceiveTimeout or SendTimeout):
-                return SetTimeout(socket, name, call.Thread.Read<TimeValue>(call.D).ToNanoseconds(TimeValue.Microsecond));
+                return SetTimeout(socket, name, call.Thread.Read<TimeValue>(address).ToNanoseconds(TimeValue.Microsecond));
             case (SocketLevel, ReuseAddress or ReusePort or Broadcast or KeepAlive) or (TcpLevel, NoDelay):
                 value = value == 0 ? 0 : 1;
                 break;
@@ -53,12 +53,17 @@ internal static class SocketOptions
         return 0;
     }
 
-    public static long Get(SystemCall call, HostedSocket socket)
+    public static long Get(SystemCall call, HostedSocket socket, int level, int name, long address, long lengthAt)
     {
-        (int level, int name, int room) = ((int)call.B, (int)call.C, call.Thread.Read<int>(call.E));
+        int room = call.Thread.Read<int>(lengthAt);
         if (room < 0 || !HasLevel(socket, level))
         {
             return room < 0 ? -ErrorNumber.InvalidArgument : -ErrorNumber.NotSupported;
+        }
+
+        if (IsMissing(level, name))
+        {
+            return -ErrorNumber.NoProtocolOption;
         }
 
         int[] words = (level, name) switch
@@ -76,9 +81,18 @@ internal static class SocketOptions
             _ => [socket[OptionOf(socket, level, name)]],
         };
         int length = Math.Min(room, words.Length * sizeof(int));
-        call.Thread.Write(call.D, MemoryMarshal.AsBytes(words.AsSpan())[..length]);
-        call.Thread.Write(call.E, length);
+        call.Thread.Write(address, MemoryMarshal.AsBytes(words.AsSpan())[..length]);
+        call.Thread.Write(lengthAt, length);
         return 0;
+    }
+
+    // Programs probe for these. After a success they would rely on the kernel to encrypt, segment or report something.
+    private static bool IsMissing(int level, int name)
+    {
+        const int PeerLabel = 31, Timestamping = 37, PeerGroups = 59, ZeroCopy = 60, PassProcess = 76, PeerProcess = 77;
+        const int KernelTls = 31, ZeroCopyReceive = 35, QueuedBytes = 36, Segmentation = 103, Coalescing = 104;
+        return (level, name) is (SocketLevel, PeerLabel or Timestamping or PeerGroups or ZeroCopy or PassProcess or PeerProcess)
+            or (TcpLevel, KernelTls or ZeroCopyReceive or QueuedBytes) or (UdpLevel, Segmentation or Coalescing);
     }
 
     // For UDP, SO_REUSEADDR lets sockets share a port, as SO_REUSEPORT does.

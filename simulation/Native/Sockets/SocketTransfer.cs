@@ -12,7 +12,6 @@ internal static class SocketTransfer
     public const int DontWait = 0x40;
 
     private const int Urgent = 1, WaitForAll = 0x100, ErrorQueue = 0x2000, NoSignal = 0x4000;
-    private const int PipeSignal = 13;
 
     // More than any socket takes at once, so that a large buffer is not copied again for each partial write.
     private const int BlockBytes = 256 * 1024;
@@ -30,7 +29,7 @@ internal static class SocketTransfer
         };
         if (result == -ErrorNumber.BrokenPipe && (flags & NoSignal) == 0 && socket is TcpSocket or UnixSocket { IsStream: true })
         {
-            call.Thread.Signal(PipeSignal);
+            call.Thread.Signal(Signals.BrokenPipe);
         }
 
         return result;

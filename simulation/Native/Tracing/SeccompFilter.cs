@@ -3,7 +3,6 @@ namespace SimGraph.Hosting.Native.Tracing;
 /// <summary>The filter that stops a traced thread at each call that could see or change anything outside its own process.</summary>
 internal static class SeccompFilter
 {
-    private const string AlwaysReal = "rt_sigprocmask rt_sigreturn sigaltstack brk mprotect munmap madvise mremap arch_prctl";
     private const string RealOnRealDescriptors = "read pread64 lseek close";
 
     private const int Load = 0x20;
@@ -26,7 +25,7 @@ internal static class SeccompFilter
             Of(Return, Allow), Of(Return, Trace),
         ];
         List<long> code = [Of(Load, Architecture), Of(IfEqual, X64, 1, 0), Of(Return, Kill), Of(Load, Number)];
-        foreach (string call in AlwaysReal.Split(' '))
+        foreach (string call in CallSupport.Rows.Where(static row => row.Level == SupportLevel.Real).SelectMany(static row => row.Calls))
         {
             AddCase(call, [Of(Return, Allow)]);
         }

@@ -81,9 +81,47 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     [Fact]
     public void An_unsupported_call_ends_the_run_with_its_name()
     {
-        Violation? violation = RunShell(InstalledPrograms.Require("ionice"), seed: 1).Result.Violation;
+        Violation? violation = RunShell($"{InstalledPrograms.Require("ipcmk")} -Q", seed: 1).Result.Violation;
         Assert.Equal((ViolationClass.Harness, "hosted.unsupported-call"), (violation?.Class, violation?.Name));
-        Assert.Equal("ionice on m makes the system call ioprio_get, which is not simulated", violation!.Message);
+        Assert.Equal("ipcmk on m makes the system call msgget, which is not simulated", violation!.Message);
+    }
+
+    [Fact]
+    public void Calls_with_a_fallback_fail_with_the_error_that_selects_it()
+    {
+        // A future call, io_uring_setup, splice, ioprio_get, FUTEX_UNLOCK_PI, CLONE_PIDFD, PR_SET_SECCOMP and TCP_ULP.
+        string script = InstalledPrograms.Require("perl") + """
+             -le 'sub try { print syscall(shift, @_) < 0 ? $! + 0 : "ok" }
+            try(999); try(425, 0, 0); try(275, -1); try(252, 1, 0); try(202, 0, 7); try(56, 0x1000, 0); try(157, 22, 2, 0);
+            try(54, syscall(41, 2, 1, 0), 6, 31, $name = "tls", 4)'
+            """;
+        Assert.Equal(["38", "38", "22", "ok", "38", "22", "22", "92", "ended with 0"], RunShell(script, seed: 1).Lines);
+    }
+
+    // The general registers and flags repeat in each round of these countdowns from rax.
+    [Theory]
+    [InlineData("48C1E008 50 48812C2400010000 75F6")] // shl rax, 8; push rax; again: sub [rsp], 256; jnz again
+    [InlineData("66480F6EC0 660F6CC0 660F76C9 660FD4C1 660F3817C0 75F5")] // xmm0 = rax, rax; xmm1 = -1; again: paddq; ptest; jnz again
+    public void A_run_does_not_depend_on_how_long_a_thread_computes_before_it_spins(string countdown)
+    {
+        Assert.Equal(HashAfter(rounds: 1), HashAfter(rounds: 400_000_000));
+
+        ulong HashAfter(long rounds)
+        {
+            // mov rax, rounds; the countdown; getpid; again: pause; jmp again
+            const long Address = 0x40_0000, HeaderBytes = 120, Length = 256;
+            long[] header =
+            [
+                0x0001_0102_464C_457F, 0, 0x0001_003E_0002, Address + HeaderBytes, 64, 0, 0x0038_0040_0000_0000, 1,
+                0x0005_0000_0001, 0, Address, Address, Length, Length, 4096,
+            ];
+            byte[] code = Convert.FromHexString($"{countdown} B827000000 0F05 F390 EBFC".Replace(" ", null, StringComparison.Ordinal));
+            byte[] program = [.. header.SelectMany(BitConverter.GetBytes), 0x48, 0xB8, .. BitConverter.GetBytes(rounds), .. code];
+            string octal = string.Concat(program.Select(static one => $"\\{Convert.ToString(one, 8).PadLeft(3, '0')}"));
+            (RunResult result, List<string> lines) = RunShell($"cd /tmp; printf '{octal}' >p; chmod +x p; timeout 0.001 ./p", seed: 1);
+            Assert.Equal(["ended with 124"], lines);
+            return result.Hash;
+        }
     }
 
     [Theory]

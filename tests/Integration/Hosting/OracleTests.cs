@@ -32,14 +32,28 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
     {
-        // The native program is the .NET runtime itself. Its cases fork, so its compiled code must not be in shared memory.
-        string[] command =
-        [
-            InstalledPrograms.Require("env"), "DOTNET_EnableDiagnostics=0", "DOTNET_EnableWriteXorExecute=0", ChildCommand.Dotnet,
-            BuiltPrograms.Of("tests/Programs/SystemCallCases", "SimGraph.SystemCallCases"), _folder, .. Prefixes,
-        ];
+        string[] command = SystemCallCases(Prefixes);
         return CompareRunsAsync(command, command);
     }
+
+    [Fact]
+    public void The_random_device_of_Cpp_repeats()
+    {
+        string command = string.Join(' ', SystemCallCases(["MemoryCases.RandomDeviceOfCpp"]));
+        var plan = new HostedPlan { Machines = [$"m={command}"], RunTimeout = RealTime.NoTimeout };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime };
+        var request = new ScenarioRequest { Seed = 1, Profile = Profiles.Performance };
+        var first = scenario.Run(request).Result;
+        Assert.Null(first.Violation);
+        Assert.Equal(first.Hash, scenario.Run(request).Result.Hash);
+    }
+
+    // The native program is the .NET runtime itself. Its cases fork, so its compiled code must not be in shared memory.
+    private string[] SystemCallCases(string[] prefixes) =>
+    [
+        InstalledPrograms.Require("env"), "DOTNET_EnableDiagnostics=0", "DOTNET_EnableWriteXorExecute=0", ChildCommand.Dotnet,
+        BuiltPrograms.Of("tests/Programs/SystemCallCases", "SimGraph.SystemCallCases"), _folder, .. prefixes,
+    ];
 
     private async Task CompareRunsAsync(string[] hostedCommand, string[] realCommand)
     {

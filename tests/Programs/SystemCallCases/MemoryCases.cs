@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace SimGraph.SystemCallCases;
 
 internal static unsafe class MemoryCases
@@ -78,6 +80,55 @@ internal static unsafe class MemoryCases
         thread.Start();
         Show(Read(reader));
         thread.Join();
+    }
+
+    public static void TouchedPagesAreResident()
+    {
+        byte* page = Map(Private | Anonymous, -1);
+        byte[] vector = [0, 8];
+        page[0] = 1;
+        Show((Call("mincore", (long)page, 1, vector), vector[0] & 1, vector[1]));
+        Show(Call("mincore", (long)page + 1, 1, vector));
+        Show(Call("mincore", 0, Page, vector));
+    }
+
+    public static void SharedMemoryHasItsOwnDevice()
+    {
+        long[] memory = new long[18], disk = new long[18];
+        Show((Call("stat", "/dev/shm", memory), Call("stat", "/", disk), memory[0] == disk[0]));
+    }
+
+    public static void SpinLoopsLetOthersRun()
+    {
+        byte* turn = Map(Shared | Anonymous, -1);
+        long child = Fork(() => Pass(1));
+        Pass(0);
+        Pass(2);
+        Show((StatusOf(child), *turn));
+
+        void Pass(byte own)
+        {
+            while (Volatile.Read(ref *turn) != own)
+            {
+            }
+
+            Volatile.Write(ref *turn, (byte)(own + 1));
+        }
+    }
+
+    public static void RandomDeviceOfCpp()
+    {
+        const string Type = "_ZNSt13random_device", OfString = "ERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE";
+        nint library = NativeLibrary.Load("libstdc++.so.6");
+        var initialize = (delegate* unmanaged<long, long, void>)NativeLibrary.GetExport(library, $"{Type}7_M_init{OfString}");
+        var next = (delegate* unmanaged<long, int>)NativeLibrary.GetExport(library, $"{Type}9_M_getvalEv");
+        long device = AddressOf(new byte[2 * Page]);
+        initialize(device, AddressOf(Longs(AddressOf("default"), 7, 7, 0)));
+        int[] values = [next(device), next(device), next(device)];
+
+        // What a program reads becomes part of the hash of its run.
+        (long reader, long writer) = Pipe();
+        Show((Call("write", writer, values, 12), Call("read", reader, values, 12), values.Distinct().Count() > 1));
     }
 
     private static byte* Map(int flags, long file) => (byte*)Must("mmap", 0, Page, CanReadAndWrite, flags, file, 0);

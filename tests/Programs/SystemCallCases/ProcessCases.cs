@@ -103,7 +103,7 @@ internal static class ProcessCases
         Show(Call("dup2", 1, 300));
     }
 
-    private static long Shell(string script) => StatusOf(Fork(() =>
+    internal static long Shell(string script) => StatusOf(Fork(() =>
     {
         SetHandler(SigPipe, DefaultAction);
         long[] arguments = [AddressOf("sh"), AddressOf("-c"), AddressOf(script), AddressOf("name"), 0];

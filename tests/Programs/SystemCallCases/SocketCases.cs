@@ -168,6 +168,40 @@ internal static class SocketCases
         Show(Call("bind", listener, address, address.Length));
     }
 
+    public static void UnixSocketsGetAutomaticNames()
+    {
+        const int SetAsync = 0x5452;
+        long first = Must("socket", Unix, DatagramType, 0), second = Must("socket", Unix, StreamType, 0);
+        Show((Call("bind", first, Ints(Unix), 2), Call("bind", second, Ints(Unix), 2)));
+        int[] length = [AddressLength];
+        Show((Call("getsockname", first, new byte[AddressLength], length), length[0], NameOf(first)[2]));
+        Must("listen", second, 1);
+        Show(Call("connect", Must("socket", Unix, StreamType, 0), NameOf(second), length[0]));
+        Show(Call("ioctl", SocketPair().Left, SetAsync, Ints(1)));
+    }
+
+    public static void FilesAreSent()
+    {
+        const int Large = 600_000;
+        (long client, long server) = Connection();
+        long file = Create("file", "abcdef"), copy = Create("copy");
+        long[] offset = [4];
+        Show((Call("sendfile", client, file, offset, 9), offset[0], Call("sendfile", client, file, offset, 9), Read(server)));
+        Show((Call("sendfile", copy, file, 0, 2), Read(file), Read(Must("open", "copy", ReadOnly))));
+        Show((Call("sendfile", client, Must("open", "/bin/sh", ReadOnly), Longs(1), 3), Read(server)));
+        Show(Call("sendfile", client, file, Longs(-1), 1));
+        Show(Call("sendfile", client, Must("open", "file", WriteOnly), 0, 1));
+        Show(Call("sendfile", Must("open", "copy", WriteOnly | Appending), file, 0, 1));
+        Show(Call("sendfile", client, Pipe().Reader, 0, 1));
+        Show(Call("sendfile", NeverOpened, file, 0, 1));
+        Must("pwrite64", file, "z", 1, Large - 1);
+        long full = Pipe(NonBlocking).Writer, sent = Call("sendfile", full, file, offset = [0], Large);
+        Show((sent is > 0 and < Large, Call("sendfile", full, file, offset, Large), offset[0] == sent));
+        long child = Fork(() => Show(Call("sendfile", client, file, Longs(0), Large)));
+        byte[] all = new byte[Large];
+        Show((Call("recvfrom", server, all, Large, WaitForAll), all[0], all[^1], StatusOf(child)));
+    }
+
     private static long Bound(int type)
     {
         long socket = Must("socket", Internet, type, 0);

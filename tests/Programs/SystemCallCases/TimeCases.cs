@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace SimGraph.SystemCallCases;
 
 internal static class TimeCases
@@ -16,6 +18,21 @@ internal static class TimeCases
         Show(Call("nanosleep", Longs(-1, 0), 0));
         Show(Call("clock_gettime", 99, new long[2]));
         Show(Call("time", 0) <= Now(WallClock) / Second);
+    }
+
+    // The .NET runtime calibrates its spin loops in this way.
+    public static void ReadingsAroundWorkDifferByMoreThanAMicrosecond()
+    {
+        long longer = Enumerable.Range(0, 10).Count(static _ =>
+        {
+            long start = Stopwatch.GetTimestamp();
+            for (int rounds = 0; Interlocked.Increment(ref rounds) < 100_000;)
+            {
+            }
+
+            return Stopwatch.GetTimestamp() - start > Stopwatch.Frequency / 1_000_000;
+        });
+        Show(longer > 5);
     }
 
     public static void Alarms()

@@ -1,10 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using SimGraph.Hosting.Linux.Files;
 
-namespace SimGraph.Hosting.Guest.Files;
+namespace SimGraph.Hosting.Linux.Files;
 
-/// <summary>An inotify instance: watched folders, and the events that the program has yet to read.</summary>
+/// <summary>An inotify instance: watched places, and the events that the program has yet to read.</summary>
 internal sealed class FileWatcher
 {
     // The default of fs.inotify.max_queued_events.
@@ -15,14 +14,19 @@ internal sealed class FileWatcher
     private readonly Queue<Change> _events = new();
     private Change? _last;
     private string? _removed;
+    private string _movedFrom = string.Empty;
     private int _numbers;
 
     public bool HasEvents => _events.Count > 0;
+
+    public int UnreadBytes => _events.Sum(static change => HeaderBytes + change.NameBytes);
 
     /// <summary>The first watched folder, or null if there is none.</summary>
     /// <remarks>The framework may remove only the watch of a root, and close the rest when its thread reads that event.</remarks>
     public string? Folder =>
         _watches.Keys.FirstOrDefault(folder => _removed is null || !folder.StartsWith(_removed, StringComparison.Ordinal));
+
+    public bool Watches(string place) => _watches.ContainsKey(place);
 
     public int Add(string folder, FileChanges mask)
     {
@@ -43,11 +47,39 @@ internal sealed class FileWatcher
         return _watches.Remove(folder);
     }
 
-    public void Notify(string path, FileChanges what, int cookie)
+    /// <summary>Reports a change to the watch of the folder that contains the place.</summary>
+    public void Notify(string place, FileChanges what, int cookie)
     {
-        if (_watches.TryGetValue(Path.GetDirectoryName(path)!, out (int Number, FileChanges Mask) watch) && (watch.Mask & what) != 0)
+        if (Path.GetDirectoryName(place) is { } folder)
         {
-            Enqueue(new Change(watch.Number, what, cookie, MachineFiles.Decode(Path.GetFileName(path))));
+            Report(folder, what, cookie, MachineFiles.Decode(Path.GetFileName(place)));
+        }
+    }
+
+    /// <summary>Reports a change to the watch of the place itself, which follows a rename and ends with a removal.</summary>
+    public void NotifySelf(string place, FileChanges what)
+    {
+        switch (what & ~FileChanges.IsFolder)
+        {
+            case FileChanges.MovedFrom:
+                _movedFrom = place;
+                Report(place, FileChanges.MovedSelf);
+                break;
+            case FileChanges.MovedTo:
+                EndWatch(place, what);
+                foreach (string old in _watches.Keys.Where(watched => MachineFiles.IsWithin(watched, _movedFrom)).ToList())
+                {
+                    _watches[place + old[_movedFrom.Length..]] = _watches[old];
+                    _watches.Remove(old);
+                }
+
+                break;
+            case FileChanges.Deleted:
+                EndWatch(place, what);
+                break;
+            default:
+                Report(place, what);
+                break;
         }
     }
 
@@ -58,7 +90,7 @@ internal sealed class FileWatcher
         int used = 0;
         while (_events.TryPeek(out Change? next))
         {
-            int nameBytes = next.Name.Length == 0 ? 0 : ((Encoding.UTF8.GetByteCount(next.Name) / HeaderBytes) + 1) * HeaderBytes;
+            int nameBytes = next.NameBytes;
             if (used + HeaderBytes + nameBytes > buffer.Length)
             {
                 break;
@@ -75,6 +107,23 @@ internal sealed class FileWatcher
         return used;
     }
 
+    private void EndWatch(string place, FileChanges what)
+    {
+        // The number of links of a file is an attribute.
+        Report(place, what.HasFlag(FileChanges.IsFolder) ? FileChanges.None : FileChanges.Attributes);
+        Report(place, FileChanges.DeletedSelf);
+        _ = _watches.TryGetValue(place, out var watch) && Remove(watch.Number);
+    }
+
+    private void Report(string watched, FileChanges what, int cookie = 0, string name = "")
+    {
+        if (_watches.TryGetValue(watched, out var watch) && (watch.Mask & what & ~FileChanges.IsFolder) != 0)
+        {
+            Enqueue(new Change(watch.Number, what, cookie, name));
+            _ = watch.Mask.HasFlag(FileChanges.Once) && Remove(watch.Number);
+        }
+    }
+
     // Linux merges an event with an equal one at the end of the queue.
     private void Enqueue(Change change)
     {
@@ -85,5 +134,8 @@ internal sealed class FileWatcher
         }
     }
 
-    private sealed record Change(int Watch, FileChanges What, int Cookie, string Name);
+    private sealed record Change(int Watch, FileChanges What, int Cookie, string Name)
+    {
+        public int NameBytes => Name.Length == 0 ? 0 : ((Encoding.UTF8.GetByteCount(Name) / HeaderBytes) + 1) * HeaderBytes;
+    }
 }
