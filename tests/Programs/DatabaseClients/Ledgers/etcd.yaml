@@ -7,3 +7,7 @@ services:
     healthcheck: { test: curl -f http://localhost:2379/health, interval: 100ms, retries: 300 }
   writers: { command: [server-ledger, etcd, write] }
   reader: { command: [server-ledger, etcd, read] }
+
+# Without fsync, a cluster may never recover, and even an idle one is expensive.
+x-simgraph:
+  duration: 1m

@@ -1,4 +1,4 @@
-# An override for servers whose boot is expensive.
+# An override with a single power loss, directly after an acknowledgment.
 x-simgraph:
   faults: !override []
   script:
