@@ -1,6 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -72,7 +73,8 @@ internal static class HostedPrograms
         {
             HostingPlatform.Current.Require();
             HostedSystem system = SystemReader.Read(
-                files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation));
+                files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation),
+                images: new ImageFinder(Environment.GetEnvironmentVariable, notes.WriteLine, cancellation));
             string rest = $"and {system.Notes.Count - NoteLinesMax + 1} more notes, which --verbose lists";
             IEnumerable<string> listed = listsAllNotes || system.Notes.Count <= NoteLinesMax ? system.Notes
                 : [.. system.Notes.Take(NoteLinesMax - 1), rest];

@@ -2,7 +2,9 @@ using System.Reflection.PortableExecutable;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native.Processes;
@@ -12,7 +14,7 @@ namespace SimGraph.Hosting.Driver.Builds;
 
 /// <summary>
 /// Finds the assembly with <c>Main</c> in whatever <c>dotnet</c> runs: a project, a C# file, a folder, an apphost or a single-file program.
-/// Each project is built once. A native program stays as it is.
+/// Each project is built once. A native program stays as it is, and an image is unpacked.
 /// </summary>
 /// <param name="progress">Receives a message before each build.</param>
 /// <param name="built">The <see cref="Built"/> programs of another instance, which are not built again.</param>
@@ -26,7 +28,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     private readonly Lock _gate = new();
     private readonly Dictionary<string, string> _assemblies = new(built ?? new Dictionary<string, string>(), StringComparer.Ordinal);
 
-    /// <summary>The assembly of each path that has been resolved.</summary>
+    /// <summary>The assembly of each path that has been resolved, and the folder of each image by its digest.</summary>
     public IReadOnlyDictionary<string, string> Built
     {
         get
@@ -50,7 +52,8 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
                 _assemblies[tests] = File.Exists(tests) ? tests : throw new FormatException($"{tests} does not exist");
             }
 
-            return PlanPaths.Replace(plan, path => AssemblyOf(Path.GetFullPath(path), cancellation), Path.GetFullPath);
+            return PlanPaths.Replace(
+                plan, path => AssemblyOf(Path.GetFullPath(path), cancellation), Path.GetFullPath, root => FolderOf(root, cancellation));
         }
     }
 
@@ -64,6 +67,9 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
                 .Select(command => HostedCommandText.Format(command with { Program = AssemblyOf(command.Program, cancellation) }))];
         }
     }
+
+    private string FolderOf(ImageRoot root, CancellationToken cancellation) => _assemblies.GetValueOrDefault(root.Digest)
+        ?? (_assemblies[root.Digest] = new ImageFinder(Environment.GetEnvironmentVariable, progress, cancellation).Unpack(root));
 
     private string AssemblyOf(string path, CancellationToken cancellation)
     {

@@ -23,7 +23,9 @@ internal static partial class ProgramIdentity
         }
 
         var own = new OwnAssemblies();
-        foreach (HostedCommand command in machines.Select(HostedCommandText.Parse))
+
+        // A folder is an image, whose digest is in the plan.
+        foreach (HostedCommand command in machines.Select(HostedCommandText.Parse).Where(static one => !Directory.Exists(one.Program)))
         {
             if (ProgramKind.IsNative(command.Program))
             {

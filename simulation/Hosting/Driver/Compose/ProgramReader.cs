@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using SimGraph.Hosting.Driver.Compose.Documents;
 using SimGraph.Hosting.Driver.Compose.Images;
 using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Syntax;
 using static SimGraph.Hosting.Driver.Compose.ServiceProgram;
@@ -12,7 +13,8 @@ namespace SimGraph.Hosting.Driver.Compose;
 /// <param name="input">Reads the files.</param>
 /// <param name="variables">The variables of the project.</param>
 /// <param name="services">All services of the project.</param>
-internal sealed class ProgramReader(ComposeInput input, Interpolation variables, IReadOnlyList<ComposeNode> services)
+/// <param name="images">Finds the images of services that are not built.</param>
+internal sealed class ProgramReader(ComposeInput input, Interpolation variables, IReadOnlyList<ComposeNode> services, ServiceImages images)
 {
     private const int CandidatesShownMax = 5;
 
@@ -29,7 +31,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         // An entry point names a file of the previous image.
         string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint", .. AppHostDocument.ProblemKeys];
         ComposeNode earlier = service.Entry(EarlierBuilds).WithItems(BuildOf(service) is { } build ? [build] : []);
-        return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
+        IEnumerable<ComposeNode> kept = service.AsMapping().Where(entry => !dropped.Contains(entry.Key));
+        return service.WithEntries(dropped is [] ? kept : kept.Select(ServiceImages.WithoutArchive))
             .MergedWith(service.Entry(service.Key).WithEntries(earlier))
             .MergedWith(changes with { Overrides = false });
     }
@@ -41,16 +44,16 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return result.Program ?? throw new FormatException(result.Refusal);
     }
 
-    public ServiceProgram Read(ComposeNode service)
+    public ServiceProgram Read(ComposeNode service, bool mayDownload = true)
     {
         if (AppHostDocument.RefusalOf(service) is { } reason)
         {
             return Refuse(service, service, reason);
         }
 
-        if (BuildOf(service) is not { } build)
+        if (ServiceImages.ArchiveOf(service) is not null || BuildOf(service) is not { } build)
         {
-            return OfImage(service);
+            return OfImage(service, mayDownload);
         }
 
         ComposeNode place = ContextOf(build);
@@ -130,12 +133,33 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null && !image.Volumes.Contains(working) ? own : working);
     }
 
-    /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
-    private ServiceProgram OfImage(ComposeNode service) =>
-        service["image"] is not { } image ? Refuse(service, service, "has neither 'build' nor 'image'")
-        : Preset.Of(image.AsText()) is not null
-            ? OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables)
-        : Refuse(service, image, image.AsText().Length == 0 ? "is an image" : $"is the image {image.Text}");
+    /// <summary>The one place that decides what runs for an image: an archive, else a preset, else what a container tool has.</summary>
+    private ServiceProgram OfImage(ComposeNode service, bool mayDownload)
+    {
+        bool hasArchive = ServiceImages.ArchiveOf(service) is not null;
+        if (!hasArchive && service["image"]?.AsText() is not [_, ..])
+        {
+            return service["image"] is { } empty ? Refuse(service, empty, "is an image")
+                : Refuse(service, service, "has neither 'build' nor 'image'");
+        }
+
+        ServiceProgram In(ImageSettings settings) => ServiceImages.Read(service, settings, EnvironmentOf(service, settings.Variables));
+        if ((hasArchive || !IsReplicated(service)) && images.FindStored(service) is { } stored)
+        {
+            return In(stored);
+        }
+
+        ComposeNode image = service["image"]!;
+        ServiceProgram? preset = Preset.Of(image.Text) is null ? null
+            : OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables);
+        List<string> failures = [];
+        return preset?.Program is null && !IsReplicated(service) && images.Obtain(service, mayDownload, failures) is { } obtained
+            ? In(obtained) : preset ?? Refuse(service, image, $"is the image {image.Text}, which {ImageFinder.DescribeMissing(failures)}");
+    }
+
+    // Only a preset can set up a standby and its primary.
+    private bool IsReplicated(ComposeNode service) => services.Any(other =>
+        other[ComposeKeys.Extension]?["standby-of"] is { } primary && (other.Key == service.Key || primary.Text == service.Key));
 
     private ComposeNode? BuildOf(ComposeNode service) => service["build"] ?? BuildOfImage(service);
 

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Compose.Images;
 using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Driver.Images;
 
 namespace SimGraph.Hosting.Driver.Compose;
 
@@ -20,6 +21,9 @@ internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = 
 
     /// <summary>The official image for which an installed server stands in, if any.</summary>
     public string? Image { get; init; }
+
+    /// <summary>The configuration of the real image in which the program runs, if any.</summary>
+    public ImageSettings? Settings { get; init; }
 
     public static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
         new(null, $"{place.Line}: '{service.Key}' {reason}");

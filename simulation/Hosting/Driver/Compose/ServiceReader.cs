@@ -24,7 +24,7 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
 
     public HostedService Read(ComposeNode service, ServiceProgram image)
     {
-        NoteIgnoredKeys(service);
+        NoteIgnoredKeys(service, image.Settings is null ? NotSimulated : NotSimulated.Except(["user"]));
         ComposeNode? own = service[ComposeKeys.Extension];
         ComposeNode? health = service["healthcheck"] is { } check
             ? image.Health?.MergedWith(check with { Overrides = false }) ?? check : image.Health;
@@ -37,12 +37,14 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             Aliases = AliasesOf(service),
             DependsOn = selection.DependenciesOf(service),
             Restart = RestartOf(service),
-            Health = (health is null ? null : HealthCommand.Read(health, variables, input, server)) ?? server?.Health,
+            Health = image.Settings is { } settings ? HealthCommand.ReadInImage(health, settings.Health)
+                : (health is null ? null : HealthCommand.Read(health, variables, input, server)) ?? server?.Health,
             ImageFolder = image.ImageFolder,
             WorkingFolder = image.WorkingFolder,
             Volumes = _volumes.Read(service, image.Volumes),
             StopTimeout = service["stop_grace_period"]?.AsDuration() is { Ticks: > 0 } timeout ? timeout : defaults.StopTimeout,
-            StopSignal = service["stop_signal"] is not { } signal ? server?.StopSignal ?? defaults.StopSignal
+            StopSignal = service["stop_signal"] is not { } signal
+                ? image.Settings?.StopSignal ?? server?.StopSignal ?? defaults.StopSignal
                 : SignalNames.NumberOf(signal.AsText()) ?? throw signal.Expected("a signal, such as SIGINT"),
             StandbyOf = own?["standby-of"] is { } primary ? selection.Find(primary.AsText(), primary).Key : null,
             StartsOnDemand = own?["on-demand"]?.AsBoolean() ?? false,
@@ -52,11 +54,11 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
         };
     }
 
-    private void NoteIgnoredKeys(ComposeNode service)
+    private void NoteIgnoredKeys(ComposeNode service, IEnumerable<string> notSimulated)
     {
         ComposeNode?[] keys =
         [
-            .. service.AsMapping().Where(static key => NotSimulated.Contains(key.Key) && key is { IsNull: false, Text: not "false" }),
+            .. service.AsMapping().Where(key => notSimulated.Contains(key.Key) && key is { IsNull: false, Text: not "false" }),
             service["deploy"]?["resources"]?["limits"],
             .. (service["networks"]?.AsMapping() ?? []).Select(static network => network["ipv4_address"] ?? network["ipv6_address"]),
         ];

@@ -1,7 +1,9 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose.Documents;
+using SimGraph.Hosting.Driver.Compose.Images;
 using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Syntax;
@@ -22,7 +24,8 @@ internal sealed class SystemReader
     private readonly HostedService? _tests;
 
     private SystemReader(
-        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppResource[]>? appHosts)
+        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppResource[]>? appHosts,
+        ImageFinder? images)
     {
         _tests = tests;
         var finder = new ComposeFiles(_input, variables);
@@ -38,7 +41,8 @@ internal sealed class SystemReader
         string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
         ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
         _selection = new ServiceSelection(_project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles);
-        _programs = new ProgramReader(_input, project.Variables, _selection.Defined);
+        var stored = new ServiceImages(images ?? new ImageFinder(variables, Console.Error.WriteLine, CancellationToken.None), _input);
+        _programs = new ProgramReader(_input, project.Variables, _selection.Defined, stored);
     }
 
     public static string[] HistoryModels => [.. WorkloadModels.All.Select(static model => model.Name)];
@@ -47,11 +51,12 @@ internal sealed class SystemReader
     /// <param name="variables">The environment variables of the process.</param>
     /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
     /// <param name="appHosts">See <see cref="ComposeProject.AppHosts"/>.</param>
+    /// <param name="images">Null for a finder that reports to the console, and cannot be cancelled.</param>
     /// <exception cref="FormatException">The message has the file and the line.</exception>
     public static HostedSystem Read(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
-        Func<string, AppResource[]>? appHosts = null) =>
-        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts).Read();
+        Func<string, AppResource[]>? appHosts = null, ImageFinder? images = null) =>
+        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {
@@ -113,7 +118,7 @@ internal sealed class SystemReader
     private HostedService[] ReadServices(string[] unreliable, bool hasWorkload)
     {
         ComposeNode[] services = [.. _selection.Enabled.Select(Replaced)];
-        ServiceProgram[] programs = [.. services.Select(_programs.Read)];
+        ServiceProgram[] programs = [.. services.Select(service => _programs.Read(service))];
         string[] refused = [.. services.Where((_, index) => programs[index].Program is null).Select(static service => service.Key)];
         if (refused.Length > 0)
         {

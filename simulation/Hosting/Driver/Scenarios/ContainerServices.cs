@@ -1,17 +1,16 @@
-// A run waits for the answer without taking a step, and the answer depends only on the request. So a recording needs no list of
-// containers, and replays with an empty cache.
+// A run waits for the answer without taking a step, and the answer depends only on the request and its image. So a recording needs no
+// list of containers, and replays with an empty cache.
 
 using System.Text;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Servers;
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 
-/// <summary>Turns the containers that tests start into the services of presets. Thread-safe.</summary>
-internal sealed class ContainerServices(PresetServices presets)
+/// <summary>Turns the containers that tests start into services. Thread-safe.</summary>
+internal sealed class ContainerServices(RequestedImages images, PresetServices presets)
 {
     private const int KnownMax = 16;
 
@@ -47,20 +46,6 @@ internal sealed class ContainerServices(PresetServices presets)
     private static bool HasLostData(PreparedContainer known) =>
         known.Service?.Volumes.Any(static volume => volume.Source is { } source && !Path.Exists(source)) == true;
 
-    private static HostedService Describe(ContainerRequest request)
-    {
-        Preset preset = Preset.Of(request.Image)!;
-        InstalledServer server = InstalledServer.Require(preset.Repository, request.Image);
-        HostedProgram program = ServerCommand.Find(server, request.Command)
-            ?? throw new FormatException($"its command {request.Command[0]} is neither {preset.Title} nor another installed program");
-        return new HostedService(preset.Repository, program with { Environment = request.Variables })
-        {
-            Image = request.Image,
-            WorkingFolder = request.WorkingFolder ?? preset.WorkingFolder,
-            StopSignal = preset.StopSignal,
-        };
-    }
-
     // The real name is a number, because the path comes from a test.
     private static ServiceVolume Store(ContainerFile file, string real)
     {
@@ -91,7 +76,8 @@ internal sealed class ContainerServices(PresetServices presets)
         try
         {
             ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
-            HostedService service = Describe(request) with { Volumes = files };
+            HostedService service = images.Describe(request, cancellation);
+            service = service with { Volumes = [.. service.Volumes, .. files] };
             var system = new HostedSystem([service], service.Name);
             SystemValidation.Check(system);
             service = presets.Prepare(new HostedPlan { System = system }, launcher, cancellation).System.Services[0];

@@ -34,6 +34,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     private readonly Lock _gate = new();
     private readonly PresetServices _presets = new(Console.Error.WriteLine);
+    private readonly RequestedImages _images =
+        new(plans is [var first, ..] ? first.ContainerImages : null, Environment.GetEnvironmentVariable, Console.Error.WriteLine);
+
     private readonly TestPaths _testPaths = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
@@ -104,13 +107,15 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     public string ToOptions() => Arguments ?? PlanOptions.ToArguments(Secrets.Conceal(plans[0]));
 
     // The tool generates the credentials of a built-in system, so a user could not supply them.
-    object ISecretPlans.Conceal(object plan) => Arguments is null ? Secrets.Conceal((HostedPlan)plan) : plan;
+    object ISecretPlans.Conceal(object plan) => Arguments is not null ? plan
+        : Secrets.Conceal((HostedPlan)plan) with { ContainerImages = _images.Digests.IsEmpty ? null : _images.Digests };
 
     object ISecretPlans.Reveal(object plan) => Secrets.Reveal((HostedPlan)plan);
 
     /// <summary>Names the builds of this scenario's programs that a recording has run.</summary>
     public IEnumerable<string> BuildsIn(RunArtifact artifact) =>
-        ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None)).Concat(PresetServices.ServersIn(artifact.Build));
+        ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None)).Concat(PresetServices.ServersIn(artifact.Build))
+            .Concat(plans.SelectMany(PlanServers.DescribeImages).Distinct());
 
     /// <summary>Builds the programs' projects, and creates the private runtime and the data folders that do not exist yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
@@ -284,7 +289,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
                 PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
                     : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, major: major);
-                _containers = new ContainerServices(_presets);
+                _images.UnpackRecorded(cancellation);
+                _containers = new ContainerServices(_images, _presets);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
             }
 

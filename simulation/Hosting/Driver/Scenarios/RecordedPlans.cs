@@ -14,6 +14,7 @@ internal static class RecordedPlans
     {
         var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
         HostedPlan plan = PlanPaths.MoveTo(recorded, folder);
+        plan = plan.Test is null ? plan : plan with { ContainerImages = plan.ContainerImages ?? new Dictionary<string, string>() };
         var changed = new SortedSet<string>(StringComparer.Ordinal);
         if (PlanSecrets.Reference.IsMatch(artifact.Plan!) || plan.System.Files.Any(AppHost.IsProgram))
         {

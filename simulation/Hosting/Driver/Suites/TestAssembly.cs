@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites.Selection;
@@ -29,8 +30,9 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         Path = System.IO.Path.GetFullPath(path);
         _settings = settings ?? new RunSettings(null, []);
         HostedService tests = _settings.ApplyTo(TestPlan.ServiceOf(Path));
-        HostedPlan plan = TestPlan.Of(
-            compose.Count == 0 ? new([tests], tests.Name) : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests));
+        var images = new ImageFinder(Environment.GetEnvironmentVariable, Console.Error.WriteLine, cancellation);
+        HostedPlan plan = TestPlan.Of(compose.Count == 0 ? new([tests], tests.Name)
+            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, images: images));
         foreach (string note in plan.System.Notes)
         {
             Console.Error.WriteLine(note);

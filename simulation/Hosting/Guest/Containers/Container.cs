@@ -5,7 +5,7 @@ using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Native;
 using SimGraph.Simulation.Kernel;
-using static SimGraph.Hosting.Guest.Containers.EngineJson;
+using static SimGraph.Hosting.Model.Images.EngineJson;
 
 namespace SimGraph.Hosting.Guest.Containers;
 
@@ -31,7 +31,13 @@ internal sealed class Container(string id, string name, JsonObject config, Machi
 
     public JsonObject HostConfig { get; } = config["HostConfig"].Members();
 
-    public string Image { get; } = ContainerImages.Require(config["Image"].Text() ?? throw EngineException.BadRequest("no image is given"));
+    public string Image { get; } = config["Image"].Text() ?? throw EngineException.BadRequest("no image is given");
+
+    /// <summary>Ryuk removes the containers of a test process that has ended. The engine takes its place.</summary>
+    public bool IsReaper => Image.Contains("testcontainers/ryuk", StringComparison.Ordinal);
+
+    /// <summary>Its own health check, or that of its image. It is known from the first start.</summary>
+    public HealthCheck? Check { get; set; }
 
     public ContainerOutput Output { get; } = new(host, config["Tty"].IsTrue());
 
@@ -92,7 +98,11 @@ internal sealed class Container(string id, string name, JsonObject config, Machi
             variables[pair[0]] = pair[1];
         }
 
-        return new ContainerRequest(ContainerImages.WithoutRegistry(Image), Command, variables, config["WorkingDir"].Text(), Files.Early);
+        return new ContainerRequest(Image, config["Cmd"].Texts(), variables, config["WorkingDir"].Text(), Files.Early)
+        {
+            EntryPoint = config["Entrypoint"].Texts(),
+            User = config["User"].Text(),
+        };
     }
 
     public JsonObject Inspect() => new()

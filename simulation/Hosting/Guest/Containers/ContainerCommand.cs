@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Tasks;
@@ -53,13 +54,23 @@ internal sealed class ContainerCommand(Container container, JsonObject config, M
             return Task.FromResult(ContainerMachines.KilledCode);
         }
 
-        IEnumerable<string> variables = Preset.OfServer(container.Replica!.Service)?.ClientVariables ?? [];
-        NativeCommand command = program.Command with
+        IEnumerable<string> variables =
+        [
+            .. program.Command.Variables,
+            .. Preset.OfServer(container.Replica!.Service)?.ClientVariables ?? [],
+            .. config["Env"].Texts().Where(static one => one.Contains('=')),
+        ];
+
+        // The machine of an image searches PATH itself, because the image may lack env.
+        string[] command = container.Replica.Service.Program.Root is null ? ["/usr/bin/env", "--", .. _words] : _words;
+        NativeCommand native = program.Command with
         {
-            Program = "/usr/bin/env",
-            Arguments = ["--", .. variables, .. config["Env"].Texts().Where(static one => one.Contains('=')), .. _words],
+            Program = command[0],
+            Arguments = command[1..],
+            Variables = [.. variables.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())],
             WorkingFolder = Path.GetFullPath(config["WorkingDir"].Text() ?? ".", program.Command.WorkingFolder),
+            User = config["User"].Text() ?? program.Command.User,
         };
-        return program.RunAsync(command, output, cancellationToken);
+        return program.RunAsync(native, output, cancellationToken);
     }
 }

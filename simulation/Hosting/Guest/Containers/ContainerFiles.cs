@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Native.Files;
@@ -127,8 +128,8 @@ internal sealed class ContainerFiles
             }
 
             DiskNode? node = MachineFiles.Node(program.Machine, place);
-            RealFiles.Status? real =
-                node is null && lower.RealPathOf(place) is { } shown ? RealFiles.StatusOf(shown, followsLink: true) : null;
+            StoredNode? stored = node is null ? lower.Describe(place, followsLink: true) : null;
+            NodeStatus? real = stored?.Status;
             bytes += (node as DiskInode)?.Visible.Length ?? real?.Length ?? 0;
             if (bytes > VolumeContent.BytesMax || entries.Count > VolumeContent.EntriesMax)
             {
@@ -136,9 +137,8 @@ internal sealed class ContainerFiles
                     $"it copies {source}, which has more than {VolumeContent.BytesMax >> 20} MiB or {VolumeContent.EntriesMax} entries");
             }
 
-            SparseBytes? content =
-                real is { Type: NodeStatus.Regular } ? RealFiles.Read(lower.RealPathOf(place)!) : (node as DiskInode)?.Visible;
-            int mode = real?.Permissions ?? (FileOverlay.StatusOf(node, place).Mode & NodeStatus.AllPermissions);
+            SparseBytes? content = real is { Type: NodeStatus.Regular } ? RealFiles.Read(stored!.RealPath) : (node as DiskInode)?.Visible;
+            int mode = (real ?? FileOverlay.StatusOf(node, place)).Mode & NodeStatus.AllPermissions;
             if (node is DiskDirectory || real is { Type: NodeStatus.Folder })
             {
                 entries.Add(new Entry(name, mode, Content: null));

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Guest.Systems;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Tasks;
@@ -46,7 +47,7 @@ internal sealed class ContainerMachines(
     public async Task StartAsync(Container container)
     {
         Publish(container);
-        if (ContainerImages.IsReaper(container.Image))
+        if (container.IsReaper)
         {
             container.OnStart();
             container.Output.OnBytes(isError: false, "Started\n"u8);
@@ -57,9 +58,9 @@ internal sealed class ContainerMachines(
         container.OnStart();
         tasks.Run("container", async token => OnExit(container, await machines.RunAsync(replica.Machine, null, token) ?? KilledCode));
         await WaitUntilReadyAsync(container, replica);
-        if (ContainerHealth.Of(container, objects.Host, clock) is { } health)
+        if (container is { Program: not null, Check: { } check })
         {
-            tasks.Run("health", health.RunAsync);
+            tasks.Run("health", new ContainerHealth(container, check, objects.Host, clock).RunAsync);
         }
     }
 
@@ -132,7 +133,10 @@ internal sealed class ContainerMachines(
 
             await clock.DelayAsync(Poll, tasks.Stopping);
         }
-        while (check is not null && container.IsRunning && world.Now < deadline && probe is not { HasEnded: true, Failure: null });
+        while (container.IsRunning && world.Now < deadline && IsStarting());
+
+        bool IsStarting() => check is not null ? probe is not { HasEnded: true, Failure: null }
+            : replica.Service.Program.Root is { Ports: [_, ..] } && container.Program is { HasListened: false };
     }
 
     private void Publish(Container container)
@@ -160,8 +164,10 @@ internal sealed class ContainerMachines(
         EngineException Refuse(string? problem) => EngineException.NotSimulated($"its container {container.Image} cannot start: {problem}");
         PreparedContainer prepared = prepare(container.ToRequest());
         HostedService service = prepared.Service ?? throw Refuse(prepared.Problem);
+        container.Check = CommandChecks.Read(container.Config["Healthcheck"], service.Health);
         service = service with
         {
+            Health = null,
             Name = FreeName(
                 machines, container.Networks.Values.SelectMany(static aliases => aliases).FirstOrDefault(IsReadable) ?? service.Name),
             Ports =

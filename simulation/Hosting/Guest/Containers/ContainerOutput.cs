@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Containers;

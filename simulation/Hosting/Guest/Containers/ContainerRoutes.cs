@@ -14,7 +14,7 @@ internal sealed class ContainerRoutes(EngineObjects objects, ContainerMachines m
 
     public Task AnswerAsync(EngineCall call) => (call.Method, call.Path) switch
     {
-        ("GET", ["containers", "json"]) => call.AnswerAsync(EngineJson.Filter(
+        ("GET", ["containers", "json"]) => call.AnswerAsync(EngineFilters.Apply(
             call, objects.Containers.Where(one => one.IsRunning || call.Flag("all")).Reverse().Select(static one => one.Summarize()))),
         ("POST", ["containers", "create"]) => call.AnswerAsync(
             new JsonObject { ["Id"] = objects.AddContainer(call.Query("name"), call.Json).Id, ["Warnings"] = new JsonArray() },

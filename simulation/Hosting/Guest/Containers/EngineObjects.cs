@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 

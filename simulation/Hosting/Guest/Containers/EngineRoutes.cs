@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using static SimGraph.Hosting.Guest.Containers.EngineJson;
+using static SimGraph.Hosting.Model.Images.EngineJson;
 
 namespace SimGraph.Hosting.Guest.Containers;
 
@@ -27,24 +27,25 @@ internal sealed class EngineRoutes(EngineObjects objects, ContainerRoutes contai
         ("GET", ["images", "json"]) => call.AnswerAsync(new JsonArray()),
         ("GET", ["images", .. var name, "json"]) => call.AnswerAsync(InspectImage(string.Join('/', name))),
         ("POST", ["images", "create"]) when call.Query("fromImage") is { } image =>
-            call.AnswerAsync(new JsonObject { ["status"] = $"Status: Image is up to date for {ContainerImages.Require(image)}" }),
-        ("POST", ["build"]) => throw ContainerImages.Refuse("it builds an image from a Dockerfile"),
-        ("GET", ["networks"]) => call.AnswerAsync(Filter(call, objects.Networks)),
+            call.AnswerAsync(new JsonObject { ["status"] = $"Status: Image is up to date for {image}" }),
+        ("POST", ["build"]) => throw EngineException.NotSimulated(
+            "it builds an image from a Dockerfile. Build the image beforehand, or leave the test out with --filter"),
+        ("GET", ["networks"]) => call.AnswerAsync(EngineFilters.Apply(call, objects.Networks)),
         ("POST", ["networks", "create"]) => CreateNetworkAsync(call),
         ("GET", ["networks", var id]) => call.AnswerAsync(objects.NetworkOf(id)),
         ("DELETE", ["networks", var id]) => RemoveNetworkAsync(call, objects.NetworkOf(id)),
         ("POST", ["networks", var id, "connect"]) => ConnectAsync(call, id),
         ("GET", ["volumes"]) => call.AnswerAsync(
-            new JsonObject { ["Volumes"] = Filter(call, objects.Volumes), ["Warnings"] = new JsonArray() }),
+            new JsonObject { ["Volumes"] = EngineFilters.Apply(call, objects.Volumes), ["Warnings"] = new JsonArray() }),
         ("POST", ["volumes", "create"]) => CreateVolumeAsync(call),
         ("GET", ["volumes", var name]) => call.AnswerAsync(objects.VolumeOf(name)),
         ("DELETE", ["volumes", var name]) => RemoveAsync(call, objects.Volumes, objects.VolumeOf(name)),
         _ => containers.AnswerAsync(call),
     };
 
-    private static JsonObject InspectImage(string image) => ContainerImages.Contains(image)
-        ? new() { ["Id"] = $"sha256:{EngineObjects.IdOf(image)}", ["RepoTags"] = ArrayOf(image), ["Os"] = "linux" }
-        : throw EngineException.NoSuch("image", image);
+    // The driver looks for an image when its first container starts.
+    private static JsonObject InspectImage(string image) =>
+        new() { ["Id"] = $"sha256:{EngineObjects.IdOf(image)}", ["RepoTags"] = ArrayOf(image), ["Os"] = "linux" };
 
     private static Task RemoveAsync(EngineCall call, List<JsonObject> all, JsonObject removed)
     {

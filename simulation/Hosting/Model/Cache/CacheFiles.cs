@@ -11,10 +11,12 @@ internal static class CacheFiles
 
     private const int BlockBytes = 1 << 16;
 
-    public static string FolderOfUser()
+    public static string FolderOfUser() => FolderOfUser(Environment.GetEnvironmentVariable);
+
+    public static string FolderOfUser(Func<string, string?> variables)
     {
         // The XDG specification requires a relative path to be ignored.
-        string? configured = Environment.GetEnvironmentVariable("XDG_CACHE_HOME");
+        string? configured = variables("XDG_CACHE_HOME");
         string root = Path.IsPathRooted(configured) ? configured
             : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
         return Path.Join(root, "simgraph");

@@ -8,6 +8,9 @@ internal static class CacheLimits
     public const long Compiled = 512 * MiB;
     public const long DataFolders = 1024 * MiB;
     public const long Bundles = 512 * MiB;
+    public const long Images = 8192 * MiB;
+    public const long ImageArchives = 8192 * MiB;
+    public const long ImageListings = 16 * MiB;
 
     // These parts are inside a runtime, and count toward its size.
     public const long Simulators = 128 * MiB;

@@ -1,14 +1,21 @@
 namespace SimGraph.Hosting.Model.Channel;
 
 /// <summary>Asks the driver, during a run, for the service that stands in for a container.</summary>
-/// <param name="Image">An image that has a preset.</param>
-/// <param name="Command">The entry point and its arguments.</param>
+/// <param name="Image">The name of the image.</param>
+/// <param name="Command">Empty for that of the image.</param>
 /// <param name="Variables">The environment variables.</param>
 /// <param name="WorkingFolder">Null for that of the image.</param>
 /// <param name="Files">The files that were copied or mounted before the start.</param>
 internal sealed record ContainerRequest(
     string Image, IReadOnlyList<string> Command, IReadOnlyDictionary<string, string> Variables, string? WorkingFolder,
-    IReadOnlyList<ContainerFile> Files);
+    IReadOnlyList<ContainerFile> Files)
+{
+    /// <summary>Empty for that of the image.</summary>
+    public IReadOnlyList<string> EntryPoint { get; init; } = [];
+
+    /// <summary>Null for that of the image.</summary>
+    public string? User { get; init; }
+}
 
 /// <summary>A file of a container.</summary>
 /// <param name="Path">Its full path.</param>

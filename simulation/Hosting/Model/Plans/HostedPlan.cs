@@ -96,6 +96,11 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonInclude]
     internal TestRun? Test { get; init; }
 
+    /// <summary>In a recording, the digests of the images that tests have started, by their names. Listings omit it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, string>? ContainerImages { get; init; }
+
     /// <summary>Where the threads of <see cref="Test"/> are interrupted; null if its seed decides.</summary>
     public IReadOnlyList<Interruption>? Interruptions { get; init; }
 

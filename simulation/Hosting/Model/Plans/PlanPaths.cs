@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Model.Plans;
@@ -28,11 +29,17 @@ internal static class PlanPaths
 
     /// <param name="plan">The plan to copy.</param>
     /// <param name="program">Replaces the path of a program.</param>
-    /// <param name="other">Replaces the path of a working folder, a volume or a Compose file.</param>
-    public static HostedPlan Replace(HostedPlan plan, Func<string, string> program, Func<string, string> other)
+    /// <param name="other">Replaces the path of a working folder, a volume, an archive or a Compose file.</param>
+    /// <param name="unpack">Returns the folder of an image; null to keep the paths of programs in images.</param>
+    public static HostedPlan Replace(
+        HostedPlan plan, Func<string, string> program, Func<string, string> other, Func<ImageRoot, string>? unpack = null)
     {
-        HostedProgram? Replaced(HostedProgram? one) => one is null ? null
-            : one with { Path = program(one.Path), WorkingFolder = one.WorkingFolder is null ? null : other(one.WorkingFolder) };
+        HostedProgram? Replaced(HostedProgram? one) => one is null ? null : one with
+        {
+            Path = one.Root is null ? program(one.Path) : unpack?.Invoke(one.Root) ?? one.Path,
+            WorkingFolder = one.WorkingFolder is null ? null : other(one.WorkingFolder),
+            Root = one.Root is { Archive: { } archive } root ? root with { Archive = other(archive) } : one.Root,
+        };
 
         HostedService OfService(HostedService service) => service with
         {

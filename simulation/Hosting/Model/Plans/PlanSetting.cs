@@ -48,7 +48,11 @@ internal sealed record PlanSetting(string Owner, string Name, string Value, bool
         {
             Program = Program(one.Name, one.Program)!,
             Upgrade = Program($"{one.Name} upgrade", one.Upgrade),
-            Health = one.Health is { } check ? check with { Address = replace(new(one.Name, "health check", check.Address, false)) } : null,
+            Health = one.Health is not { } check ? null : check with
+            {
+                Address = replace(new(one.Name, "health check", check.Address, false)),
+                Command = check.Command?.Select((_, index) => Argument($"{one.Name} health check", check.Command, index)).ToArray(),
+            },
         };
 
         HostedStep Step(HostedStep step) => step with { Program = Program($"{string.Join(' ', step.Targets)} script", step.Program) };

@@ -127,7 +127,7 @@ public sealed class ComposeProgramTests : IDisposable
         Assert.Equal(
             """
             3 services cannot be simulated:
-              compose.yaml:8: 'db' is the image mysql:9
+              compose.yaml:8: 'db' is the image mysql:9, which is in no folder of SIMGRAPH_IMAGES
               compose.yaml:9: 'web' runs 'npm start', which is not a .NET program of its build context
               compose.yaml:10: 'lost' is built from lost, which does not exist
             Replace each by a .NET or installed program, or omit it, in the same file or in an override file:

@@ -57,7 +57,7 @@ internal static class ComposeKeys
         ["/configs"] = "*",
         ["/configs/*"] = "content environment external file labels name template_driver",
 
-        ["/services/*/x-simgraph"] = "may-leak native on-demand standby-of tolerated-exit-codes",
+        ["/services/*/x-simgraph"] = "archive may-leak native on-demand standby-of tolerated-exit-codes",
         ["/x-simgraph"] = "workload check check-timeout unreliable upgrade faults outage-max fault-time script history forbidden-output "
             + "environment start duration time-zone culture races ignore allow-leak allow replace omit",
         ["/x-simgraph/replace"] = "*",

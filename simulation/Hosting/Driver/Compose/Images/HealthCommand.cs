@@ -5,11 +5,9 @@ using SimGraph.Hosting.Model.Syntax;
 
 namespace SimGraph.Hosting.Driver.Compose.Images;
 
-/// <summary>Recognizes the commands of health checks. The simulator cannot run them, so it makes the same request itself.</summary>
+/// <summary>Reads health checks. Without an image their commands cannot run, so the simulator makes the same request itself.</summary>
 internal static partial class HealthCommand
 {
-    private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(30);
-
     /// <summary>Returns null if the default health applies.</summary>
     /// <param name="health">The key <c>healthcheck</c>, merged with that of the image.</param>
     /// <param name="variables">The variables of the container.</param>
@@ -22,14 +20,12 @@ internal static partial class HealthCommand
             return null;
         }
 
-        string[] words = test.Text is not null ? ["CMD-SHELL", test.Text] : test.AsTexts();
-        string? script = words switch
+        string? script = WordsOf(test) switch
         {
-            [] or ["NONE", ..] => null,
             ["CMD-SHELL", .. var shell] => variables.Expand(string.Join(' ', shell), test.Line),
             ["CMD", .. var command] =>
                 ShellWords.ScriptOf(command) is { } inner ? variables.Expand(inner, test.Line) : string.Join(' ', command),
-            _ => throw test.Error("the list 'test' must start with CMD, CMD-SHELL or NONE"),
+            _ => null,
         };
         if (script is null)
         {
@@ -42,14 +38,43 @@ internal static partial class HealthCommand
             return null;
         }
 
-        // As in Docker, 0 selects the default.
-        TimeSpan Time(string key) => health[key]?.AsDuration() is { Ticks: > 0 } time ? time : DefaultTime;
-        return new HealthCheck(address)
+        return WithTimes(CommandChecks.Defaults with { Address = address }, health);
+    }
+
+    /// <summary>Returns the check of a service that runs in its image; null if the default health applies.</summary>
+    /// <param name="health">The key <c>healthcheck</c>, if the service has it.</param>
+    /// <param name="inherited">The check of the image.</param>
+    public static HealthCheck? ReadInImage(ComposeNode? health, HealthCheck? inherited)
+    {
+        string[] words = health?["test"] is { } test ? WordsOf(test) : [];
+        if (health?["disable"]?.AsBoolean() == true || CommandChecks.Of(words, inherited) is not { } check)
         {
-            Interval = Time("interval"),
-            Timeout = Time("timeout"),
-            StartPeriod = health["start_period"]?.AsDuration() ?? TimeSpan.Zero,
-            Retries = health["retries"]?.AsNumber(0) is > 0 and var retries ? retries : 3,
+            return null;
+        }
+
+        // These need no process, so they are cheaper, and also work in an image without the program.
+        if (check.Command is ["nc", "-z", _, _] or ["curl", "-f", _] && AddressOf(check.Address) is { } address)
+        {
+            check = check with { Address = address, Command = null };
+        }
+
+        return health is null ? check : WithTimes(check, health);
+    }
+
+    private static string[] WordsOf(ComposeNode test) => test.Text is not null ? ["CMD-SHELL", test.Text]
+        : test.AsTexts() is [] or ["CMD" or "CMD-SHELL" or "NONE", ..] ? test.AsTexts()
+        : throw test.Error("the list 'test' must start with CMD, CMD-SHELL or NONE");
+
+    // As in Docker, 0 selects the default.
+    private static HealthCheck WithTimes(HealthCheck check, ComposeNode health)
+    {
+        TimeSpan? Time(string key) => health[key]?.AsDuration() is { Ticks: > 0 } time ? time : null;
+        return check with
+        {
+            Interval = Time("interval") ?? check.Interval,
+            Timeout = Time("timeout") ?? check.Timeout,
+            StartPeriod = Time("start_period") ?? check.StartPeriod,
+            Retries = health["retries"]?.AsNumber(0) is > 0 and var retries ? retries : check.Retries,
         };
     }
 

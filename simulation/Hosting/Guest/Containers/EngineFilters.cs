@@ -1,32 +1,14 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Images;
 
 namespace SimGraph.Hosting.Guest.Containers;
 
-/// <summary>Reads and writes the values of the Engine API, in which null, empty and missing mean the same.</summary>
-internal static class EngineJson
+/// <summary>The filters of the lists of the Engine API.</summary>
+internal static class EngineFilters
 {
-    public static string? Text(this JsonNode? node) => (string?)node is { Length: > 0 } text ? text : null;
-
-    public static bool IsTrue(this JsonNode? node) => (bool?)node == true;
-
-    public static IEnumerable<JsonNode> Items(this JsonNode? node) => node?.AsArray().OfType<JsonNode>() ?? [];
-
-    public static string[] Texts(this JsonNode? node) => [.. node.Items().Select(static item => (string)item!)];
-
-    public static JsonObject Members(this JsonNode? node) => node?.AsObject() ?? [];
-
-    public static JsonArray ArrayOf(params IEnumerable<string> texts) => new([.. texts.Select(static text => (JsonNode)text)]);
-
-    public static JsonObject ObjectOf<T>(IEnumerable<T> items, Func<T, string> name, Func<T, JsonNode?> value) =>
-        new(items.Select(item => KeyValuePair.Create(name(item), value(item))));
-
-    public static string TimeOf(DateTimeOffset time) =>
-        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fffffff'00Z'", CultureInfo.InvariantCulture);
-
     /// <summary>Returns the containers, networks or volumes that the parameter <c>filters</c> selects.</summary>
-    public static JsonArray Filter(EngineCall call, IEnumerable<JsonObject> items)
+    public static JsonArray Apply(EngineCall call, IEnumerable<JsonObject> items)
     {
         foreach ((string kind, JsonNode? given) in JsonNode.Parse(call.Query("filters") ?? "{}").Members())
         {
