@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
@@ -24,7 +25,7 @@ internal sealed class NativeMachines(HostedPlan plan)
     public NativeProgram Add(Machine machine, IPlatform platform, SharedKernel kernel, HostedCommand command, IProgramOutput output)
     {
         // As in a container, a program inherits nothing from the simulator's environment.
-        string[] all = [.. command.Defaults, .. command.Variables];
+        string[] all = [.. RabbitMqImage.DefaultsOf(command.Root, command.Image), .. command.Defaults, .. command.Variables];
         string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
         string folder = ProgramEnvironment.WorkingFolderOf(command);
         string[] words = command.Root is null ? [command.Mounts.Show(command.Program), .. command.Arguments] : [.. command.Arguments];
