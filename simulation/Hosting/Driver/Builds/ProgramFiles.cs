@@ -135,6 +135,19 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     private static IEnumerable<string> AssembliesWithConfiguration(string folder) => Directory.GetFiles(folder, $"*{Configuration}")
         .Order(StringComparer.Ordinal).Select(static file => $"{file[..^Configuration.Length]}.dll").Where(File.Exists);
 
+    /// <summary>Whether a path is a readable executable for Linux that is neither an apphost nor a single-file program.</summary>
+    public static bool IsNativeProgram(string path)
+    {
+        try
+        {
+            return ReadExecutable(path) is var bytes && ExecutableFile.IsProgram(bytes) && SingleFileBundle.FindManifest(bytes) is not >= 0;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Returns null for a native program.</summary>
     private static string? ProgramOfExecutable(string path)
     {

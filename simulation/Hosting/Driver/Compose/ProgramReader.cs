@@ -71,6 +71,20 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return Start(service, place, image with { Dockerfile = dockerfile }, _contexts[context]);
     }
 
+    /// <summary>The image of a service, or the base image of its Dockerfile. Null if it has none that can be read.</summary>
+    public string? ImageOf(ComposeNode service)
+    {
+        try
+        {
+            return BuildOf(service) is { } build ? ReadDockerfile(build)?.Base : service["image"]?.Text;
+        }
+        catch (FormatException)
+        {
+            // Read reports the error if the service is part of the system.
+            return null;
+        }
+    }
+
     private static ComposeNode ContextOf(ComposeNode build) => build["context"] ?? build.Entry("context", ".");
 
     private static string DockerfileOf(ComposeNode build) =>
@@ -153,8 +167,13 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         ServiceProgram? preset = Preset.Of(image.Text) is null ? null
             : OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables);
         List<string> failures = [];
-        return preset?.Program is null && !IsReplicated(service) && images.Obtain(service, mayDownload, failures) is { } obtained
-            ? In(obtained) : preset ?? Refuse(service, image, $"is the image {image.Text}, which {ImageFinder.DescribeMissing(failures)}");
+        if (preset?.Program is null && !IsReplicated(service) && images.Obtain(service, mayDownload, failures) is { } obtained)
+        {
+            return In(obtained);
+        }
+
+        string reason = $"is the image {image.Text}, which {ImageFinder.DescribeMissing(failures)}";
+        return preset ?? Refuse(service, image, reason) with { LacksImage = true };
     }
 
     // Only a preset can set up a standby and its primary.
@@ -176,7 +195,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
         // Without a Dockerfile, the entry point is the project, as in an image that the SDK publishes.
         bool isImplicit = image.Base is null && entryPoint is null && words is not ["dotnet", ..] && ShellWords.ScriptOf(words) is null;
-        StartCommand? start = isImplicit ? new StartCommand(null, words) : StartCommand.Of(words, place.Line, shell);
+        bool needsShell = NativeShell.IsNeeded(place.AsPath(), words);
+        StartCommand? start = isImplicit || needsShell ? new StartCommand(null, words) : StartCommand.Of(words, place.Line, shell);
         if (start is { IsScript: true } && image.HasDotnet && context.FindScript(start.Program!, image) is { } script)
         {
             start = start.InScript(input.Read(script, place.Line), place.Line, shell) ?? start;
@@ -203,7 +223,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         environment = start!.Variables.Select(static text => text.Split('=', 2))
             .Aggregate(environment, static (all, pair) => all.SetItem(pair[0], pair[1]));
         (string imageFolder, string workingFolder) = FoldersOf(service, image, start);
-        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") })
+        var program = new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") };
+        return new ServiceProgram(needsShell ? NativeShell.Around(program, workingFolder == imageFolder ? imageFolder : null) : program)
         {
             Health = image.Health,
             Volumes = image.Volumes,

@@ -25,6 +25,9 @@ internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = 
     /// <summary>The configuration of the real image in which the program runs, if any.</summary>
     public ImageSettings? Settings { get; init; }
 
+    /// <summary>Whether the service is refused because its image is not available.</summary>
+    public bool LacksImage { get; init; }
+
     public static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
         new(null, $"{place.Line}: '{service.Key}' {reason}");
 }

@@ -12,12 +12,18 @@ internal sealed class ServiceSelection
     private readonly OrderedDictionary<string, ComposeNode> _defined = new(StringComparer.Ordinal);
     private readonly HashSet<string> _omitted;
     private readonly HashSet<string> _enabled = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _used = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _sideCars = new(StringComparer.Ordinal);
+    private readonly Func<ComposeNode, bool> _isSideCar;
 
     /// <param name="project">The merged files.</param>
     /// <param name="omitted">The names of the services to leave out.</param>
     /// <param name="profiles">The active profiles.</param>
-    public ServiceSelection(ComposeNode project, IEnumerable<ComposeNode> omitted, IReadOnlyList<string> profiles)
+    /// <param name="isSideCar">Whether a service is left out unless <see cref="Use"/> names it.</param>
+    public ServiceSelection(
+        ComposeNode project, IEnumerable<ComposeNode> omitted, IReadOnlyList<string> profiles, Func<ComposeNode, bool> isSideCar)
     {
+        _isSideCar = isSideCar;
         foreach (ComposeNode service in project["services"]?.AsMapping() ?? [])
         {
             _defined[service.Key] = _defined.Count == ServicesMax ? throw service.Error($"there are more than {ServicesMax} services")
@@ -47,6 +53,10 @@ internal sealed class ServiceSelection
 
     public IEnumerable<ComposeNode> Enabled => Defined.Where(service => _enabled.Contains(service.Key));
 
+    public ComposeNode[] SideCarsLeftOut => [.. Defined.Where(service => _sideCars.Contains(service.Key) && !IsUsed(service.Key))];
+
+    public bool IsUsed(string name) => _used.Contains(name);
+
     public static int ReplicasOf(ComposeNode service) =>
         (service["deploy"]?["replicas"]?.AsNumber(0, ReplicasMax), service["scale"]?.AsNumber(0, ReplicasMax)) switch
         {
@@ -61,6 +71,7 @@ internal sealed class ServiceSelection
     public ComposeNode Use(string name, ComposeNode reference)
     {
         ComposeNode service = Find(name, reference);
+        _used.Add(name);
         Enable(_omitted.Contains(name) ? throw reference.Error($"the service '{name}' is omitted, or has no replicas") : service, []);
         return service;
     }
@@ -102,6 +113,12 @@ internal sealed class ServiceSelection
     {
         if (_omitted.Contains(service.Key) || _enabled.Contains(service.Key))
         {
+            return;
+        }
+
+        if (!IsUsed(service.Key) && _isSideCar(service))
+        {
+            _sideCars.Add(service.Key);
             return;
         }
 

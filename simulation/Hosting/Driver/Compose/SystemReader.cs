@@ -15,6 +15,9 @@ namespace SimGraph.Hosting.Driver.Compose;
 /// <summary>Turns Compose files and their <c>x-simgraph</c> into a <see cref="HostedSystem"/>.</summary>
 internal sealed class SystemReader
 {
+    private const string ImageAdvice =
+        $"To run an image, write its archive with 'docker save -o FOLDER/NAME.tar IMAGE', and set {ImageFinder.FoldersVariable}=FOLDER.";
+
     private readonly ComposeInput _input = new();
     private readonly string[] _files;
     private readonly ComposeNode _project;
@@ -40,9 +43,10 @@ internal sealed class SystemReader
         _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
         string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
         ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
-        _selection = new ServiceSelection(_project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles);
         var stored = new ServiceImages(images ?? new ImageFinder(variables, Console.Error.WriteLine, CancellationToken.None), _input);
-        _programs = new ProgramReader(_input, project.Variables, _selection.Defined, stored);
+        _programs = new ProgramReader(_input, project.Variables, [.. _project["services"]?.AsMapping() ?? []], stored);
+        _selection = new ServiceSelection(
+            _project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles, IsSideCar);
     }
 
     public static string[] HistoryModels => [.. WorkloadModels.All.Select(static model => model.Name)];
@@ -83,13 +87,17 @@ internal sealed class SystemReader
             _selection.Find(entry.IsNull ? throw entry.Expected("a build context, a project or a program") : entry.Key, entry);
         }
 
+        foreach (ComposeNode kept in _settings["keep"]?.AsList() ?? [])
+        {
+            _selection.Find(kept.AsText(), kept);
+        }
+
         var steps = new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program), _tests?.Name);
         HostedScript[] scripts = _settings["script"] is { } script ? steps.Read(script) : [];
         HostedService[] services = ReadServices(unreliable, hasWorkload: workload is not null);
         var system = new HostedSystem(services, workload ?? throw _settings.Error(
-            $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n"
-            + Advice([], hasWorkload: false)));
-        system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+            $"there is no workload, which is the service whose end ends a run.\n{Advice([], hasWorkload: false)}"));
+        system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = [.. SideCarNote(), .. _input.Notes] };
         system = _tests is null ? system : WithTests(system, _tests);
         SystemProblems.Check(system, _project, steps.Places);
         return system;
@@ -112,6 +120,21 @@ internal sealed class SystemReader
 
     private string Use(ComposeNode name) => _selection.Use(name.AsText(), name).Key;
 
+    // A service for which the user has chosen any setting is meant to run.
+    private bool IsSideCar(ComposeNode service) =>
+        (service[ComposeKeys.Extension] ?? _settings["replace"]?[service.Key] ?? _settings["upgrade"]?[service.Key]) is null
+        && !Texts("keep").Concat(Texts("unreliable")).Contains(service.Key)
+        && SideCars.Contains(_programs.ImageOf(service));
+
+    private string[] SideCarNote()
+    {
+        ComposeNode[] services = _selection.SideCarsLeftOut;
+        string names = string.Join(", ", services.Select(static service => service.Key));
+        return services is [var first, ..]
+            ? [$"{first.Line}: telemetry and administration are left out, unless 'keep' of '{ComposeKeys.Extension}' lists them: {names}"]
+            : [];
+    }
+
     private ComposeNode Replaced(ComposeNode service) =>
         _settings["replace"]?[service.Key] is { } program ? _programs.WithProgram(service, program) : service;
 
@@ -126,7 +149,7 @@ internal sealed class SystemReader
             [
                 $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated:",
                 .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
-                "Replace each by a .NET or installed program, or omit it, in the same file or in an override file:",
+                .. programs.Any(static one => one.LacksImage) ? [ImageAdvice] : (string[])[],
                 Advice(refused, hasWorkload),
             ]));
         }
@@ -142,16 +165,8 @@ internal sealed class SystemReader
         ];
     }
 
-    private static string Advice(string[] refused, bool hasWorkload) => string.Join('\n', (string[])
-    [
-        $"  {ComposeKeys.Extension}:",
-        .. hasWorkload ? (string[])[] : ["    workload: SERVICE"],
-        .. refused.Length == 0 ? (string[])[] :
-        [
-            $"    replace: {{ {refused[0]}: ./FOLDER }}  # a build context, a project or a program",
-            $"    omit: [{string.Join(", ", refused)}]  # or leave them out, with the dependencies on them",
-        ],
-    ]);
+    private string Advice(string[] refused, bool hasWorkload) => string.Join(
+        '\n', new OverrideFile(_settings, _selection, new Replacements(_programs, _project.Line)).Propose(refused, hasWorkload));
 
     private HostedSystem WithOptions(HostedSystem system) => system with
     {

@@ -30,7 +30,9 @@ internal static class ProgramMounts
 
     private static FolderMount[] OfContainer(HostedService service, string program)
     {
+        // An installed shell has no files of its own, and takes those of the program that it starts.
         string own = Path.GetDirectoryName(program)!;
+        own = SourceTree.IsInstalled(own) && ProgramKind.IsNative(program) ? service.Program.WorkingFolder ?? own : own;
         var mount = new FolderMount(MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(own));
         bool isSeparate = mount.Place.Length == 0 || !MachineFiles.IsWithin(mount.Source, mount.Place);
         isSeparate &= !SourceTree.IsShared(own) && !MachineFiles.IsWithin(mount.Place, mount.Source);

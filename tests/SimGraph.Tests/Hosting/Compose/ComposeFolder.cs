@@ -48,6 +48,13 @@ internal sealed class ComposeFolder : IDisposable
     /// <summary>Returns the message of the error, with paths relative to the folder.</summary>
     public string ErrorOf(Func<object> load) => Shorten(Assert.Throws<FormatException>(load).Message);
 
+    /// <summary>Loads a file that is refused, together with the override file of that message.</summary>
+    public HostedSystem LoadAsProposed(string name)
+    {
+        Write("elsewhere/proposed.yaml", ErrorOf(() => LoadFiles(name)).Split("after the other files:\n")[1]);
+        return LoadFiles(name, "elsewhere/proposed.yaml");
+    }
+
     public string Shorten(string text) => text.Replace($"{_folder.Path}/", string.Empty, StringComparison.Ordinal);
 
     public void Dispose() => _folder.Dispose();

@@ -117,6 +117,22 @@ public sealed class ComposeImageTests : IDisposable
     }
 
     [Fact]
+    public void A_related_server_is_proposed_only_if_it_accepts_the_settings()
+    {
+        _folder.Write("db/Dockerfile", "FROM postgres:96");
+        _folder.Write("compose.yaml", """
+            services:
+              derived: { build: db, environment: { POSTGRES_PASSWORD: p } }
+              cache: { image: redis/redis-stack }
+              no-password: { image: pgvector/pgvector }
+              own-command: { image: valkey/valkey, command: no-such-program }
+            """);
+        Assert.Equal(
+            [("derived", "postgres:96"), ("cache", "redis"), ("workload", null)],
+            _folder.LoadAsProposed("compose.yaml").Services.Select(static service => (service.Name, service.Image)));
+    }
+
+    [Fact]
     public void The_log_of_a_server_does_not_displace_the_output_of_other_services()
     {
         var lines = new LastLines(SystemPlan.Of(_folder.Load($"services: {{ db: {{ {Postgres} }} }}"), new HostedPlan()));

@@ -130,11 +130,16 @@ public sealed class ComposeProgramTests : IDisposable
               compose.yaml:8: 'db' is the image mysql:9, which is in no folder of SIMGRAPH_IMAGES
               compose.yaml:9: 'web' runs 'npm start', which is not a .NET program of its build context
               compose.yaml:10: 'lost' is built from lost, which does not exist
-            Replace each by a .NET or installed program, or omit it, in the same file or in an override file:
+            To run an image, write its archive with 'docker save -o FOLDER/NAME.tar IMAGE', and set SIMGRAPH_IMAGES=FOLDER.
+            To run what is available, save these lines as an override file, and pass it after the other files:
+              services:
+                workload: { build: /bin/sleep, command: '1' }  # tests only the start and the stop; put your client here
               x-simgraph:
-                workload: SERVICE
-                replace: { db: ./FOLDER }  # a build context, a project or a program
-                omit: [db, web, lost]  # or leave them out, with the dependencies on them
+                workload: workload
+                omit:  # or name a project, a program or another image in 'replace'
+                  - db  # app may fail without it
+                  - web  # app may fail without it
+                  - lost
             """,
             _folder.ErrorOf(() => _folder.LoadFiles("compose.yaml")));
 

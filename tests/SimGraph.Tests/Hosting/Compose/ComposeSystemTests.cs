@@ -163,7 +163,7 @@ public sealed class ComposeSystemTests : IDisposable
     {
         _folder.Write("compose.yaml", Settings + "  races: true");
         Assert.Matches(
-            "^compose.yaml:4: there is no workload;.*\n  x-simgraph:\n    workload: SERVICE$",
+            "^compose.yaml:4: there is no workload,(.*\n)+  x-simgraph:\n    workload: workload$",
             _folder.ErrorOf(() => _folder.LoadFiles(".")));
     }
 }

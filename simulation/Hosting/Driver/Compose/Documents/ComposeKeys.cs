@@ -59,7 +59,7 @@ internal static class ComposeKeys
 
         ["/services/*/x-simgraph"] = "archive may-leak native on-demand standby-of tolerated-exit-codes",
         ["/x-simgraph"] = "workload check check-timeout unreliable upgrade faults outage-max fault-time script history forbidden-output "
-            + "environment start duration time-zone culture races ignore allow-leak allow replace omit",
+            + "environment start duration time-zone culture races ignore allow-leak allow replace omit keep",
         ["/x-simgraph/replace"] = "*",
         ["/x-simgraph/replace/*"] = "build image command entrypoint environment",
         ["/x-simgraph/upgrade"] = "*",

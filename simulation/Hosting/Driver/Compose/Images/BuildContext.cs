@@ -45,6 +45,8 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         : image.BuiltProjects is [var built, ..] ? FindProject(built, image)
         : image.Base is null ? OwnPrograms() : [];
 
+    public string[] FindRunnableProjects() => Array.FindAll(Files, static file => RunnableProject().IsMatch(ProjectTextOf(file)));
+
     public string? FindScript(string script, ContainerImage image) =>
         Best([.. Files.Where(file => Path.GetFileName(file) == Path.GetFileName(script))], [], image) is [var only] ? only : null;
 
@@ -69,22 +71,21 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         .Where(static file => file.EndsWith(ProgramFiles.Configuration, StringComparison.Ordinal))
         .Select(static file => $"{file[..^ProgramFiles.Configuration.Length]}.dll").Where(File.Exists);
 
-    private static string AssemblyNameOf(string file)
+    private static string AssemblyNameOf(string file) => AssemblyName().Match(ProjectTextOf(file)) is { Success: true } match
+        ? match.Groups[1].Value : Path.GetFileNameWithoutExtension(file);
+
+    private static string ProjectTextOf(string file)
     {
         try
         {
-            if (ProjectBuild.IsProject(file) && new FileInfo(file).Length is > 0 and < ProjectBytesMax
-                && AssemblyName().Match(File.ReadAllText(file)) is { Success: true } match)
-            {
-                return match.Groups[1].Value;
-            }
+            bool isProject = ProjectBuild.IsProject(file) && new FileInfo(file).Length is > 0 and < ProjectBytesMax;
+            return isProject ? File.ReadAllText(file) : string.Empty;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // If this project is the program, its build reports the problem.
+            return string.Empty;
         }
-
-        return Path.GetFileNameWithoutExtension(file);
     }
 
     private string[] OwnPrograms()
@@ -123,6 +124,9 @@ internal sealed partial class BuildContext(string path, ComposeInput input, Sour
         input.Charge(entries, line);
         return found;
     }
+
+    [GeneratedRegex(@"Microsoft\.NET\.Sdk\.(?:Web|Worker)\b|<OutputType>\s*Exe", RegexOptions.IgnoreCase)]
+    private static partial Regex RunnableProject();
 
     [GeneratedRegex(@"<AssemblyName>\s*([^<$\s]+)\s*</AssemblyName>")]
     private static partial Regex AssemblyName();
