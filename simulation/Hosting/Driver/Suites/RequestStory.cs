@@ -39,6 +39,10 @@ internal sealed partial class RequestStory
         {
             MoveToArrival(_calls[fault]);
         }
+        else if (_trial.Kind == TrialKind.Redelivery && fault >= 0)
+        {
+            MoveFaultToRedelivery(_calls[fault]);
+        }
     }
 
     [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
@@ -70,6 +74,16 @@ internal sealed partial class RequestStory
             .TakeWhile(line => line.Call.Owner != held.Owner && line.Call.At < held.At + RequestTrial.HoldTime).Count();
         _lines.Insert(sent + overtaking + 1, _lines[sent]);
         _lines.RemoveAt(sent);
+    }
+
+    private void MoveFaultToRedelivery(ObservedCall first)
+    {
+        int fault = _lines.FindIndex(static line => line.Label == FaultLabel);
+        if (_lines.FindIndex(fault + 1, line => line.Call.Name == first.Name) is >= 0 and var again)
+        {
+            _lines.Insert(again, _lines[fault] with { Call = _lines[again].Call });
+            _lines.RemoveAt(fault);
+        }
     }
 
     // The line in a shared method, such as a repository, does not say which step of the request this is.

@@ -15,7 +15,7 @@ public sealed class BankTests : IAsyncLifetime
     private RabbitMqContainer? _broker;
 
     [Fact]
-    public Task Transfer_is_accepted() => PostAsync("/transfers", broker: null);
+    public Task Transfer_is_accepted() => PostAsync("/transfers", broker: null, "SslMode=Preferred");
 
     [Fact]
     public async Task Deposit_is_accepted()
@@ -26,7 +26,7 @@ public sealed class BankTests : IAsyncLifetime
             await (_broker = new RabbitMqBuilder("rabbitmq:4.0").Build()).StartAsync();
         }
 
-        await PostAsync("/deposits", broker ?? _broker!.GetConnectionString());
+        await PostAsync("/deposits", broker ?? _broker!.GetConnectionString(), "SslMode=None");
     }
 
     public Task InitializeAsync() => Environment.GetEnvironmentVariable("BANK_DB") is null
@@ -38,11 +38,11 @@ public sealed class BankTests : IAsyncLifetime
         await (_broker?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
-    private async Task PostAsync(string path, string? broker)
+    private async Task PostAsync(string path, string? broker, string options)
     {
         await using var factory = new WebApplicationFactory<Program>();
         using HttpClient client = factory.WithWebHostBuilder(builder => builder
-            .UseSetting("Db", _db?.GetConnectionString() ?? Environment.GetEnvironmentVariable("BANK_DB"))
+            .UseSetting("Db", $"{_db?.GetConnectionString() ?? Environment.GetEnvironmentVariable("BANK_DB")};{options}")
             .UseSetting("Broker", broker)
             .ConfigureLogging(logging => logging.ClearProviders())).CreateClient();
 
