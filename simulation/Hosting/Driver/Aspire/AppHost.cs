@@ -122,8 +122,9 @@ internal static partial class AppHost
         (int code, string output, string error) = ToolProcess.Run(
             ToolProcess.Dotnet, ["exec", "--roll-forward", "LatestMajor", assembly], Path.GetDirectoryName(project)!, cancellation,
             variables);
+        string[] reasons = ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error);
         return code == 0 && File.Exists(result) ? JsonSerializer.Deserialize<AppResource[]>(File.ReadAllText(result))!
-            : throw new FormatException(string.Join("\n  ", ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error).Prepend(
+            : throw new FormatException(string.Join("\n  ", reasons.Prepend(
                 $"the AppHost {SourceLine.Shorten(project)} has ended with exit code {code} before its application model was read")));
     }
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Driver.Aspire;
 
-/// <summary>A resource of an application model, with its expressions evaluated. It passes from the AppHost to the driver as JSON.</summary>
+/// <summary>A resource of an application model, with evaluated expressions. It passes from the AppHost to the driver as JSON.</summary>
 /// <param name="Name">Its name, which is also its host name.</param>
 /// <param name="Types">The names of its class and of the base classes.</param>
 internal sealed record AppResource(string Name, params string[] Types)

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Compose.Documents;
 using SimGraph.Hosting.Driver.Compose.Syntax;
 
@@ -10,6 +11,9 @@ namespace SimGraph.Hosting.Driver.Compose;
 internal sealed class OverrideFile(ComposeNode settings, ServiceSelection selection, Replacements replacements)
 {
     private const string OmitHead = "    omit:  # or name a project, a program or another image in 'replace'";
+
+    private string Destination => AppHost.WithSettings(settings.Line.File) is [var only] && AppHost.IsProgram(only)
+        ? $"{AppHost.SettingsName} beside the AppHost" : "an override file, and pass it after the other files";
 
     /// <summary>Returns the lines of a message that ends with the file.</summary>
     public string[] Propose(IEnumerable<string> refused, bool hasWorkload)
@@ -37,7 +41,7 @@ internal sealed class OverrideFile(ComposeNode settings, ServiceSelection select
         omitted.AddRange(omitted.Count > 0 && settings["omit"]?.Text is { } single ? [single] : []);
         return
         [
-            "To run what is available, save these lines as an override file, and pass it after the other files:",
+            $"To run what is available, save these lines as {Destination}:",
             .. hasWorkload ? [$"  {ComposeKeys.Extension}:"] : IdleWorkload(),
             .. Section("    replace:", replaced),
             .. Section(OmitHead, omitted.ConvertAll(name => OmittedLine(name, omitted))),

@@ -34,6 +34,14 @@ public sealed class AppHostTests : IDisposable
     }
 
     [Fact]
+    public void A_missing_override_file_is_proposed_by_its_name()
+    {
+        File.Delete(_folder.PathOf("Host/simgraph.yaml"));
+
+        Assert.Matches("as simgraph.yaml beside the AppHost:\n", _folder.ErrorOf(() => Load(["Host"], Project("api"))));
+    }
+
+    [Fact]
     public void A_project_keeps_its_settings_and_listens_for_other_machines()
     {
         HostedService api = Load(["Host"], Project("api") with

@@ -9,6 +9,8 @@ namespace SimGraph.Hosting.Driver.Aspire.Inspection;
 internal sealed class ModelValues(Reflected application)
 {
     private const int FirstPort = 8080;
+    private const string ConfigurationType =
+        "Microsoft.Extensions.Configuration.IConfiguration, Microsoft.Extensions.Configuration.Abstractions";
 
     private static readonly TimeSpan ValueTimeout = TimeSpan.FromSeconds(15);
 
@@ -116,8 +118,7 @@ internal sealed class ModelValues(Reflected application)
 
             if (next.Is("ParameterResource") && RulesOf(next["Default"]) is { Value: not null } rules)
             {
-                const string Package = "Microsoft.Extensions.Configuration";
-                var configuration = new Reflected(_services.GetService(Type.GetType($"{Package}.IConfiguration, {Package}.Abstractions")!));
+                var configuration = new Reflected(_services.GetService(Type.GetType(ConfigurationType)!));
                 string key = $"Parameters:{next["Name"].Text}";
                 string? given = configuration.Call("get_Item", key).Text ?? configuration.Call("get_Item", key.Replace('-', '_')).Text;
                 configuration.Call("set_Item", key, given ?? PasswordOf(key, rules));
