@@ -43,6 +43,12 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
             return ErrorNumber.NotConnected;
         }
 
+        // A Unix stream keeps its reset for the next receive.
+        if (sent == 0 && this is UnixSocket { IsStream: true, IsBroken: true })
+        {
+            return ErrorNumber.BrokenPipe;
+        }
+
         while (Error == 0 && !IsBroken && !IsClosed)
         {
             int count = bytes.IsEmpty ? 0 : Put(bytes[sent..]);

@@ -104,21 +104,22 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     [InlineData("66480F6EC0 660F6CC0 660F76C9 660FD4C1 660F3817C0 75F5")] // xmm0 = rax, rax; xmm1 = -1; again: paddq; ptest; jnz again
     public void A_run_does_not_depend_on_how_long_a_thread_computes_before_it_spins(string countdown)
     {
-        Assert.Equal(HashAfter(rounds: 1), HashAfter(rounds: 400_000_000));
+        Assert.Equal(HashAfter('0'), HashAfter('6'));
 
-        ulong HashAfter(long rounds)
+        ulong HashAfter(char digit)
         {
-            // mov rax, rounds; the countdown; getpid; again: pause; jmp again
+            // rax = (the digit in the first argument << 26) + 1; the countdown; getpid; again: pause; jmp again
+            string code = $"488B442410 0FB600 83E00F C1E01A FFC0 {countdown} B827000000 0F05 F390 EBFC";
             const long Address = 0x40_0000, HeaderBytes = 120, Length = 256;
             long[] header =
             [
                 0x0001_0102_464C_457F, 0, 0x0001_003E_0002, Address + HeaderBytes, 64, 0, 0x0038_0040_0000_0000, 1,
                 0x0005_0000_0001, 0, Address, Address, Length, Length, 4096,
             ];
-            byte[] code = Convert.FromHexString($"{countdown} B827000000 0F05 F390 EBFC".Replace(" ", null, StringComparison.Ordinal));
-            byte[] program = [.. header.SelectMany(BitConverter.GetBytes), 0x48, 0xB8, .. BitConverter.GetBytes(rounds), .. code];
+            byte[] program = [.. header.SelectMany(BitConverter.GetBytes), .. code.Split(' ').SelectMany(Convert.FromHexString)];
             string octal = string.Concat(program.Select(static one => $"\\{Convert.ToString(one, 8).PadLeft(3, '0')}"));
-            (RunResult result, List<string> lines) = RunShell($"cd /tmp; printf '{octal}' >p; chmod +x p; timeout 0.001 ./p", seed: 1);
+            (RunResult result, List<string> lines) =
+                RunShell($"cd /tmp; printf '{octal}' >p; chmod +x p; timeout 0.001 ./p {digit}", seed: 1);
             Assert.Equal(["ended with 124"], lines);
             return result.Hash;
         }
