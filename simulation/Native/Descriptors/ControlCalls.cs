@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Native.Sockets;
 
 namespace SimGraph.Hosting.Native.Descriptors;
 
@@ -68,6 +69,7 @@ internal static class ControlCalls
         (BytesToRead, WatchFile watch) => Store(call, argument, watch.Watcher.UnreadBytes),
         (BytesToRead, SeekableFile regular) => Store(call, argument, (int)(regular.Length - regular.Position)),
         (BytesToSend, HostedSocket) => Store(call, argument, 0),
+        (_, HostedSocket) when InterfaceRequests.Includes(command) => InterfaceRequests.Answer(call.Thread, command, argument),
         _ => -ErrorNumber.NotTerminal,
     };
 

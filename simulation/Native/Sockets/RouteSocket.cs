@@ -10,12 +10,15 @@ namespace SimGraph.Hosting.Native.Sockets;
 /// <summary>A NETLINK_ROUTE socket that lists the interfaces and their addresses, for <c>getifaddrs</c>. Other requests fail.</summary>
 internal sealed class RouteSocket(NativeProgram program, int port) : EventFile(program)
 {
-    public const int Family = 16;
+    public const int Family = 16, Mtu = 1500;
+    public const byte PrefixBits = 8;
 
     private const int HeaderBytes = 16;
     private const int AnswersMax = 256;
     private const int Error = 2, Done = 3, NewLink = 16, GetLink = 18, NewAddress = 20, GetAddress = 22;
     private const int Multipart = 2, Dump = 0x300;
+    private const int UpAndRunning = 0x1_0041, Broadcast = 2, Loopback = 8;
+    private const short Ethernet = 1, LoopbackDevice = 772;
 
     private readonly Queue<byte[]> _answers = new();
 
@@ -23,6 +26,12 @@ internal sealed class RouteSocket(NativeProgram program, int port) : EventFile(p
     public static byte[] Kernel => Words(Family, 0, 0);
 
     public byte[] Address => Words(Family, port, 0);
+
+    public static short TypeOf(uint address) => MachineAddresses.IsLoopback(address) ? LoopbackDevice : Ethernet;
+
+    public static int FlagsOf(uint address) => UpAndRunning | (MachineAddresses.IsLoopback(address) ? Loopback : Broadcast);
+
+    public static byte[] HardwareOf(uint address) => [0, 0, .. BytesOf(MachineAddresses.IsLoopback(address) ? 0 : address)];
 
     public override PollEvents Poll(NativeThread thread) => PollEvents.Out | (_answers.Count > 0 ? PollEvents.In : 0);
 
@@ -65,22 +74,16 @@ internal sealed class RouteSocket(NativeProgram program, int port) : EventFile(p
     }
 
     // An ifinfomsg with the name, the MTU and the hardware address.
-    private static byte[] LinkOf(int index, string name, uint address)
-    {
-        const int Ethernet = 1, LoopbackDevice = 772, UpAndRunning = 0x1_0041, Broadcast = 2, Loopback = 8;
-        bool isLoopback = MachineAddresses.IsLoopback(address);
-        return
-        [
-            .. Words((isLoopback ? LoopbackDevice : Ethernet) << 16, index, UpAndRunning | (isLoopback ? Loopback : Broadcast), 0),
-            .. Attribute(3, Encoding.ASCII.GetBytes(name + '\0')), .. Attribute(4, Words(1500)),
-            .. Attribute(1, [0, 0, .. BytesOf(address)]),
-        ];
-    }
+    private static byte[] LinkOf(int index, string name, uint address) =>
+    [
+        .. Words(TypeOf(address) << 16, index, FlagsOf(address), 0),
+        .. Attribute(3, Encoding.ASCII.GetBytes(name + '\0')), .. Attribute(4, Words(Mtu)), .. Attribute(1, HardwareOf(address)),
+    ];
 
     // An ifaddrmsg with the address as that of the interface and as the local one, and the label.
     private static byte[] AddressOf(int index, string name, uint address)
     {
-        const byte PrefixBits = 8, Permanent = 0x80, HostScope = 254;
+        const byte Permanent = 0x80, HostScope = 254;
         return
         [
             SocketAddress.FamilyV4, PrefixBits, Permanent, MachineAddresses.IsLoopback(address) ? HostScope : (byte)0, .. Words(index),

@@ -180,6 +180,23 @@ internal static class SocketCases
         Show(Call("ioctl", SocketPair().Left, SetAsync, Ints(1)));
     }
 
+    public static void InterfacesAreDescribed()
+    {
+        const int Name = 0x8910, All = 0x8912, Flags = 0x8913, Address = 0x8915, Mask = 0x891B, Hardware = 0x8927, Index = 0x8933;
+        long socket = Must("socket", Internet, DatagramType, 0);
+        byte[] entry;
+        foreach (int request in Ints(Flags, Address, Mask, Hardware, Index))
+        {
+            Show((Call("ioctl", socket, request, entry = [.. "lo"u8, .. new byte[38]]), Convert.ToHexString(entry)));
+        }
+
+        Show(Call("ioctl", socket, Index, entry = [.. "none"u8, .. new byte[36]]));
+        Show((Call("ioctl", socket, Name, entry = [.. new byte[16], 1, .. new byte[23]]), entry[0], entry[1]));
+        long[] list = [0, 0];
+        Show((Call("ioctl", socket, All, list), list[0] >= 40));
+        Show((Call("ioctl", socket, All, list = [50, AddressOf(entry = new byte[50])]), list[0], Convert.ToHexString(entry)));
+    }
+
     public static void FilesAreSent()
     {
         const int Large = 600_000;
