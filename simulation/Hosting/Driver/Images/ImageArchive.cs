@@ -96,7 +96,8 @@ internal sealed class ImageArchive : IDisposable
 
     /// <summary>Like <see cref="Open"/>, but decompresses the file.</summary>
     public Stream OpenLayer(string name) => Decompress(Open(name), static method =>
-        $"has a layer that is compressed with {method}, which is not supported; convert it with 'skopeo copy SOURCE docker-archive:FILE'");
+        $"has a layer that is compressed with {method}, which is not supported; "
+        + "convert it with 'skopeo copy --dest-compress-format gzip SOURCE oci-archive:FILE'");
 
     public void Dispose()
     {
