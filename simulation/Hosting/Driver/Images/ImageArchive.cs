@@ -21,6 +21,9 @@ internal sealed class ImageArchive : IDisposable
 
     public string Location { get; }
 
+    /// <summary>Some tools omit the marker, but it is also the only sign of a truncation between two entries.</summary>
+    public bool LacksEndMarker { get; private set; }
+
     /// <summary>Opens an archive for one job, and turns each way in which it can be malformed into one message.</summary>
     /// <param name="path">The full path.</param>
     /// <param name="scratch">The folder for a decompressed copy.</param>
@@ -111,7 +114,8 @@ internal sealed class ImageArchive : IDisposable
 
     private static string? Describe(Exception failure) => failure switch
     {
-        FormatException when failure.TargetSite?.Module == typeof(ImageArchive).Module => failure.Message,
+        // Unlike those of the framework, the messages of this folder continue a sentence.
+        FormatException when char.IsLower(failure.Message[0]) => failure.Message,
         EndOfStreamException => "is truncated; save or copy the image again",
         IOException or UnauthorizedAccessException => $"cannot be unpacked: {failure.Message}",
         FormatException or InvalidDataException or JsonException or InvalidOperationException or ArgumentException or OverflowException
@@ -178,6 +182,7 @@ internal sealed class ImageArchive : IDisposable
             }
 
             _entries[Normalize(entry.Name)] = entry.DataOffset + entry.Length <= tar.Length ? entry : throw new EndOfStreamException();
+            LacksEndMarker = tar.Position >= tar.Length;
         }
     }
 }

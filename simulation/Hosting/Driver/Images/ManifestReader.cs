@@ -31,7 +31,8 @@ internal sealed partial class ManifestReader(ImageArchive archive, CancellationT
     {
         if (!archive.Contains(DockerManifest) && !archive.Contains(OciIndex))
         {
-            throw new FormatException($"{ImageArchive.WrongFormat}: it has no {OciIndex} and no {DockerManifest}");
+            throw archive.LacksEndMarker ? new EndOfStreamException()
+                : new FormatException($"{ImageArchive.WrongFormat}: it has no {OciIndex} and no {DockerManifest}");
         }
 
         foreach (JsonNode saved in archive.Contains(DockerManifest) ? Load(DockerManifest, digest: null).Json.Items() : [])
