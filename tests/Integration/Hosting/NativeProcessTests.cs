@@ -206,11 +206,12 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         return new NativeCommand("/bin/sh", ["-c", script], ["PATH=/usr/bin:/bin", "TZ=UTC"], "/");
     }
 
+    private static (RunResult Result, List<string> Lines) RunShell(string script, ulong seed) => RunCommand(Shell(script), seed);
+
     // A native program needs no private runtime.
-    private static (RunResult Result, List<string> Lines) RunShell(string script, ulong seed)
+    internal static (RunResult Result, List<string> Lines) RunCommand(NativeCommand command, ulong seed)
     {
         var output = new Lines();
-        NativeCommand command = Shell(script);
         NativeProgram? program = null;
         RunResult result = new World(new WorldOptions { Seed = seed, HostsPrograms = true }).Run(async (world, _) =>
         {

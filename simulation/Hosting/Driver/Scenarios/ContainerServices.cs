@@ -43,8 +43,10 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
         }
     }
 
-    private static bool HasLostData(PreparedContainer known) =>
-        known.Service?.Volumes.Any(static volume => volume.Source is { } source && !Path.Exists(source)) == true;
+    private static bool HasLostData(PreparedContainer known) => !EntriesOf(known.Service).All(Path.Exists);
+
+    private static IEnumerable<string> EntriesOf(HostedService? service) => service is null ? []
+        : service.Volumes.Select(static volume => Path.GetDirectoryName(volume.Source)).Append(service.FirstBoot?.Folder).OfType<string>();
 
     // The real name is a number, because the path comes from a test.
     private static ServiceVolume Store(ContainerFile file, string real)
@@ -62,9 +64,9 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
     // With a random password or name, each seed has another data folder, so the cache must be able to remove them.
     private void ForgetOldest()
     {
-        foreach (string source in _known.GetAt(0).Value.Service?.Volumes.Select(static volume => volume.Source).OfType<string>() ?? [])
+        foreach (string entry in EntriesOf(_known.GetAt(0).Value.Service))
         {
-            CachedFolder.Release(Path.GetDirectoryName(source)!);
+            CachedFolder.Release(entry);
         }
 
         _known.RemoveAt(0);
@@ -81,6 +83,7 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
             var system = new HostedSystem([service], service.Name);
             SystemValidation.Check(system);
             service = presets.Prepare(new HostedPlan { System = system }, launcher, cancellation).System.Services[0];
+            service = service with { FirstBoot = presets.BootContainer(service, launcher, cancellation) };
             bool IsTemporary(ServiceVolume volume) => volume.Source?.StartsWith(folder.FullName, StringComparison.Ordinal) == true;
             return service with { Volumes = [.. service.Volumes.Where(volume => !IsTemporary(volume))] };
         }

@@ -47,20 +47,32 @@ internal sealed class PresetServices(Action<string> progress)
         string key = PlanText.Write(plan.System!);
         lock (_gate)
         {
-            _folders ??= new DataFolders(Path.Join(launcher.Cache, "data"), launcher, progress);
-            if (_folders.HasLostFolder())
+            DataFolders folders = FoldersOf(launcher);
+            if (folders.HasLostFolder())
             {
                 _prepared.Clear();
             }
 
             if (!_prepared.TryGetValue(key, out HostedSystem? system))
             {
-                _prepared[key] = system = Prepare(plan.System!, _folders, cancellation);
+                _prepared[key] = system = Prepare(plan.System!, folders, cancellation);
             }
 
             return plan with { System = system };
         }
     }
+
+    /// <summary>Returns null unless the container is the server of an image, and boots without looking for other machines.</summary>
+    public FirstBoot? BootContainer(HostedService service, RunLauncher launcher, CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            FirstBoot? boot = service.Program.Root is { Ports: [_, ..] } ? FoldersOf(launcher).Boot(service, cancellation) : null;
+            return boot is { UnknownNames: [] } ? boot : null;
+        }
+    }
+
+    private DataFolders FoldersOf(RunLauncher launcher) => _folders ??= new(Path.Join(launcher.Cache, "data"), launcher, progress);
 
     // The first boot of any other service depends on its peers, or on what a script has prepared.
     private static bool BootsAlone(HostedSystem system, HostedService service) =>

@@ -122,6 +122,7 @@ internal sealed class ContainerMachines(
         World world = replica.Machine.World;
         TimeSpan deadline = world.Now + StartTimeMax;
         HealthCheck? check = Preset.OfServer(replica.Service)?.Health;
+        var ports = new ImagePorts(replica);
         HealthProbe? probe = null;
         int attempts = 0;
         do
@@ -136,7 +137,7 @@ internal sealed class ContainerMachines(
         while (container.IsRunning && world.Now < deadline && IsStarting());
 
         bool IsStarting() => check is not null ? probe is not { HasEnded: true, Failure: null }
-            : replica.Service.Program.Root is { Ports: [_, ..] } && container.Program is { HasListened: false };
+            : container.Program is { } program && ports.FindProblem(program) is not null;
     }
 
     private void Publish(Container container)
@@ -176,7 +177,8 @@ internal sealed class ContainerMachines(
                     .Select(static one => new PublishedPort(one.Port, Container.NumberOf(one.Target))),
             ],
         };
-        container.Output.OnBytes(isError: false, Encoding.UTF8.GetBytes(Preset.OfServer(service)?.InitializationLog ?? string.Empty));
+        string log = service.FirstBoot?.Log ?? Preset.OfServer(service)?.InitializationLog ?? string.Empty;
+        container.Output.OnBytes(isError: false, Encoding.UTF8.GetBytes(log));
         try
         {
             return machines.ReplicaOf(machines.Add(service)[0]);

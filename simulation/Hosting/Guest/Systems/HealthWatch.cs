@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -34,11 +35,14 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
     /// <summary>Whether another service starts only when this one is healthy.</summary>
     public bool IsAwaited { get; init; }
 
+    // PostgreSQL and Redis listen while they still recover. A first boot shows that the image runs its server, and not a client.
+    private HealthCheck? KnownCheck => replica.Service.FirstBoot is null ? null : Preset.Of(replica.Program.Root?.Name)?.Health;
+
     private World World => replica.Machine.World;
 
     public async Task WaitAsync(TimeSpan? timeout, CancellationToken cancellationToken)
     {
-        HealthCheck? check = replica.Service.Health;
+        HealthCheck? check = replica.Service.Health ?? KnownCheck;
         TimeSpan allowed = check is null ? DefaultStartTime : check.StartPeriod + (check.Retries * check.Interval);
         allowed += _ports.WaitMax;
         TimeSpan began = World.Now;
