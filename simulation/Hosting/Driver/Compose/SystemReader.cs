@@ -5,6 +5,7 @@ using SimGraph.Hosting.Driver.Compose.Images;
 using SimGraph.Hosting.Driver.Compose.Syntax;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Simulation.Faults;
@@ -152,6 +153,14 @@ internal sealed class SystemReader
                 .. programs.Any(static one => one.LacksImage) ? [ImageAdvice] : (string[])[],
                 Advice(refused, hasWorkload),
             ]));
+        }
+
+        foreach ((ComposeNode service, ServiceProgram program) in services.Zip(programs))
+        {
+            if (_tests is null && _settings["faults"] is null && RabbitMqImage.Is(program.Program!.Root))
+            {
+                _input.Note(service.Line, RabbitMqImage.DescribeFaults(service.Key, unreliable.Contains(service.Key)));
+            }
         }
 
         var reader = new ServiceReader(_input, _project, _selection);

@@ -24,6 +24,10 @@ internal static class RabbitMqImage
 
     public static bool Is(ImageRoot? image) => image?.Name.Split('/')[^1].Split(':', '@')[0] == "rabbitmq";
 
+    public static string DescribeFaults(string service, bool isUnreliable) => isUnreliable
+        ? $"each restart of '{service}' costs several CPU seconds; outside 'unreliable', it has only network faults"
+        : $"'{service}' has only network faults unless it is listed in 'unreliable'; each restart then costs several CPU seconds";
+
     /// <summary>Returns variables that those of the image and the service override; none for another image.</summary>
     public static string[] DefaultsOf(ImageRoot? image, ImageIndex? files) =>
         Is(image) && ErlangFolders.SelectMany(folder => files?.Find(folder)?.Children?.Keys ?? []).Any(IsRecentRuntime)

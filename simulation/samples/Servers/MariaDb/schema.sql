@@ -1,0 +1,3 @@
+CREATE TABLE tickets (id int PRIMARY KEY);
+CREATE TABLE seats (free int NOT NULL);
+INSERT INTO seats VALUES (100);
