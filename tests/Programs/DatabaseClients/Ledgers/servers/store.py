@@ -9,7 +9,8 @@ FOLDER = "/data"
 
 class Entries(BaseHTTPRequestHandler):
     def do_PUT(self) -> None:
-        with open(os.path.join(FOLDER, os.path.basename(self.path)), "ab") as file:
+        with open(os.path.join(FOLDER, os.path.basename(self.path)), "ab", buffering=0) as file:
+            file.write(b"added")
             if os.environ.get("FSYNC") != "off":
                 os.fsync(file.fileno())
         self.answer(b"")
