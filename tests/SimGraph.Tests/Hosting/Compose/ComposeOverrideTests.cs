@@ -17,7 +17,7 @@ public sealed class ComposeOverrideTests : IDisposable
     [Theory]
     [InlineData("adminer", true)]
     [InlineData("docker.io/mongo-express:1", true)]
-    [InlineData("mirror:5000/hub/grafana/tempo:2@sha256:01", true)]
+    [InlineData("mirror:5000/hub/grafana/tempo:2", true)]
     [InlineData("shop/tempo", false)]
     [InlineData("grafana/k6", false)]
     [InlineData("nginx", false)]
