@@ -54,7 +54,8 @@ internal sealed class PostgresSession(LoopbackLink link, string user, string dat
         return values;
     }
 
-    private async Task<string?> ExchangeAsync(IConnection connection, byte[] request, List<string?[]> rows, CancellationToken cancellationToken)
+    private async Task<string?> ExchangeAsync(
+        IConnection connection, byte[] request, List<string?[]> rows, CancellationToken cancellationToken)
     {
         await connection.WriteAsync(request, cancellationToken);
         (int start, int end, string? error) = (0, 0, null);
