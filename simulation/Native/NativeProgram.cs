@@ -38,6 +38,11 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
 
     public NativeCommand Command => command;
 
+    /// <summary>Whether an earlier start of the command has listened. Some servers end a failed recovery with the exit code 0.</summary>
+    public bool HasServedBefore { get; set; }
+
+    public override bool IsServer => HasListened || HasServedBefore;
+
     public IProgramOutput Output => output;
 
     public NativeActivity Activity { get; init; } = new();

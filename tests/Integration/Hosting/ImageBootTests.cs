@@ -14,6 +14,7 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
     // Like the official scripts, it passes its health check before it has finished, and flushes nothing.
     private const string Entry = """
         #!/bin/sh -e
+        [ -z "$ONCE" ] || mkdir /started || exit 0
         if [ -e /data/template ]; then
             echo initializing; sleep 10; mv /data/template /data/ready; echo written >> /data/ready
         fi
@@ -37,18 +38,20 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(cold.Hash, Run(plan, []).Hash);
     }
 
+    // The dependency saves the time of a first boot.
     [Theory]
     [InlineData("entrypoint: [sleep, '1'], healthcheck: { test: exit 1 }", "has ended with exit code 0 before its health check")]
     [InlineData("healthcheck: { test: echo not yet; exit 3 }", "ends with exit code 3 (not yet)")]
-    public async Task A_server_that_never_becomes_healthy_fails_the_run(string keys, string message) =>
-        Assert.Contains(message, Run(await LoadAsync(keys), []).Violation?.Message, StringComparison.Ordinal);
+    [InlineData("environment: [ONCE=1]", "exit code 0")]
+    public async Task A_server_that_exits_or_never_becomes_healthy_fails_the_run(string keys, string message) =>
+        Assert.Contains(message, Run(await LoadAsync($"depends_on: [job], {keys}"), []).Violation?.Message, StringComparison.Ordinal);
 
     private RunResult Run(HostedPlan plan, List<string> printed) =>
         new HostedScenario(plan) { Runtime = fixture.Runtime, Print = printed.Add }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
 
     private async Task<HostedPlan> LoadAsync(string keys)
     {
-        TinyImage image = await TinyImage.OfAsync(Path.Join(_folder.Path, "files"), "sh sleep mv stat perl");
+        TinyImage image = await TinyImage.OfAsync(Path.Join(_folder.Path, "files"), "sh sleep mkdir mv stat perl");
         image.AddText("tools/entry", Entry, "755");
         image.AddText("data/template", string.Empty, owner: 70);
         image.AddLink("var/run", "/run");
@@ -57,9 +60,11 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
         // A new content makes the cache cold.
         File.WriteAllText(Path.Join(_folder.Path, "settings"), $"{Guid.NewGuid()}");
         File.WriteAllText(Path.Join(_folder.Path, "compose.yaml"), $$"""
+            x-image: &tiny { image: "tiny:1", x-simgraph: { archive: tiny.tar } }
             services:
-              db: { image: "tiny:1", x-simgraph: { archive: tiny.tar }, volumes: [/data, "./settings:/var/run/settings"], {{keys}} }
-              client: { image: "tiny:1", x-simgraph: { archive: tiny.tar }, entrypoint: [sleep, "5"] }
+              db: { <<: *tiny, volumes: [/data, "./settings:/var/run/settings"], {{keys}} }
+              job: { <<: *tiny, entrypoint: [sleep, "0"] }
+              client: { <<: *tiny, entrypoint: [sleep, "5"], depends_on: { job: { condition: service_completed_successfully } } }
             x-simgraph:
               workload: client
               script: [{ wait: 1s, fault: power-loss, on: db, for: 1s }]

@@ -32,8 +32,8 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
     private string? _lastFailure;
     private int _attempts;
 
-    /// <summary>Whether another service starts only when this one is healthy.</summary>
-    public bool IsAwaited { get; init; }
+    /// <summary>Whether a .NET program may end with the exit code 0 instead of passing its health check.</summary>
+    public bool MayBeJob { get; init; }
 
     // PostgreSQL and Redis listen while they still recover. A first boot shows that the image runs its server, and not a client.
     private HealthCheck? KnownCheck => replica.Service.FirstBoot is null ? null : Preset.Of(replica.Program.Root?.Name)?.Health;
@@ -66,8 +66,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
                 TimeSpan.FromTicks(Math.Clamp((World.Now - began).Ticks / 4, PollMin.Ticks, PollMax.Ticks)), cancellationToken);
         }
 
-        // A .NET job may inherit a health check from the Dockerfile that it shares with a server.
-        bool mustPass = check is not null && (replica.Process is NativeProgram || IsAwaited);
+        bool mustPass = check is not null && (replica.Process is NativeProgram || !MayBeJob);
         if (mustPass && replica is { HasBeenHealthy: false, HasCompleted: true } && phase() == RunPhase.Start)
         {
             Fail($"has ended with exit code 0 before its health check {check!.Address} passed");

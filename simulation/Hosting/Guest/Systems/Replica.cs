@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Native;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;
@@ -13,6 +14,7 @@ internal sealed class Replica(HostedService service, Machine machine)
     private static readonly TimeSpan StableTime = TimeSpan.FromSeconds(10);
 
     private TimeSpan _restartDelay;
+    private HostedProgram? _started;
 
     public HostedService Service => service;
 
@@ -60,7 +62,11 @@ internal sealed class Replica(HostedService service, Machine machine)
 
     public bool HasEnded => !ShouldRun && !machine.IsOn;
 
-    public void OnStart(MachineProgram process) => (Process, StartedAt, Exit) = (process, machine.World.Now, null);
+    public void OnStart(MachineProgram process)
+    {
+        (process as NativeProgram)?.HasServedBefore = Process is { IsServer: true } && _started == Program;
+        (Process, StartedAt, Exit, _started) = (process, machine.World.Now, null, Program);
+    }
 
     public TimeSpan NextRestartDelay() => _restartDelay =
         _restartDelay == TimeSpan.Zero || machine.World.Now - StartedAt >= StableTime ? FirstRestartDelay

@@ -199,9 +199,8 @@ internal sealed class SystemMachines
     public async Task WaitUntilHealthyAsync(Machine machine, TimeSpan? timeout, CancellationToken cancellationToken)
     {
         Replica replica = ReplicaOf(machine);
-        bool isAwaited = System.Services.SelectMany(static other => other.DependsOn)
-            .Any(dependency => dependency.Service == replica.Service.Name && dependency.Condition == ServiceCondition.Healthy);
-        await new HealthWatch(replica, _clock, () => Phase) { IsAwaited = isAwaited }.WaitAsync(timeout, cancellationToken);
+        await new HealthWatch(replica, _clock, () => Phase) { MayBeJob = MayBeJob(replica.Service) }
+            .WaitAsync(timeout, cancellationToken);
         replica.FirstHealthyAt ??= replica.Machine.World.Now;
         Notify();
     }
@@ -239,6 +238,12 @@ internal sealed class SystemMachines
 
         Notify();
     }
+
+    // A job inherits a health check from the Dockerfile that it shares with a server.
+    private bool MayBeJob(HostedService service) =>
+        System.Services.Count(other => other.Health == service.Health && other.Program.Path == service.Program.Path) > 1
+        && !System.Services.SelectMany(static other => other.DependsOn)
+            .Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Healthy);
 
     private void AddReplicas(HostedService service) =>
         _all.AddRange(SystemPlan.MachinesOf(service).Select(name => AddMachine(service, name, original: null).Machine));
