@@ -70,7 +70,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
             ?? Search([_tools.Obtain(root.Name, mayDownload: true, findings)], isNamed: true)
             ?? throw new FormatException(
                 $"the run needs the image {root.Name} with the digest {root.Digest}, which this machine lacks"
-                + $"{string.Concat(findings.Distinct().Select(static finding => $"\n  {finding}"))}\n"
+                + $"{string.Concat(findings.Distinct().Select(static finding => $"; {finding}"))}. "
                 + $"Save it on the machine that has it, and name the folder of the archive in {FoldersVariable}.");
         progress($"Unpacking {root.Name}");
         _cache.Verify(found);

@@ -98,7 +98,7 @@ public sealed class ImageServiceTests : ImageTestBase
         Assert.DoesNotContain("k8Jq2xLw7", text, StringComparison.Ordinal);
 
         Write("images/first.tar", new TestImage().Saved());
-        Assert.Matches($"{_image.Digest}.*\n  images/first.tar has {new TestImage().Digest}", Folder.ErrorOf(() => Finder.Unpack(root)));
+        Assert.Matches($"{_image.Digest}.*; images/first.tar has {new TestImage().Digest}", Folder.ErrorOf(() => Finder.Unpack(root)));
 
         Write("images/renamed.tar", (_image with { Name = "other:9" }).Oci());
         Assert.Equal(Finder.Unpack(root), Cached("images").Single());
