@@ -7,10 +7,13 @@ using Xunit.v3;
 
 namespace SimGraph.Tests.Running;
 
-/// <summary>Gives every test a time limit.</summary>
+/// <summary>Gives every test a time limit, and records its CPU time on request.</summary>
 public sealed class TestRunStartup : ITestPipelineStartup
 {
     private const int SpareThreads = 16;
+
+    private readonly TestCpuTimes? _cpuTimes = TestCpuTimes.FromEnvironment();
+
 
     public ValueTask StartAsync(IMessageSink diagnosticMessageSink)
     {
@@ -21,11 +24,15 @@ public sealed class TestRunStartup : ITestPipelineStartup
         // In a soak session a test runs as long as the session requests, and the session has its own limit.
         if (string.IsNullOrEmpty(Environment.GetEnvironmentVariable(SuiteRequest.Variable)))
         {
-            XunitTestRunner.Instance = new TimeLimitedTestRunner();
+            XunitTestRunner.Instance = new TimeLimitedTestRunner(_cpuTimes);
         }
 
         return ValueTask.CompletedTask;
     }
 
-    public ValueTask StopAsync() => ValueTask.CompletedTask;
+    public ValueTask StopAsync()
+    {
+        _cpuTimes?.Dispose();
+        return ValueTask.CompletedTask;
+    }
 }

@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Running;
 /// shows the line where it waits. A test that ignores the cancellation is abandoned. The factors of nightly runs multiply the limit, and
 /// so does the load of the machine. It also applies <see cref="LinuxOnlyAttribute"/>.
 /// </summary>
-internal sealed class TimeLimitedTestRunner : XunitTestRunner
+internal sealed class TimeLimitedTestRunner(TestCpuTimes? cpuTimes) : XunitTestRunner
 {
     private const string LoadFile = "/proc/loadavg";
 
@@ -24,7 +24,11 @@ internal sealed class TimeLimitedTestRunner : XunitTestRunner
     public static double CoreShare(string loadAverages, int cores) =>
         cores / Math.Max(cores, double.Parse(loadAverages.Split(' ')[0], CultureInfo.InvariantCulture));
 
-    protected override async ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt)
+        protected override ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt) =>
+        cpuTimes?.MeasureAsync(ctxt.Test.TestDisplayName, () => RunWithinLimitAsync(ctxt)) ?? RunWithinLimitAsync(ctxt);
+
+    private async ValueTask<TimeSpan> RunWithinLimitAsync(XunitTestRunnerContext ctxt)
+
     {
         IXunitTestMethod method = ctxt.Test.TestMethod;
         if (LinuxOnlyAttribute.SkipReasonOf(method.TestClass.Class, method.Method, LinuxOnlyAttribute.IsLinux) is { } reason)
