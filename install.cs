@@ -1,4 +1,4 @@
-// Packs SimGraph and installs it for the current user: dotnet run install.cs. See docs/install.md.
+// Packs SimGraph and installs it for the current user: dotnet run install.cs. See docs/guide/install.md.
 #:property PublishAot=false
 
 using System.ComponentModel;

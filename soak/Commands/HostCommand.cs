@@ -16,9 +16,9 @@ internal static class HostCommand
     private const string Description =
         """
         Runs .NET programs, as they were built, on simulated machines: in virtual time, on a simulated network and disks, with
-        every thread under control (docs/hosting.md). A Compose file describes the system (docs/compose.md). With --machine
+        every thread under control (docs/guide/hosting.md). A Compose file describes the system (docs/guide/compose.md). With --machine
         instead, a run ends with the program of the last machine. A program that throws, or ends with another exit code than 0,
-        is a violation. PostgreSQL, Redis and other native programs can be machines too (docs/databases.md).
+        is a violation. PostgreSQL, Redis and other native programs can be machines too (docs/guide/databases.md).
         """;
 
     private const string Shop =
@@ -28,7 +28,7 @@ internal static class HostCommand
     [
         new("simgraph host compose.yaml --seeds 1000", "a thousand runs of the services of a Compose file"),
         new("simgraph host compose.yaml simgraph.yaml", "the same system, with x-simgraph in an override file"),
-        new("simgraph host Shop.AppHost", "an Aspire application, with x-simgraph in its simgraph.yaml (docs/aspire.md)"),
+        new("simgraph host Shop.AppHost", "an Aspire application, with x-simgraph in its simgraph.yaml (docs/guide/aspire.md)"),
         new(Shop + "--seeds 1000", "a thousand runs of a web shop and its client"),
         new(Shop + "--seed 42", "run seed 42 and see what the programs print"),
         new(Shop + "--seed 42 --picture 42.html", "what happened on each machine, as a picture"),

@@ -13,7 +13,7 @@ internal static class ReproCommand
 {
     public const string Name = "repro";
 
-    private const string Description = "Replays one seed, or a recorded run, and prints its events (legend: docs/event-log.md).";
+    private const string Description = "Replays one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md).";
 
     public static Example[] Examples { get; } =
     [

@@ -13,7 +13,7 @@ internal static class StatesCommand
 
     private const string Description =
         """
-        Visits every state of a small cluster of consensus cores, with messages lost and in any order (docs/consensus.md).
+        Visits every state of a small cluster of consensus cores, with messages lost and in any order (docs/database/consensus.md).
         With --changes, it visits every order of whole rounds instead: elections, changes of the membership, and replication.
         Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 7 there are more states than --limit, 130 interrupted.
         """;

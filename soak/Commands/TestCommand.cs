@@ -16,7 +16,7 @@ internal static class TestCommand
     private const string Description =
         """
         Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
-        (docs/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
+        (docs/guide/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
         seeds, and tests that may share state run in other orders and in parallel.
         Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed or a project was skipped.
         Warnings change the code only with --fail-on.

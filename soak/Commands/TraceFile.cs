@@ -11,7 +11,7 @@ internal static class TraceFile
 
     public static Option<string?> CreateOption() => new(OptionName)
     {
-        Description = "Write one run in the Chrome trace format, which Perfetto opens (docs/viewer.md).",
+        Description = "Write one run in the Chrome trace format, which Perfetto opens (docs/reference/viewer.md).",
         HelpName = "FILE.json",
     };
 

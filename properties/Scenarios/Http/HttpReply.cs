@@ -24,7 +24,7 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsC
 
     /// <summary>
     /// False when the service never received the request or reported that nothing was applied, as all but two error codes do
-    /// (docs/http.md).
+    /// (docs/database/http.md).
     /// </summary>
     public bool MayBeApplied => WasSent && (!IsComplete || Status == 0 || Code is "outcome-unknown" or "unfinished");
 }

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Properties.Linearizability;
 
-/// <summary>The kinds of histories that can be checked (docs/histories.md).</summary>
+/// <summary>The kinds of histories that can be checked (docs/reference/histories.md).</summary>
 internal static class HistoryModels
 {
     public static IReadOnlyList<HistoryModel> All { get; } =

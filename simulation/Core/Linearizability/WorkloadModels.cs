@@ -4,7 +4,7 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>The models for histories in JSON lines (docs/histories.md). Two of them also read the formats of Jepsen.</summary>
+/// <summary>The models for histories in JSON lines (docs/reference/histories.md). Two of them also read the formats of Jepsen.</summary>
 internal static class WorkloadModels
 {
     /// <summary>The counter of successful operations that reveal something about the state. Only these can contradict a model.</summary>

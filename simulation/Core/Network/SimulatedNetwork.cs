@@ -1,6 +1,6 @@
 // The network between the machines of a world: byte streams with TCP semantics, in virtual time. Connections are independent, so data sent
 // first on one connection may arrive last; within one direction of a connection, order is preserved. With no faults enabled, only the
-// latencies and the order in which the scheduler resumes waiting tasks are random. docs/fault-model.md describes the faults.
+// latencies and the order in which the scheduler resumes waiting tasks are random. docs/reference/fault-model.md describes the faults.
 //
 // The public members are for scenarios: they partition, clog, slow and heal links between machines during the run.
 

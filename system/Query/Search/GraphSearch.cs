@@ -1,4 +1,4 @@
-// The names in the messages of Validate are those of the JSON form (docs/queries.md).
+// The names in the messages of Validate are those of the JSON form (docs/database/queries.md).
 
 using System.Collections.Immutable;
 using SimGraph.Storage.Graph;

@@ -3,7 +3,7 @@ using SimGraph.Transfer.Cells;
 
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>The columns of a CSV file, see docs/import-export.md.</summary>
+/// <summary>The columns of a CSV file, see docs/database/import-export.md.</summary>
 internal sealed class CsvHeader
 {
     /// <summary>The column limit of a spreadsheet.</summary>

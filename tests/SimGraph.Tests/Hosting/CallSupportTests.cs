@@ -23,7 +23,7 @@ public sealed class CallSupportTests
     [Fact]
     public void The_reference_is_generated_from_the_table()
     {
-        string path = RepositoryFiles.Find("docs", "system-calls.md");
+        string path = RepositoryFiles.Find("docs", "reference", "system-calls.md");
         IEnumerable<CallSupport> rows = CallSupport.Rows.Append(CallSupport.Newer).OrderBy(static row => row.Level);
         string expected = Page().Split(Header)[0] + Header + string.Concat(rows.Select(static row =>
             $"| {LevelOf(row)} | {(row == CallSupport.Newer ? "all newer calls" : $"`{row.Names}`")} | {row.Note} |\n"));
@@ -32,7 +32,7 @@ public sealed class CallSupportTests
             File.WriteAllText(path, expected);
         }
 
-        Assert.True(expected == Page(), $"docs/system-calls.md is outdated. Run this test with {Update}=1.");
+        Assert.True(expected == Page(), $"docs/reference/system-calls.md is outdated. Run this test with {Update}=1.");
 
         string Page() => File.ReadAllText(path).ReplaceLineEndings("\n");
     }

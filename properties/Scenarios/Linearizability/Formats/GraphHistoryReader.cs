@@ -5,7 +5,7 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Properties.Linearizability.Formats;
 
-/// <summary>Reads histories of a graph (docs/histories.md).</summary>
+/// <summary>Reads histories of a graph (docs/reference/histories.md).</summary>
 internal static class GraphHistoryReader
 {
     public static IReadOnlyList<Operation<GraphAction>> Read(IEnumerable<string> lines)

@@ -87,7 +87,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
             return Failed(
                 result, ViolationClass.Harness, "history.empty",
                 $"the history model is '{model}', but no program wrote an operation to standard output. Each event is one line, such as "
-                    + """{"process":0,"type":"invoke","f":"read"}; see docs/histories.md""");
+                    + """{"process":0,"type":"invoke","f":"read"}; see docs/reference/histories.md""");
         }
 
         try

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace SimGraph.Tests.Http.Access;
 
-/// <summary>Builds token file lines in the format of docs/http.md.</summary>
+/// <summary>Builds token file lines in the format of docs/database/http.md.</summary>
 internal static class TokenLine
 {
     public static string Of(string owner, string role, string token) => $"{owner} {role} {HashOf(token)}";

@@ -30,7 +30,7 @@ public sealed class ComposeSchemaTests
                 .SelectMany(static path => path.Value.Split(' '), static (path, key) => $"{path.Key} {key}").Order(),
             schema.SelectMany(static path => path.Value, static (path, key) => $"{path.Key} {key}").Order());
 
-        string reference = File.ReadAllText(RepositoryFiles.Find("docs", "compose-reference.md"));
+        string reference = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "compose-reference.md"));
         Assert.All(schema.Values.SelectMany(static keys => keys), key => Assert.Matches($"[`{{ ]{key}[`:]", reference));
     }
 

@@ -4,14 +4,14 @@ using Xunit;
 namespace SimGraph.Tests.Http.Search;
 
 /// <summary>
-/// Runs the example requests of docs/queries.md and compares the responses with the documented ones, where … matches any text.
+/// Runs the example requests of docs/database/queries.md and compares the responses with the documented ones, where … matches any text.
 /// </summary>
 public sealed partial class QueryPageTests
 {
     [Fact]
     public void The_documented_examples_return_the_documented_responses()
     {
-        string page = File.ReadAllText(RepositoryFiles.Find("docs", "queries.md")).ReplaceLineEndings("\n");
+        string page = File.ReadAllText(RepositoryFiles.Find("docs", "database", "queries.md")).ReplaceLineEndings("\n");
         Match[] examples = Example().Matches(page).ToArray();
         Assert.Equal(11, examples.Length);
         HttpLab.Run(1, async lab =>
