@@ -1,19 +1,57 @@
 name: simulation
 on:
-  pull_request:
+    pull_request:
+  push: { branches: [main] }
+  workflow_dispatch:
+
   schedule: [{ cron: "0 1 * * *" }]
 permissions: { contents: read }
 jobs:
-  check:
+    check:
     runs-on: ubuntu-latest
+    timeout-minutes: 45
+
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
-      - run: .ci/run ${{ github.event_name == 'schedule' && '--long' || '' }}
+            - run: .ci/run
+      - uses: actions/upload-artifact@v6
+        if: failure() || cancelled()
+        with: { name: "check-${{ github.run_attempt }}", path: "artifacts/\n**/simgraph-events/", if-no-files-found: ignore }
+  parts:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs: { names: "${{ steps.list.outputs.names }}" }
+    steps:
+      - uses: actions/checkout@v6
+      - id: list
+        run: echo "names=$(.ci/run --parts | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+  nightly:
+    needs: parts
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix: { part: "${{ fromJSON(needs.parts.outputs.names) }}" }
+    steps:
+      - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-dotnet@v5
+        with: { global-json-file: global.json }
+      - uses: mamba-org/setup-micromamba@v2 # for MongoDB
+        if: matrix.part == 'servers' || matrix.part == 'images'
+        with: { micromamba-version: 2.9.0-0 }
+      - run: .ci/run --long ${{ matrix.part }}
+      - uses: actions/upload-artifact@v6
+        if: failure() || cancelled()
+        with: { name: "${{ matrix.part }}-${{ github.run_attempt }}", path: artifacts/, if-no-files-found: ignore }
   soak:
     runs-on: ubuntu-latest
+    timeout-minutes: ${{ github.event_name == 'schedule' && 345 || 30 }}
+
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 } # for bisecting, and for deciding which commits contain a defect
