@@ -1,8 +1,7 @@
 name: platforms
 on:
-    pull_request:
+  pull_request:
   push: { branches: [main] }
-
   schedule: [{ cron: "0 2 * * *" }]
   workflow_dispatch:
 permissions: { contents: read }

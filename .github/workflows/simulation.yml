@@ -1,22 +1,20 @@
 name: simulation
 on:
-    pull_request:
+  pull_request:
   push: { branches: [main] }
   workflow_dispatch:
-
   schedule: [{ cron: "0 1 * * *" }]
 permissions: { contents: read }
 jobs:
-    check:
+  check:
     runs-on: ubuntu-latest
     timeout-minutes: 45
-
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
-            - run: .ci/run
+      - run: .ci/run
       - uses: actions/upload-artifact@v6
         if: failure() || cancelled()
         with: { name: "check-${{ github.run_attempt }}", path: "artifacts/\n**/simgraph-events/", if-no-files-found: ignore }
@@ -51,7 +49,6 @@ jobs:
   soak:
     runs-on: ubuntu-latest
     timeout-minutes: ${{ github.event_name == 'schedule' && 345 || 30 }}
-
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 } # for bisecting, and for deciding which commits contain a defect

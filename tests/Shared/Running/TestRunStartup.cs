@@ -14,7 +14,6 @@ public sealed class TestRunStartup : ITestPipelineStartup
 
     private readonly TestCpuTimes? _cpuTimes = TestCpuTimes.FromEnvironment();
 
-
     public ValueTask StartAsync(IMessageSink diagnosticMessageSink)
     {
         // Synchronous tests occupy threads of the pool. Without spare ones, the timers and sockets of other tests wait for them.

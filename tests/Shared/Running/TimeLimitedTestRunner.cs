@@ -24,11 +24,10 @@ internal sealed class TimeLimitedTestRunner(TestCpuTimes? cpuTimes) : XunitTestR
     public static double CoreShare(string loadAverages, int cores) =>
         cores / Math.Max(cores, double.Parse(loadAverages.Split(' ')[0], CultureInfo.InvariantCulture));
 
-        protected override ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt) =>
+    protected override ValueTask<TimeSpan> RunTest(XunitTestRunnerContext ctxt) =>
         cpuTimes?.MeasureAsync(ctxt.Test.TestDisplayName, () => RunWithinLimitAsync(ctxt)) ?? RunWithinLimitAsync(ctxt);
 
     private async ValueTask<TimeSpan> RunWithinLimitAsync(XunitTestRunnerContext ctxt)
-
     {
         IXunitTestMethod method = ctxt.Test.TestMethod;
         if (LinuxOnlyAttribute.SkipReasonOf(method.TestClass.Class, method.Method, LinuxOnlyAttribute.IsLinux) is { } reason)
