@@ -67,7 +67,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     {
         ProcessStartInfo start = TestProcess.Dotnet("simgraph-storage-writer.dll");
         start.FileName = fixture.Runtime.Dotnet;
-        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(StartupHook).Assembly.Location;
+        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(SimulatorInside).Assembly.Location;
         (_, string output, _) = await TestProcess.RunAsync(start);
         Assert.Equal(SimulatorInside.Expected, output.Split('\n')[..SimulatorInside.Expected.Length]);
     }
