@@ -10,7 +10,7 @@ internal static class Overview
         (DemoCommand.Name, "Find, shrink and explain a planted bug, in a few seconds"),
         (TestCommand.Name, "Find the flaky tests of an existing suite, and replay them"),
         (RunCommand.Name, "Explore seeds of a scenario until a check fails"),
-        (HostCommand.Name, "Test unmodified .NET programs on simulated machines"),
+        (HostCommand.Name, "Test a Compose file, an AppHost or .NET programs under faults"),
         (ReproCommand.Name, "Replay a seed or a recording, and print its events"),
         (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
         (CauseCommand.Name, "Find the faults and choices that a failure needs"),
@@ -33,7 +33,8 @@ internal static class Overview
             Advanced: {string.Join(' ', others)}
 
             Exit codes: 0 passed, 1 wrong usage, 2 safety, 3 liveness, 4 leak after a stop,
-            5 nondeterminism, 6 unhandled exception, 7 simulator failure, 130 interrupted.
+            5 nondeterminism, 6 unhandled exception, 7 simulator failure or inconclusive,
+            130 interrupted.
             """);
     }
 }

@@ -25,7 +25,7 @@ internal sealed class ViewArguments
 
     private readonly Option<string?> _history = new("--history")
     {
-        Description = "Write the requests and answers of the clients, for `check --model graph` (docs/reference/histories.md).",
+        Description = "Write the requests and answers of the clients, for `simgraph check` (docs/reference/histories.md).",
         HelpName = "FILE",
     };
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Properties;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
 using Xunit;
 
@@ -67,8 +68,7 @@ public sealed class DocumentationTests
     [MemberData(nameof(Pages))]
     public void Documented_command_lines_parse(string name)
     {
-        var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
-        var app = new SimGraphApp(ScenarioCatalog.All, ScenarioCatalog.ClusterBench, terminal);
+        SimGraphApp app = CreateApp();
         Assert.All(MarkdownPage.Load(name).ShellLines, line =>
         {
             if (DocumentedCommand.ArgumentsOf(line) is { Length: > 0 } arguments)
@@ -80,6 +80,24 @@ public sealed class DocumentationTests
                 Assert.True(isUnderstood, $"{line}: {string.Join(' ', parsed.Errors)}");
             }
         });
+    }
+
+    [Fact]
+    public void The_reference_has_every_command_and_exit_code()
+    {
+        string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "command-line.md"));
+        Assert.All(
+            CreateApp().Build().Subcommands.Where(static command => !command.Hidden),
+            command => Assert.Contains($"`{command.Name}`", page, StringComparison.Ordinal));
+        Assert.All(
+            Enum.GetValues<ViolationClass>(),
+            kind => Assert.Contains($"| {(int)kind} | {kind}:", page, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private static SimGraphApp CreateApp()
+    {
+        var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
+        return new SimGraphApp(ScenarioCatalog.All, ScenarioCatalog.ClusterBench, terminal);
     }
 
     private static bool Exists(MarkdownPage page, string link)
