@@ -18,8 +18,9 @@ internal static class DescriptorCalls
 
     public static void Register(CallTable table)
     {
-        table.AddBlocking("read", static call => ReadAsync(call, new Buffers(call.Thread, call.B, call.C)));
-        table.AddBlocking("readv", static call => ReadAsync(call, Buffers.OfVectors(call.Thread, call.B, (int)call.C)));
+        table.AddBlocking("read", static call => ReadAsync(call, descriptor: (int)call.A, new Buffers(call.Thread, call.B, call.C)));
+        table.AddBlocking("readv", static call =>
+            ReadAsync(call, descriptor: (int)call.A, Buffers.OfVectors(call.Thread, call.B, (int)call.C)));
         table.AddBlocking("write", static call => WriteAsync(call, new Buffers(call.Thread, call.B, call.C)));
         table.AddBlocking("writev", static call => WriteAsync(call, Buffers.OfVectors(call.Thread, call.B, (int)call.C)));
         table.AddBlocking("close", CloseAsync);
@@ -168,9 +169,9 @@ internal static class DescriptorCalls
         return first <= last ? call.Thread.Substitute("close_range", first, last, flags) : 0;
     }
 
-    private static ValueTask<long> ReadAsync(SystemCall call, Buffers target) => FileOf(call) switch
+    private static ValueTask<long> ReadAsync(SystemCall call, int descriptor, Buffers target) => FileOf(call) switch
     {
-        null => new(IsReal((int)call.A) ? SystemCall.Real : -ErrorNumber.BadDescriptor),
+        null => new(IsReal(descriptor) ? SystemCall.Real : -ErrorNumber.BadDescriptor),
         ConsoleStream or UnixSocket { IsWriteEnd: true } or NamedPipeEnd { Reads: false } => new(-ErrorNumber.BadDescriptor),
         _ when !target.IsValid => new(-ErrorNumber.InvalidArgument),
         NamedPipeEnd end => end.ReadAsync(call.Thread, target),

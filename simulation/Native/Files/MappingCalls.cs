@@ -10,13 +10,14 @@ internal static class MappingCalls
 
     public static void Register(CallTable table)
     {
-        table.Add("mmap", Map);
+        table.Add("mmap", static call => Map(
+            call, new Request(Start: call.A, Length: call.B, Protection: call.C, Flags: call.D, Offset: call.F), descriptor: (int)call.E));
         table.AddBlocking("msync", SynchronizeAsync);
         table.Add("mincore", static call => ReportResident(call.Thread, start: call.A, length: call.B, vector: call.C));
     }
 
-    /// <summary>Makes a real <c>mmap</c> of a real file, with the arguments of <paramref name="call"/> except for the descriptor.</summary>
-    public static long Map(SystemCall call, string path, bool isWritable)
+    /// <summary>Makes a real <c>mmap</c> of a real file.</summary>
+    public static long Map(SystemCall call, Request view, string path, bool isWritable)
     {
         long descriptor = call.Thread.Inject("open", call.Thread.Stage(path), isWritable ? OpenFlags.ReadWrite : 0);
         if (descriptor < 0)
@@ -24,36 +25,36 @@ internal static class MappingCalls
             return call.Program.Refuse(call, $"of a file that the process cannot open (errno {-descriptor})");
         }
 
-        long address = call.Thread.Inject("mmap", call.A, call.B, call.C, call.D, descriptor, call.F);
+        long address = call.Thread.Inject("mmap", view.Start, view.Length, view.Protection, view.Flags, descriptor, view.Offset);
         call.Thread.Inject("close", descriptor);
         return address;
     }
 
-    private static long Map(SystemCall call)
+    private static long Map(SystemCall call, Request view, int descriptor)
     {
-        if ((call.D & Anonymous) != 0 || call.Process.Descriptors.Get<OpenFile>((int)call.E) is not { } open)
+        if ((view.Flags & Anonymous) != 0 || call.Process.Descriptors.Get<OpenFile>(descriptor) is not { } open)
         {
             return SystemCall.Real;
         }
 
-        bool isShared = (call.D & Shared) != 0, writes = isShared && (call.C & SharedMemory.Writable) != 0;
+        bool isShared = (view.Flags & Shared) != 0, writes = isShared && (view.Protection & SharedMemory.Writable) != 0;
         switch (open)
         {
             case SeekableFile file when !file.IsReadable || (writes && !file.IsWritable):
                 return -ErrorNumber.AccessDenied;
             case RealFile file:
-                long address = Map(call, file.RealPath, isWritable: false);
-                RandomDevice.OnMapped(call.Thread.Tracee, file, address, length: call.B, protection: call.C, offset: call.F);
+                long address = Map(call, view, file.RealPath, isWritable: false);
+                RandomDevice.OnMapped(call.Thread.Tracee, file, address, view.Length, view.Protection, view.Offset);
                 return address;
             case MemoryFile file:
-                return Map(call, file.Node.Memory.Path, file.IsWritable);
+                return Map(call, view, file.Node.Memory.Path, file.IsWritable);
             case DeviceFile { Place: DeviceFile.Zero }:
-                return call.Thread.Substitute("mmap", call.A, call.B, call.C, call.D | Anonymous, -1, 0);
+                return call.Thread.Substitute("mmap", view.Start, view.Length, view.Protection, view.Flags | Anonymous, -1, 0);
             case HostedFile { Inode: not null } file:
                 // Finding stores costs a comparison of the whole file, so a read-only shared view stays so: mprotect fails with EACCES.
                 MappedFile mapped = NativeFiles.Of(call.Program).Views.Add(file);
                 mapped.IsWritable |= writes;
-                return Map(call, mapped.Memory.Path, writes);
+                return Map(call, view, mapped.Memory.Path, writes);
             default:
                 return -ErrorNumber.NoDevice;
         }
@@ -99,4 +100,7 @@ internal static class MappingCalls
 
         return 0;
     }
+
+    /// <summary>The arguments of <c>mmap</c> except for the descriptor.</summary>
+    public readonly record struct Request(long Start, long Length, long Protection, long Flags, long Offset);
 }

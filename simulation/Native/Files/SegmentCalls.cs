@@ -17,27 +17,25 @@ internal sealed class SegmentCalls(NativeProgram program)
     public static void Register(CallTable table)
     {
         table.Add("shmget", static call => Of(call).Get(call));
-        table.Add("shmat", static call => Of(call).Find(call.A) is { } segment ? Attach(call, segment) : -ErrorNumber.InvalidArgument);
-        table.Add("shmctl", static call =>
-            Of(call).Find(call.A) is { } found ? Of(call).Control(call, found) : -ErrorNumber.InvalidArgument);
+        table.Add("shmat", static call =>
+            Of(call).Find(id: call.A) is { } segment ? Attach(call, segment, start: call.B, flags: call.C) : -ErrorNumber.InvalidArgument);
+        table.Add("shmctl", static call => Of(call).Control(call, id: call.A, command: (int)call.B, address: call.C));
         table.Add("shmdt", static call => Of(call).Detach(call));
     }
 
     private static SegmentCalls Of(SystemCall call) => call.Program.State(static program => new SegmentCalls(program));
 
-    private static long Attach(SystemCall call, Segment segment)
+    private static long Attach(SystemCall call, Segment segment, long start, long flags)
     {
         const int ReadOnly = 0x1000, Readable = 1, FixedUnlessTaken = 0x10_0000;
-        bool writes = (call.C & ReadOnly) == 0;
-        SystemCall map = call with
-        {
-            A = call.B,
-            B = segment.Node.Memory.Length,
-            C = Readable | (writes ? SharedMemory.Writable : 0),
-            D = SharedMemory.Shared | (call.B == 0 ? 0 : FixedUnlessTaken),
-            F = 0,
-        };
-        long address = MappingCalls.Map(map, segment.Node.Memory.Path, writes);
+        bool writes = (flags & ReadOnly) == 0;
+        var view = new MappingCalls.Request(
+            Start: start,
+            Length: segment.Node.Memory.Length,
+            Protection: Readable | (writes ? SharedMemory.Writable : 0),
+            Flags: SharedMemory.Shared | (start == 0 ? 0 : FixedUnlessTaken),
+            Offset: 0);
+        long address = MappingCalls.Map(call, view, segment.Node.Memory.Path, writes);
         return address == -ErrorNumber.FileExists ? -ErrorNumber.InvalidArgument : address;
     }
 
@@ -81,15 +79,20 @@ internal sealed class SegmentCalls(NativeProgram program)
         return _segments.Count - 1;
     }
 
-    private long Control(SystemCall call, Segment segment)
+    private long Control(SystemCall call, long id, int command, long address)
     {
         const int Remove = 0, Describe = 2, Command = 0xFF;
+        if (Find(id) is not { } segment)
+        {
+            return -ErrorNumber.InvalidArgument;
+        }
+
         (long user, long group) = call.Process.Credentials.Owner;
-        switch (call.B & Command)
+        switch (command & Command)
         {
             case Remove:
                 segment.IsRemoved = true;
-                _ = Find(call.A);
+                _ = Find(id);
                 return 0;
             case Describe:
                 ReadOnlySpan<long> fields =
@@ -98,10 +101,10 @@ internal sealed class SegmentCalls(NativeProgram program)
                     group | ((long)segment.Node.Permissions << 32), 0, 0, 0,
                     segment.Length, 0, 0, 0, segment.Creator, CountAttachments(segment), 0, 0,
                 ];
-                call.Thread.Write(call.C, MemoryMarshal.AsBytes(fields));
+                call.Thread.Write(address, MemoryMarshal.AsBytes(fields));
                 return 0;
             default:
-                return call.Program.Refuse(call, $"with the command {(int)call.B}");
+                return call.Program.Refuse(call, $"with the command {command}");
         }
     }
 

@@ -10,9 +10,9 @@ internal static class ExecCalls
 {
     private const int InterpretersMax = 4;
 
-    public static async ValueTask<long> ExecuteAsync(SystemCall call)
+    public static async ValueTask<long> ExecuteAsync(SystemCall call, long path, long arguments, long variables)
     {
-        long result = Load(call.Thread, call.Thread.ReadText(call.A), call.B, call.C);
+        long result = Load(call.Thread, call.Thread.ReadText(path), arguments, variables);
         if (result == 0)
         {
             await call.Process.Descriptors.CloseAllAsync(isExec: true);

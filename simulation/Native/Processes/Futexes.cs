@@ -25,17 +25,19 @@ internal sealed class Futexes
 
     public static Futexes Of(NativeProgram program) => program.State(static _ => new Futexes());
 
-    public ValueTask<long> AnswerAsync(SystemCall call)
+    /// <summary>The <paramref name="limit"/> is the address of a wait's timeout, or the most waiters that a requeue moves.</summary>
+    public ValueTask<long> AnswerAsync(SystemCall call, long address, int command, int value, long limit, long target, int bitsOrExpected)
     {
-        var operation = (Operation)((int)call.B & ~(Private | UsesWallClock));
-        bool isShared = (call.B & Private) == 0;
-        int bits = operation is Operation.WaitForBits or Operation.WakeByBits ? (int)call.F : -1;
-        return call.A % sizeof(int) != 0 || bits == 0 ? new(-ErrorNumber.InvalidArgument) : operation switch
+        Operation operation = OperationOf(command);
+        bool isShared = (command & Private) == 0;
+        int bits = operation is Operation.WaitForBits or Operation.WakeByBits ? bitsOrExpected : -1;
+        return address % sizeof(int) != 0 || bits == 0 ? new(-ErrorNumber.InvalidArgument) : operation switch
         {
-            Operation.Wait or Operation.WaitForBits => WaitAsync(call, operation, isShared, bits),
-            Operation.Wake or Operation.WakeByBits => new(Wake(call.Process, call.A, Math.Max(1, (int)call.C), isShared, bits)),
-            Operation.CompareAndRequeue when call.Thread.Read<int>(call.A) != (int)call.F => new(-ErrorNumber.TryAgain),
-            Operation.Requeue or Operation.CompareAndRequeue => new(Requeue(call, isShared)),
+            Operation.Wait or Operation.WaitForBits => WaitAsync(call.Thread, address, command, expected: value, timeoutAt: limit, bits),
+            Operation.Wake or Operation.WakeByBits => new(Wake(call.Process, address, Math.Max(1, value), isShared, bits)),
+            Operation.CompareAndRequeue when call.Thread.Read<int>(address) != bitsOrExpected => new(-ErrorNumber.TryAgain),
+            Operation.Requeue or Operation.CompareAndRequeue =>
+                new(Requeue(call.Process, address, target, mostWoken: value, mostMoved: (int)limit, isShared)),
             Operation.WakeAndChange => new(call.Program.Refuse(call, "FUTEX_WAKE_OP")),
 
             // The C libraries probe for priority inheritance.
@@ -56,6 +58,8 @@ internal sealed class Futexes
 
         return woken.Count;
     }
+
+    private static Operation OperationOf(int command) => (Operation)(command & ~(Private | UsesWallClock));
 
     // The file and the offset that an address maps, or null for private memory.
     private static (string File, long Offset)? PlaceOf(Tracee tracee, long address)
@@ -96,30 +100,30 @@ internal sealed class Futexes
         return found;
     }
 
-    private int Requeue(SystemCall call, bool isShared)
+    private int Requeue(NativeProcess process, long address, long target, int mostWoken, int mostMoved, bool isShared)
     {
-        int woken = Wake(call.Process, call.A, (int)call.C, isShared);
-        List<Waiter> moved = Find(call.Process, call.A, (int)call.D, isShared, -1);
-        moved.ForEach(waiter => waiter.Address += call.E - call.A);
+        int woken = Wake(process, address, mostWoken, isShared);
+        List<Waiter> moved = Find(process, address, mostMoved, isShared, -1);
+        moved.ForEach(waiter => waiter.Address += target - address);
         return woken + moved.Count;
     }
 
-    private async ValueTask<long> WaitAsync(SystemCall call, Operation operation, bool isShared, int bits)
+    private async ValueTask<long> WaitAsync(NativeThread thread, long address, int command, int expected, long timeoutAt, int bits)
     {
-        (NativeThread thread, NativeProgram program) = (call.Thread, call.Program);
-        long time = call.D == 0 ? 0 : TimeCalls.ReadTime(thread, call.D);
-        if (time < 0 || thread.Read<int>(call.A) != (int)call.C)
+        NativeProgram program = thread.Process.Program;
+        long time = timeoutAt == 0 ? 0 : TimeCalls.ReadTime(thread, timeoutAt);
+        if (time < 0 || thread.Read<int>(address) != expected)
         {
             return time < 0 ? -ErrorNumber.InvalidArgument : -ErrorNumber.TryAgain;
         }
 
-        long deadline = call.D == 0 ? NativeProgram.Never : operation == Operation.Wait ? program.After(time)
-            : program.After(time - ((call.B & UsesWallClock) != 0 ? program.WallTime : program.Now));
-        var waiter = new Waiter(thread, isShared, bits) { Address = call.A };
+        long deadline = timeoutAt == 0 ? NativeProgram.Never : OperationOf(command) == Operation.Wait ? program.After(time)
+            : program.After(time - ((command & UsesWallClock) != 0 ? program.WallTime : program.Now));
+        var waiter = new Waiter(thread, isShared: (command & Private) == 0, bits) { Address = address };
         _waiters.Add(waiter);
         WaitResult result = await thread.WaitAsync(() => waiter.IsWoken, "another thread", deadline);
         _waiters.Remove(waiter);
-        return result == WaitResult.Ready ? 0 : result == WaitResult.TimedOut ? -ErrorNumber.TimedOut : thread.Interrupted(call.D == 0);
+        return result == WaitResult.Ready ? 0 : result == WaitResult.TimedOut ? -ErrorNumber.TimedOut : thread.Interrupted(timeoutAt == 0);
     }
 
     private sealed class Waiter(NativeThread thread, bool isShared, int bits)

@@ -29,14 +29,16 @@ internal static class ProcessCalls
 
     public static void Register(CallTable table)
     {
-        table.AddBlocking("clone", CloneAsync);
-        table.AddBlocking("fork", static call => CloneAsync(call with { A = Signals.Child, B = 0 }));
-        table.AddBlocking("vfork", static call => CloneAsync(call with { A = SharesMemory | HoldsParent | Signals.Child, B = 0 }));
-        table.AddBlocking("execve", ExecCalls.ExecuteAsync);
+        table.AddBlocking("clone", static call =>
+            CloneAsync(call, flags: (uint)call.A, stack: call.B, parentWord: call.C, childWord: call.D, storage: call.E));
+        table.AddBlocking("fork", static call => CloneAsync(call, flags: Signals.Child));
+        table.AddBlocking("vfork", static call => CloneAsync(call, flags: SharesMemory | HoldsParent | Signals.Child));
+        table.AddBlocking("execve", static call => ExecCalls.ExecuteAsync(call, path: call.A, arguments: call.B, variables: call.C));
         table.Add("exit exit_group", Exit);
         table.AddBlocking("wait4", Wait4Async);
         table.AddBlocking("waitid", WaitIdAsync);
-        table.AddBlocking("futex", static call => Futexes.Of(call.Program).AnswerAsync(call));
+        table.AddBlocking("futex", static call => Futexes.Of(call.Program).AnswerAsync(
+            call, address: call.A, command: (int)call.B, value: (int)call.C, limit: call.D, target: call.E, bitsOrExpected: (int)call.F));
         table.Add("set_tid_address", static call =>
         {
             call.Thread.ClearsOnExit = call.A;
@@ -49,11 +51,12 @@ internal static class ProcessCalls
         MachineCalls.Register(table);
     }
 
-    private static async ValueTask<long> CloneAsync(SystemCall call)
+    private static async ValueTask<long> CloneAsync(
+        SystemCall call, long flags, long stack = 0, long parentWord = 0, long childWord = 0, long storage = 0)
     {
         const long Simulated = HoldsParent | SetsParentWord | ClearsChildWord | SetsChildWord;
         const long Threads = IsThread | SharesFiles | SharesHandlers;
-        (NativeThread parent, NativeProgram program, long flags) = (call.Thread, call.Program, call.A & uint.MaxValue);
+        (NativeThread parent, NativeProgram program) = (call.Thread, call.Program);
         if ((flags & (NewNamespaces | ReturnsDescriptor)) != 0)
         {
             return (flags & NewNamespaces) != 0 ? -ErrorNumber.NotPermitted : -ErrorNumber.InvalidArgument;
@@ -65,7 +68,7 @@ internal static class ProcessCalls
             return program.Refuse(call, $"with the flags 0x{flags:x}");
         }
 
-        long realId = parent.Substitute("clone", (flags & ~Simulated) | (isThread ? 0 : Sibling), call.B, 0, 0, call.E);
+        long realId = parent.Substitute("clone", (flags & ~Simulated) | (isThread ? 0 : Sibling), stack, 0, 0, storage);
         if (realId < 0)
         {
             // The result of the run must not depend on the limits of the real machine.
@@ -82,9 +85,10 @@ internal static class ProcessCalls
             program.Processes.Add(process);
         }
 
-        new NativeThread(process, id, tracee) { ClearsOnExit = (flags & ClearsChildWord) != 0 ? call.D : 0, Name = parent.Name }.Start();
-        _ = (flags & SetsParentWord) != 0 && parent.Tracee.TryWrite(call.C, BitConverter.GetBytes(id));
-        _ = (flags & SetsChildWord) != 0 && tracee.TryWrite(call.D, BitConverter.GetBytes(id));
+        long clearedWord = (flags & ClearsChildWord) != 0 ? childWord : 0;
+        new NativeThread(process, id, tracee) { ClearsOnExit = clearedWord, Name = parent.Name }.Start();
+        _ = (flags & SetsParentWord) != 0 && parent.Tracee.TryWrite(parentWord, BitConverter.GetBytes(id));
+        _ = (flags & SetsChildWord) != 0 && tracee.TryWrite(childWord, BitConverter.GetBytes(id));
         if ((flags & HoldsParent) != 0)
         {
             await parent.WaitAsync(() => process.HasExecuted || !process.IsAlive, "its child to start", isInterruptible: false);
