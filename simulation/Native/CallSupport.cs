@@ -3,7 +3,9 @@ using static SimGraph.Hosting.Native.SupportLevel;
 
 namespace SimGraph.Hosting.Native;
 
-/// <summary>A row of the table of all system calls, which the dispatcher, the seccomp filter and docs/reference/system-calls.md follow.</summary>
+/// <summary>
+/// A row of the table of all system calls, which the dispatcher, the seccomp filter and docs/reference/system-calls.md follow.
+/// </summary>
 /// <param name="Level">How the calls are answered.</param>
 /// <param name="Names">The calls, separated by spaces.</param>
 /// <param name="Note">For the reference, in Markdown.</param>

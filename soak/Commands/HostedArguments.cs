@@ -83,7 +83,8 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
     private readonly Option<string?> _history = new("--history")
     {
-        Description = "Judge the operations that the programs print as JSON lines (docs/reference/histories.md) as register, kv, set or queue.",
+        Description =
+            "Judge the operations that the programs print as JSON lines (docs/reference/histories.md) as register, kv, set or queue.",
         HelpName = "MODEL",
     };
 

@@ -18,7 +18,8 @@ namespace SimGraph.Tests;
 /// <summary>The behaviour on Windows and macOS, as far as any platform can check it.</summary>
 public sealed class PlatformTests
 {
-    private const string Sentence = "Hosting needs Linux x64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
+    private const string Sentence =
+        "Hosting needs Linux x64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
 
     private static readonly HostingPlatform Windows = new(IsLinux: false, Architecture.X64);
 

@@ -4,8 +4,8 @@ using System.Text;
 namespace SimGraph.ShippedClients;
 
 /// <summary>
-/// Checks the answers that docs/database/http.md promises, on a new database server without TLS and a network without faults. It uses sockets,
-/// because HttpClient cannot send most of these requests.
+/// Checks the answers that docs/database/http.md promises, on a new database server without TLS and a network without faults. It uses
+/// sockets, because HttpClient cannot send most of these requests.
 /// </summary>
 internal sealed class GraphHttpChecks(string server)
 {

@@ -1,7 +1,7 @@
 // The disk of one machine. It outlives the machine's processes: a crash keeps all written data, while power loss keeps the flushed data and
 // whatever else the run's choices select. Every call takes virtual time and takes effect when it completes. Every fault is counted by kind
-// and traced; it is either a choice of the run or requested by the scenario (FailNext and the other members below). docs/reference/disk-model.md
-// describes the model and its limits.
+// and traced; it is either a choice of the run or requested by the scenario (FailNext and the other members below).
+// docs/reference/disk-model.md describes the model and its limits.
 
 using System.Diagnostics;
 using System.IO.Hashing;

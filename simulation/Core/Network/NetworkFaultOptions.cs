@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace SimGraph.Simulation.Network;
 
 /// <summary>
-/// The probability of each random network fault, in parts per million, and its severity. docs/reference/fault-model.md describes the real failure
-/// that each one models.
+/// The probability of each random network fault, in parts per million, and its severity. docs/reference/fault-model.md describes the real
+/// failure that each one models.
 /// </summary>
 public sealed record NetworkFaultOptions
 {

@@ -1,4 +1,5 @@
-// {"nodes":{"label":"person","where":{"born":{"from":1800}}},"follow":{"type":"wrote to"},"sort":"name","limit":10}: docs/database/queries.md.
+// {"nodes":{"label":"person","where":{"born":{"from":1800}}},"follow":{"type":"wrote to"},"sort":"name","limit":10}:
+// docs/database/queries.md.
 
 using System.Collections.Immutable;
 using System.Text.Json;

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>Code of docs/guide/compose.md, for the compiler. It needs the reader's own Compose file, so it is no test of this project.</summary>
+/// <summary>
+/// Code of docs/guide/compose.md, for the compiler. It needs the reader's own Compose file, so it is no test of this project.
+/// </summary>
 #pragma warning disable xUnit1000, xUnit1051 // xunit shall not find it, and readers need no token.
 internal sealed class ComposeTestExample
 {

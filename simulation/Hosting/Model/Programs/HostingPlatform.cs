@@ -6,7 +6,8 @@ namespace SimGraph.Hosting.Model.Programs;
 /// <summary>Decides whether a platform can host programs. Every command and API that hosts asks before it does any work.</summary>
 internal sealed record HostingPlatform(bool IsLinux, Architecture Processor)
 {
-    public const string Refusal = "Hosting needs Linux x64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
+    public const string Refusal =
+        "Hosting needs Linux x64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
 
     public static HostingPlatform Current { get; } = new(OperatingSystem.IsLinux(), RuntimeInformation.ProcessArchitecture);
 
