@@ -16,9 +16,9 @@ internal static class HostCommand
     private const string Description =
         """
         Runs .NET programs, as they were built, on simulated machines: in virtual time, on a simulated network and disks, with
-        every thread under control (docs/guide/hosting.md). A Compose file describes the system (docs/guide/compose.md). With --machine
+        every thread under control. A Compose file describes the system (docs/guide/compose.md). With --machine
         instead, a run ends with the program of the last machine. A program that throws, or ends with another exit code than 0,
-        is a violation. PostgreSQL, Redis and other native programs can be machines too (docs/guide/databases.md).
+        is a violation. PostgreSQL, Redis and other native programs can be machines too (docs/reference/servers.md).
         """;
 
     private const string Shop =

@@ -4,7 +4,7 @@ using Xunit;
 namespace SimGraph.Tests.Documentation;
 
 /// <summary>
-/// Code of docs/guide/hosting.md, for the compiler. It finds a bug, so it is no test of this project; <c>HostedProgramTests</c> runs the
+/// Code of docs/guide/compose.md, for the compiler. It finds a bug, so it is no test of this project; <c>HostedProgramTests</c> runs the
 /// same programs.
 /// </summary>
 #pragma warning disable xUnit1000, xUnit1051 // xunit shall not find it, and readers need no token.
