@@ -76,7 +76,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
     private readonly Option<bool> _races = new("--races")
     {
         Description = "Switch threads also at locks, interlocked operations, fields, array elements and calls on collections, in the "
-            + "programs and their packages. In your own projects, also report unsynchronized use of a collection.",
+            + "programs and their packages. In your own projects, also report data races and unsynchronized use of a collection.",
     };
 
     private readonly StrategyArguments _strategy = new(Scheduling.Strategies);
