@@ -19,7 +19,8 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
             echo initializing; sleep 10; mv /data/template /data/ready; echo written >> /data/ready
         fi
         echo $(stat -c '%n %u %s' /data/* /run/settings)
-        exec perl -e 'socket S, 2, 1, 0; bind S, pack("Snx12", 2, 7000); listen S, 1; sleep'
+        exec perl -e 'gethostbyname $ENV{NAME} if $ENV{NAME}; $SIG{TERM} = sub { sleep 40; exit } if $ENV{SLOW};
+            socket S, 2, 1, 0; bind S, pack("Snx12", 2, 7000); listen S, 1; sleep'
         """;
 
     private readonly TemporaryFolder _folder = new();
@@ -29,13 +30,23 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public async Task Runs_start_from_the_flushed_disk_of_the_first_boot()
     {
-        HostedPlan plan = await LoadAsync("healthcheck: { test: exit 0 }");
+        HostedPlan plan = await LoadAsync(
+            "healthcheck: { test: exit 0 }, hostname: own, stop_grace_period: 1m, environment: [NAME=own, SLOW=1]");
         List<string> printed = [];
         RunResult cold = Run(plan, printed);
 
         Assert.Null(cold.Violation);
         Assert.Equal(Enumerable.Repeat("/data/ready 70 8 /run/settings 70 36", 2), printed.Select(static line => line.Split(" | ")[^1]));
         Assert.Equal(cold.Hash, Run(plan, []).Hash);
+    }
+
+    [Fact]
+    public async Task A_server_that_looks_up_a_name_shared_with_a_peer_initializes_in_the_run()
+    {
+        List<string> printed = [];
+
+        Assert.Null(Run(await LoadAsync("hostname: job, environment: [NAME=job]"), printed).Violation);
+        Assert.EndsWith("initializing", printed[0], StringComparison.Ordinal);
     }
 
     // The dependency saves the time of a first boot.

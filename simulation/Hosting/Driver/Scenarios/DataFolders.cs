@@ -61,11 +61,15 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
     {
         var job = new HostedService(service.Name, service.Program)
         {
+            Aliases = service.Aliases,
             Health = service.Health,
             Volumes = service.Volumes,
             WorkingFolder = service.WorkingFolder,
             StopSignal = service.StopSignal,
         };
+
+        // A grace period that is too short for a clean stop applies only to the runs.
+        job = service.StopTimeout > job.StopTimeout ? job with { StopTimeout = service.StopTimeout } : job;
         return FirstBoot.Read(Ensure("the first boot", job.Name, Key, Fill, cancellation));
 
         string Key()

@@ -82,9 +82,15 @@ internal sealed class PresetServices(Action<string> progress)
     private FirstBoot? Boot(HostedSystem system, HostedService service, DataFolders folders, CancellationToken cancellation)
     {
         var variables = service.Program.Environment.UnionBy(system.Environment, static one => one.Key).ToDictionary();
-        FirstBoot? boot = folders.Boot(service with { Program = service.Program with { Environment = variables } }, cancellation);
-        string? peer = system.Services.SelectMany(static other => SystemPlan.MachinesOf(other).Append(other.Name).Concat(other.Aliases))
-            .Intersect(boot?.UnknownNames ?? [], StringComparer.OrdinalIgnoreCase).FirstOrDefault();
+        IEnumerable<string> peers = system.Services.Where(other => other.Name != service.Name)
+            .SelectMany(static other => SystemPlan.MachinesOf(other).Append(other.Name).Concat(other.Aliases));
+        HostedService alone = service with
+        {
+            Program = service.Program with { Environment = variables },
+            Aliases = [.. service.Aliases.Except(peers, StringComparer.OrdinalIgnoreCase)],
+        };
+        FirstBoot? boot = folders.Boot(alone, cancellation);
+        string? peer = peers.Intersect(boot?.UnknownNames ?? [], StringComparer.OrdinalIgnoreCase).FirstOrDefault();
         if (boot is not null && peer is null)
         {
             return boot;

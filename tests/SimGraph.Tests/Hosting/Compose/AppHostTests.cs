@@ -66,7 +66,7 @@ public sealed class AppHostTests : IDisposable
         AppResource.Wait[] waits = [new("text", "WaitUntilHealthy"), new("job", "WaitForCompletion"), new("job", "WaitUntilStarted")];
         HostedSystem system = Load(
             ["Host"], Project("api") with { Waits = waits }, Project("server"), Project("job"),
-            new("text", "ConnectionStringResource") { Waits = [new("orders", "WaitUntilHealthy")] },
+            new("text", "ConnectionStringResource") { Waits = [new("orders", "WaitUntilStarted"), new("orders", "WaitUntilHealthy")] },
             new("orders", "MySqlDatabaseResource") { Parent = "server", Database = "my`orders" });
 
         Assert.Equal([new("server", ServiceCondition.Healthy), new("job", ServiceCondition.Completed)], system.Services[0].DependsOn);

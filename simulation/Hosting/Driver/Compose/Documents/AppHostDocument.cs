@@ -55,7 +55,7 @@ internal sealed partial class AppHostDocument(IReadOnlyList<AppResource> resourc
 
     private ComposeNode ServiceOf(AppResource resource)
     {
-        AppResource.Wait[] waits = [.. WaitsOf(resource, [resource.Name]).Where(wait => wait.Resource != resource.Name)];
+        AppResource.Wait[] waits = [.. WaitsOf(resource, visited: []).Where(wait => wait.Resource != resource.Name)];
         string? error = resource.Error is not null ? $"has settings that cannot be evaluated: {resource.Error}"
             : waits.Where(static wait => wait is { Type: Completion, ExitCode: not 0 })
                 .Select(static wait => $"waits for exit code {wait.ExitCode} of '{wait.Resource}', but only 0 counts as completion")
@@ -105,11 +105,11 @@ internal sealed partial class AppHostDocument(IReadOnlyList<AppResource> resourc
     }
 
     // A resource without a process, such as a database, is ready when its parent and the resources that it waits for are.
-    private IEnumerable<AppResource.Wait> WaitsOf(AppResource resource, HashSet<string> visited) => resource.Waits.SelectMany(wait =>
-        resources.FirstOrDefault(other => other.Name == wait.Resource) switch
+    private IEnumerable<AppResource.Wait> WaitsOf(AppResource resource, HashSet<AppResource.Wait> visited) =>
+        resource.Waits.SelectMany(wait => resources.FirstOrDefault(other => other.Name == wait.Resource) switch
         {
             { } other when IsService(other) => [wait],
-            { } other when visited.Add(other.Name) => WaitsOf(
+            { } other when visited.Add(wait) => WaitsOf(
                 other.Parent is null ? other : other with { Waits = [.. other.Waits, wait with { Resource = other.Parent }] }, visited),
             _ => [],
         });
