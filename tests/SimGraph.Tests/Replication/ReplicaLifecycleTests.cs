@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Net.Sockets;
 using SimGraph.Cluster.Consensus;
@@ -7,6 +8,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
@@ -122,7 +124,39 @@ public sealed class ReplicaLifecycleTests
     }
 
     [Fact]
-    public async Task A_client_that_waits_is_answered_when_its_node_stops()
+    public void A_client_that_waits_is_answered_when_its_node_stops() => SimulatedCluster.Run(3, async cluster =>
+    {
+        int leader = await cluster.LeaderAsync();
+        NetworkAddress address = SimulatedCluster.AddressOf(leader);
+        foreach (int other in cluster.Machines.Keys.Where(node => node != leader))
+        {
+            cluster.World.Network.Partition(cluster.Machines[leader], cluster.Machines[other]);
+        }
+
+        ResponseStatus? answer = null;
+        Task client = cluster.UseAsync(async (_, platform) =>
+        {
+            var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, 0, 0, "simgraph");
+            var limits = new DialLimits(Worlds.StopTimeout, Worlds.StopTimeout, 1024);
+            DialledConnection dialled = await DialledConnection.DialAsync(platform, address, hello, limits, CancellationToken.None);
+            await using IConnection connection = dialled.Connection;
+            var caller = new ClientConnection(dialled, address, new FrameWriter(), platform.Clock.Elapsed(), TimeSpan.MaxValue);
+            var command = new ArrayBufferWriter<byte>();
+            ClientCommand.OpenSession.Encode(command);
+            answer = (await caller.AskAsync(new(1, RequestKind.Command, command.WrittenMemory), CancellationToken.None)).Status;
+        });
+
+        // The isolated leader cannot commit the command, and stops before it would step down.
+        await cluster.UntilAsync(() => cluster.Nodes[leader].Status.WaitingRequests == 1 || client.IsCompleted);
+        Assert.Null(answer);
+        Assert.Equal(ConsensusRole.Leader, cluster.Nodes[leader].Status.Role);
+        await cluster.Machines[leader].StopAsync(Worlds.StopTimeout);
+        await client;
+        Assert.Equal(ResponseStatus.OutcomeUnknown, answer);
+    });
+
+    [Fact]
+    public async Task A_node_without_a_leader_refuses_commands_and_closes_its_connections_when_it_stops()
     {
         await using var cluster = new LoopbackCluster(3);
         await cluster.StartAsync(1);

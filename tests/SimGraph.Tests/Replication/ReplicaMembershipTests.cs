@@ -3,8 +3,10 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Replication;
@@ -134,16 +136,29 @@ public sealed class ReplicaMembershipTests
     }
 
     [Fact]
-    public async Task The_observer_sees_every_role_in_order_and_nothing_after_the_stop()
+    public void The_observer_sees_every_role_in_order_and_nothing_after_the_stop()
     {
-        await using var cluster = new LoopbackCluster(1);
         var observer = new RoleObserver();
-        await cluster.StartAsync(1, observer);
-        await cluster.Client().WriteAsync(Create(), Cancellation);
-        await cluster.StopAllAsync();
-        int seen = observer.Seen.Length;
-        Assert.Equal([(ConsensusRole.Candidate, 1UL), (ConsensusRole.Leader, 1UL)], observer.Seen.Take(2));
-        Assert.Equal(seen, observer.Seen.Length);
+        RunResult result = Worlds.Run(1, async (world, _) => await world.AddMachine("n1", new()).Boot(async (platform, stop) =>
+        {
+            NetworkAddress address = SimulatedCluster.AddressOf(1);
+            var members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(new NodeId(1), address);
+            var node = new ReplicaNode(platform, new ReplicaOptions { Self = new NodeId(1), Members = members }, observer);
+            var client = new GraphClient(platform, new ClientOptions { Addresses = [address] });
+            await node.StartAsync(stop);
+            await client.WriteAsync(Create(), stop);
+            await node.StopAsync();
+            int callsAtStop = observer.Calls;
+
+            // The process continues, so any remaining task or timer of the node has work and time to notify the observer.
+            Exception? refusal = await Record.ExceptionAsync(async () => await client.WriteAsync(Create(), stop));
+            await platform.Clock.DelayAsync(TimeSpan.FromMinutes(1), stop);
+            Assert.Equal(callsAtStop, observer.Calls);
+            Assert.NotNull(refusal);
+            await client.StopAsync();
+        }).Exited);
+        Assert.True(result.Violation is null, result.Violation?.ToString());
+        Assert.Equal([(ConsensusRole.Candidate, 1UL), (ConsensusRole.Leader, 1UL)], observer.Seen);
         Assert.Equal([0UL, 1UL], observer.Memberships);
     }
 

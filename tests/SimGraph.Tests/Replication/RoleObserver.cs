@@ -5,12 +5,15 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Records the roles and memberships that a node reports.</summary>
+/// <summary>Records the roles and memberships that a node reports, and counts its other notifications.</summary>
 internal sealed class RoleObserver : IReplicaObserver
 {
     private readonly object _gate = new();
     private readonly List<(ConsensusRole Role, ulong Term)> _seen = [];
     private readonly List<ulong> _memberships = [];
+    private int _otherCalls;
+
+    public int Calls => Seen.Length + Memberships.Length + Volatile.Read(ref _otherCalls);
 
     public (ConsensusRole Role, ulong Term)[] Seen
     {
@@ -34,9 +37,7 @@ internal sealed class RoleObserver : IReplicaObserver
         }
     }
 
-    public void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
-    {
-    }
+    public void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Interlocked.Increment(ref _otherCalls);
 
     public void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
     {
@@ -54,19 +55,11 @@ internal sealed class RoleObserver : IReplicaObserver
         }
     }
 
-    public void Committed(LogEntry entry)
-    {
-    }
+    public void Committed(LogEntry entry) => Interlocked.Increment(ref _otherCalls);
 
-    public void Applied(LogEntry entry, ReplicatedStateMachine state)
-    {
-    }
+    public void Applied(LogEntry entry, ReplicatedStateMachine state) => Interlocked.Increment(ref _otherCalls);
 
-    public void StateFlushed(LogPosition position)
-    {
-    }
+    public void StateFlushed(LogPosition position) => Interlocked.Increment(ref _otherCalls);
 
-    public void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
-    {
-    }
+    public void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state) => Interlocked.Increment(ref _otherCalls);
 }

@@ -4,6 +4,7 @@ using SimGraph.Properties;
 using SimGraph.Replication.Discovery;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -172,19 +173,25 @@ public sealed class DiscoveryServiceTests
     [Fact]
     public void A_damaged_boot_counter_and_a_taken_port_fail_the_start_and_leave_nothing_open()
     {
-        RunResult result = Worlds.Run(6, async (world, harness) =>
-        {
-            var taken = new DiscoveryService(
-                harness, Options(9, "harness") with { ListenAddress = new NetworkAddress("elsewhere", 1), AdvertisedHost = "harness" },
-                NoSeeds);
-            await Assert.ThrowsAsync<NetworkException>(() => taken.StartAsync(CancellationToken.None));
-            Assert.Null(taken.Members);
-            await taken.StopAsync();
-            await taken.StopAsync();
-            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => taken.StartAsync(CancellationToken.None));
-            await StopAllAsync(world);
-        });
+        // The simulator reports each file, socket and task that outlives its process.
+        RunResult result = Worlds.Run(6, async (world, _) => await world.AddMachine("n1", StrictMachines.Options).Boot(RunAsync).Exited);
         Assert.True(result.Violation is null, result.Violation?.ToString());
+
+        static async Task RunAsync(IPlatform platform, CancellationToken stop)
+        {
+            await using (await platform.Network.ListenAsync(Seed, stop))
+            {
+                await FailToStartAsync<NetworkException>(platform);
+            }
+
+            await using (IFile counter = await platform.Disk.OpenAsync("discovery/boots", FileOpenMode.Existing, stop))
+            {
+                await counter.WriteAsync(5, new byte[] { 7 }, stop);
+            }
+
+            await FailToStartAsync<BootCounterException>(platform);
+            await using IListener freePort = await platform.Network.ListenAsync(Seed, stop);
+        }
     }
 
     internal static ISeedSource NoSeeds { get; } = new StaticSeedSource([]);
@@ -220,6 +227,17 @@ public sealed class DiscoveryServiceTests
         {
             await machine.StopAsync(Worlds.StopTimeout);
         }
+    }
+
+    private static async Task FailToStartAsync<TException>(IPlatform platform)
+        where TException : Exception
+    {
+        var service = new DiscoveryService(platform, Options(1, Seed.Host), NoSeeds);
+        await Assert.ThrowsAsync<TException>(() => service.StartAsync(CancellationToken.None));
+        Assert.Null(service.Members);
+        await service.StopAsync();
+        await service.StopAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => service.StartAsync(CancellationToken.None));
     }
 
     private static async Task<string> AskAsync(IPlatform harness, DiscoveryRequest request)

@@ -32,15 +32,19 @@ public sealed class RealDiscoveryTests : IDisposable
         await second.StartAsync(Cancellation);
         MemberSnapshot seen = await first.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Timeout, Cancellation);
         Assert.Equal(1UL, seen.Find(new NodeId(2))!.Record.Epoch);
-        NetworkAddress before = second.Own!.DiscoveryAddress;
+        MemberRecord before = seen.Find(new NodeId(2))!.Record;
         await second.StopAsync();
 
-        DiscoveryService again = new(platform, Options(2), seeds);
+        // The kernel may assign the same port again, so the host differs too.
+        DiscoveryOptions moved = Options(2) with { Address = new NetworkAddress("localhost", 7102), AdvertisedHost = "localhost" };
+        DiscoveryService again = new(platform, moved, seeds);
         await again.StartAsync(Cancellation);
         seen = await first.WaitForAsync(
             members => members.Find(new NodeId(2)) is { IsHealthy: true, Record.Epoch: 2 }, Timeout, Cancellation);
-        Assert.Equal(again.Own!.DiscoveryAddress, seen.Find(new NodeId(2))!.Record.DiscoveryAddress);
-        Assert.NotEqual(0, before.Port);
+        MemberRecord after = seen.Find(new NodeId(2))!.Record;
+        Assert.Equal((Options(2).Address, moved.Address), (before.Address, after.Address));
+        Assert.NotEqual(before.DiscoveryAddress, after.DiscoveryAddress);
+        Assert.Equal(again.Own!.DiscoveryAddress, after.DiscoveryAddress);
         await Task.WhenAll(again.StopAsync(), first.StopAsync(), again.StopAsync());
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => again.StartAsync(Cancellation));
     }

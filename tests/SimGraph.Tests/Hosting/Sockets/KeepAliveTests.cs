@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting.Sockets;
 
-/// <summary>The server probes after 10 idle seconds, 3 times at intervals of 2 seconds. Each fault begins after 25 seconds.</summary>
+/// <summary>By default the server probes after 10 idle seconds, 3 times every 2 seconds, and a fault begins after 25 seconds.</summary>
 public sealed class KeepAliveTests
 {
     private static readonly NetworkFaultOptions Silence = new() { SilencePartsPerMillion = 1_000_000 };
@@ -24,7 +24,7 @@ public sealed class KeepAliveTests
     [InlineData("crash", 0, 0, null)]
     [InlineData("power loss", 13, ErrorNumber.TimedOut, 34)]
     [InlineData("unacknowledged bytes", 50, ErrorNumber.TimedOut, 75)]
-    public void A_dead_connection_ends_when_Linux_would_end_it(string fault, int userTimeout, int error, int? second) =>
+    public void Each_fault_ends_a_connection_at_the_time_that_its_options_give(string fault, int userTimeout, int error, int? second) =>
         NetworkRun.Run(NetworkFaultOptions.None, async run =>
         {
             (TcpSocket client, TcpSocket server) = await ConnectAsync(run, keepsAlive: true);
@@ -34,6 +34,29 @@ public sealed class KeepAliveTests
             await run.PassAsync(3600);
             Assert.Equal((error, second), (server.Error, (int?)((KernelProgram)server.Process).FailedAt?.TotalSeconds));
         });
+
+    /// <summary>The real time follows from the number of probes that Linux sent, which does not depend on the machine's load.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1000)]
+    [LinuxOnly("the real kernel is the reference")]
+    public async Task A_dead_connection_ends_when_Linux_ends_it(int userTimeout)
+    {
+        (int idle, int interval, int count) = (2, 1, 2);
+        int probes = await RealKeepAlive.CountProbesUntilTimeoutAsync(idle, interval, count, userTimeout);
+        NetworkRun.Run(NetworkFaultOptions.None, async run =>
+        {
+            (_, TcpSocket server) = await ConnectAsync(run, keepsAlive: true);
+            server[SocketOption.KeepAliveIdle] = idle;
+            server[SocketOption.KeepAliveInterval] = interval;
+            server[SocketOption.KeepAliveCount] = count;
+            server[SocketOption.UserTimeout] = userTimeout;
+            run.Client.PowerLoss();
+            await run.PassAsync(3600);
+            Assert.Equal(ErrorNumber.TimedOut, server.Error);
+            Assert.Equal(idle + (probes * interval), (int?)((KernelProgram)server.Process).FailedAt?.TotalSeconds);
+        });
+    }
 
     [Fact]
     public void Without_keep_alive_a_dead_connection_stays_open() => NetworkRun.Run(NetworkFaultOptions.None, async run =>
