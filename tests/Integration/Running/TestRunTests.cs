@@ -59,6 +59,30 @@ public sealed class TestRunTests
     public void The_time_limit_counts_only_the_share_of_a_core_that_a_test_gets(string loadAverages, double share) =>
         Assert.Equal(share, TimeLimitedTestRunner.CoreShare(loadAverages, cores: 2));
 
+    [Fact]
+    public async Task The_recorded_cpu_time_of_a_test_includes_its_children()
+    {
+        using var folder = new TemporaryFolder();
+        string file = Path.Join(folder.Path, $"{typeof(TestRunTests).Assembly.GetName().Name}.tsv");
+        ProcessStartInfo start = TestRun(nameof(Uses_a_cpu_second_in_a_child));
+        start.Environment[TestCpuTimes.Variable] = folder.Path;
+        (int exitCode, string output, _) = await TestProcess.RunAsync(start);
+        Assert.True(exitCode == 0, output);
+
+        string[] fields = Assert.Single(await File.ReadAllLinesAsync(file, TestContext.Current.CancellationToken)).Split('\t');
+        Assert.Equal($"{typeof(TestRunTests).FullName}.{nameof(Uses_a_cpu_second_in_a_child)}", fields[1]);
+        Assert.InRange(double.Parse(fields[0], CultureInfo.InvariantCulture), 1, double.MaxValue);
+    }
+
+    /// <summary>Fields 14 and 15 of the stat file are the shell's CPU time, in hundredths of a second.</summary>
+    [Fact(Explicit = true)]
+    public async Task Uses_a_cpu_second_in_a_child()
+    {
+        const string Script = "while read -r stat </proc/$$/stat; set -- $stat; [ $((${14} + ${15})) -le 100 ]; do :; done";
+        Assert.Null(Environment.GetEnvironmentVariable(TestCpuTimes.Variable));
+        Assert.Equal(0, (await TestProcess.RunAsync(new ProcessStartInfo("sh", ["-c", Script]))).ExitCode);
+    }
+
     [Theory(Explicit = true)]
     [InlineData(true)]
     [InlineData(false)]
