@@ -120,7 +120,7 @@ public sealed class EngineTests
             ("POST containers/a/restart", "", 204), ("HEAD containers/a/archive?path=/data", "", 200),
             ("GET containers/a/archive", "", 400),
             ("POST containers/a/kill", "", 204), ("POST containers/a/wait", "", 200), ("DELETE containers/a", "", 204),
-            ("GET exec/z/json", "", 404), ("GET images/z/json", "", 404), ("DELETE networks/bridge", "", 403),
+            ("GET exec/z/json", "", 404), ("GET images/z/json", "", 200), ("DELETE networks/bridge", "", 403),
             ("POST volumes/create", """{"Name":"v"}""", 201), ("DELETE volumes/v", "", 204), ("GET volumes/v", "", 404),
         ];
         var engine = new UriBuilder(Environment.GetEnvironmentVariable("DOCKER_HOST")!) { Scheme = "http", Path = "v1.47/" };

@@ -43,7 +43,8 @@ internal sealed class EngineRoutes(EngineObjects objects, ContainerRoutes contai
         _ => containers.AnswerAsync(call),
     };
 
-    // The driver looks for an image when its first container starts.
+    // Every image counts as present, because a client may start a credential helper before a pull. The driver looks for the image when
+    // its first container starts.
     private static JsonObject InspectImage(string image) =>
         new() { ["Id"] = $"sha256:{EngineObjects.IdOf(image)}", ["RepoTags"] = ArrayOf(image), ["Os"] = "linux" };
 
