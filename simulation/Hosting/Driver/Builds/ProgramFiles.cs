@@ -97,7 +97,9 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
 
         if (!File.Exists(path))
         {
-            throw new FormatException($"there is no program {path}");
+            bool isBuildOutput = path.EndsWith(".dll", StringComparison.Ordinal) && path.Contains("/bin/", StringComparison.Ordinal);
+            string remedy = isBuildOutput ? ". Build its project in that configuration first" : string.Empty;
+            throw new FormatException($"there is no program {path}{remedy}");
         }
 
         string extension = Path.GetExtension(path);
