@@ -1,4 +1,4 @@
-# The parts of `.ci/run --long`, which includes this file. Each takes less than 30 CPU minutes with the build, and installs what it needs.
+# The parts of `.ci/run --long`, which includes this file. Each may take 30 CPU minutes, and installs its Debian packages.
 # shellcheck shell=bash
 
 part_exploration() {
