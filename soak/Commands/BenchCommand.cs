@@ -25,7 +25,7 @@ internal static class BenchCommand
         var storage = new Command(
             "storage", "The log and the stores on this machine's disk, compared with the raw disk. Takes about a minute; use a "
                 + "Release build.");
-        return new Command("bench", "Measures how fast the simulator is, the storage engine, and how long a failover takes.")
+        return new Command("bench", "Measures the simulator and its strategies, and the database's storage, replication and failover.")
         {
             kernel,
             cluster,

@@ -55,7 +55,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
     private readonly Option<string[]> _allowedLeaks = new("--allow-leak")
     {
-        Description = $"A leak that --leaks accepts: its type ({string.Join(", ", Leftover.Types)}), or the class, method or source file "
+        Description = $"A leak to accept: its type ({string.Join(", ", Leftover.Types)}), or the class, method or source file "
             + "that created it. Repeat it for each.",
         HelpName = "NAME",
         DefaultValueFactory = static _ => [],

@@ -16,9 +16,8 @@ internal static class MutantsCommand
     private const string Description =
         """
         Tests whether the simulator finds defects: applies each patch of properties/planted to a copy of the checkout, builds it,
-        and explores it without a hint (profile swarm,
-        seeds from 1). Needs a checkout, git and the .NET SDK. Exit codes: 0 all were found, 1 wrong usage, 2 one was not found, 7
-        one could not be tried, 130 interrupted.
+        and explores it without a hint (profile swarm, seeds from 1). The patches need a checkout, git and the .NET SDK.
+        Exit codes: 0 all were found, 1 wrong usage, 2 one was not found, 7 one could not be tried, 130 interrupted.
         """;
 
     public static Example[] Examples { get; } =

@@ -37,7 +37,9 @@ internal sealed class TestArguments
     private readonly TestBuildArguments _build = new();
 
     private readonly Option<TimeSpan?> _time = Parsing.DurationOption(
-        "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 1m, or no limit with --seeds. The report follows in 30s.");
+        "--time",
+        "How long to start new runs, such as 30s, 5m, 2h. Default 1m, or no limit with --seeds, --cpu-time or --faults. The report "
+            + "follows in 30s.");
 
     private readonly Option<string[]> _compose = new("--compose")
     {

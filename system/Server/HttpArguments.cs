@@ -16,7 +16,8 @@ internal sealed class HttpArguments
     private readonly Option<string[]> _hosts = new("--http-host")
     {
         Description = "A name by which browsers reach this node's HTTP, such as that of a reverse proxy. Repeatable. Its own "
-            + "addresses and names without a dot are always allowed; clients other than browsers may use any name.",
+            + "addresses and names without a dot are always allowed; clients other than browsers may use any name. With TLS, every "
+            + "name is allowed.",
     };
 
     private readonly Option<string?> _tokens = new("--http-tokens")

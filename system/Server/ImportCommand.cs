@@ -16,8 +16,8 @@ internal sealed class ImportCommand : Command
 
     private readonly Argument<string[]> _files = new("file")
     {
-        Description = "Files whose names end with .jsonl, .csv, .tsv, .graphml, or .v and .e, all also with .gz. LABEL=FILE gives the "
-            + "nodes of a CSV file a label, TYPE=FILE the edges a type.",
+        Description = "Files whose names end with .jsonl, .ndjson, .csv, .tsv, .txt, .graphml, .xml, or .v and .e, all also with .gz. "
+            + "LABEL=FILE gives the nodes of a CSV file a label, TYPE=FILE the edges a type.",
         Arity = ArgumentArity.OneOrMore,
     };
 
