@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Simulation.Exploration;
@@ -17,7 +18,10 @@ internal static class PrecompiledSimulator
             return simulator.Location;
         }
 
-        IReadOnlyList<KeyValuePair<string, Guid>> modules = BuildIdentity.Of(simulator).Modules;
+        // The calling program may replace an assembly of the framework with a newer package. Runs do not need that package, and without
+        // it all programs share one copy.
+        KeyValuePair<string, Guid>[] modules = [.. BuildIdentity.Of(simulator).Modules
+            .Where(static module => !File.Exists(Path.Join(RuntimeEnvironment.GetRuntimeDirectory(), $"{module.Key}.dll")))];
         byte[] hash = SHA256.HashData([.. modules.SelectMany(static module => module.Value.ToByteArray())]);
         string root = Path.GetDirectoryName(runtime.Dotnet)!;
         string folder = Path.Join(root, "simulators", $"{runtime.Version}-{Convert.ToHexStringLower(hash, 0, 8)}");
