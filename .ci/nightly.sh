@@ -29,6 +29,7 @@ part_check-reverted() {
 part_known-bugs() {
     step "build KnownBugs" .ci/compile build -c Release simulation/samples/KnownBugs
     step "known bugs" env SIMGRAPH="$simgraph" .ci/known-bugs
+    step "examples repeat" .ci/check-examples 10
 }
 
 part_shipped() {
