@@ -54,11 +54,8 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
 
     private Violation? Run(HostedPlan plan)
     {
-        var scenario = new HostedScenario(plan with { RunTimeout = RealTime.NoTimeout })
-        {
-            Runtime = fixture.Runtime,
-            Print = line => _lines.Add(line.Split("| ", 2)[^1]),
-        };
+        plan = plan with { RunTimeout = RealTime.NoTimeout };
+        HostedScenario scenario = fixture.WarmScenarioOf(plan, line => _lines.Add(line.Split("| ", 2)[^1]));
         return scenario.Run(new ScenarioRequest { Seed = 2, Profile = Profiles.Performance }).Result.Violation;
     }
 }

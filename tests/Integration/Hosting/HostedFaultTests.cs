@@ -58,7 +58,7 @@ public sealed class HostedFaultTests(PatchingFixture fixture)
             Machines = [$"m={BuiltPrograms.Hosted} loopback"],
             Faults = [new HostedFault(LoseInFlight, "m", TimeSpan.Zero) { Event = "send" }],
         };
-        RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+        RunResult result = fixture.WarmScenarioOf(plan).Run(new ScenarioRequest { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);
         Assert.Equal(["lose-in-flight"], result.Faults.Keys);
     }
@@ -100,15 +100,18 @@ public sealed class HostedFaultTests(PatchingFixture fixture)
             PlanEdits.Single(plan).Count(edit => ((HostedPlan)edit.Plan).Faults!.Count == plan.Faults.Count - 1));
     }
 
-    private static HostedPlan[] Plans(HostedPlan plan) =>
-        [.. Enumerable.Range(1, Seeds).Select(seed => (HostedPlan)new HostedScenario(plan).Plan(new() { Seed = (ulong)seed }))];
+    private static HostedPlan[] Plans(HostedPlan plan)
+    {
+        var scenario = new HostedScenario(plan);
+        return [.. Enumerable.Range(1, Seeds).Select(seed => (HostedPlan)scenario.Plan(new() { Seed = (ulong)seed }))];
+    }
 
     /// <summary>Returns the result, the output, and the events of the server.</summary>
     private (RunResult Result, List<string> Lines, List<TraceKind> Events) Run(HostedFault fault)
     {
         var lines = new List<string>();
         var events = new List<TraceRecord>();
-        var scenario = new HostedScenario(Orders) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        HostedScenario scenario = fixture.WarmScenarioOf(Orders, line => lines.Add(line.Split("| ", 2)[^1]));
         RunResult result = scenario.Run(new() { Seed = 1, TraceListener = events.Add }, Orders with { Faults = [fault] }).Result;
         Assert.Null(result.Violation);
         return (result, lines, [.. events.Where(static happened => happened.Machine == "db").Select(static happened => happened.Kind)]);

@@ -159,11 +159,8 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
     {
         var lines = new List<string>();
         HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout, Faults = faults });
-        var scenario = new HostedScenario(plan)
-        {
-            Runtime = fixture.Runtime,
-            Print = line => lines.Add(line.TrimStart().Split(' ', 4) is [_, var machine, _, var text] ? $"{machine}: {text}" : line),
-        };
+        HostedScenario scenario = fixture.WarmScenarioOf(
+            plan, line => lines.Add(line.TrimStart().Split(' ', 4) is [_, var machine, _, var text] ? $"{machine}: {text}" : line));
         return (scenario.Run(new() { Seed = 1, TraceListener = KeepPhase }, plan).Result, lines);
 
         void KeepPhase(TraceRecord record)

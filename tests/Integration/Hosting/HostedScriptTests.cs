@@ -50,7 +50,7 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
             Machines = [$"db={BuiltPrograms.Hosted} {server}", $"m={BuiltPrograms.Hosted} {client}"],
             RunTimeout = RealTime.NoTimeout,
         };
-        RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+        RunResult result = fixture.WarmScenarioOf(plan).Run(new ScenarioRequest { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);
         Assert.Matches(shortcoming ?? "^$", Premises.ShortcomingOf(result.Counters) ?? string.Empty);
     }
@@ -125,7 +125,7 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     {
         var lines = new List<string>();
         HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout }) with { Faults = drawn };
-        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        HostedScenario scenario = fixture.WarmScenarioOf(plan, line => lines.Add(line.Split("| ", 2)[^1]));
         return (scenario.Run(new ScenarioRequest { Seed = 1 }, plan).Result, lines);
     }
 }

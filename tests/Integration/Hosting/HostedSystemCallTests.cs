@@ -179,7 +179,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     {
         var lines = new List<string>();
         plan = plan with { RunTimeout = RealTime.NoTimeout };
-        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        HostedScenario scenario = fixture.WarmScenarioOf(plan, line => lines.Add(line.Split("| ", 2)[^1]));
         var request = new ScenarioRequest { Seed = Seed, Profile = profile, TraceListener = listener };
 
         // These tests expect exact durations, so timers have no slack.
