@@ -1,6 +1,5 @@
 using SimGraph.Soak.Processes;
 using SimGraph.Tests.Simulation;
-using SimGraph.Tests.Soak.Nightly;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -21,7 +20,7 @@ internal sealed class HostedTool : IDisposable
         string[] arguments = ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. words];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, Folder, RealTime.NoTimeout)
         {
-            Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = Folder },
+            Environment = new Dictionary<string, string?> { ["XDG_CACHE_HOME"] = Folder },
         };
         ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         string output = string.Join('\n', result.Out.Concat(result.Error));

@@ -5,9 +5,6 @@ using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
-using SimGraph.Soak.Processes;
-using SimGraph.Tests.Simulation;
-using SimGraph.Tests.Soak.Nightly;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -15,59 +12,44 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Runs the commands of a user on tests/Programs/DatabaseTests.</summary>
 public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
+    private readonly HostedTool _tool = new(fixture);
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose() => _tool.Dispose();
 
     [Fact]
     public async Task Bugs_of_a_route_a_method_and_a_test_are_found_recorded_and_replayed()
     {
         InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
-        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
-        Directory.CreateSymbolicLink(Path.Join(_folder.Path, "simgraph"), cache);
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
 
         // The test with a reference has the same faults, and fails under some of them.
-        string report = await RunAsync(
+        string report = await _tool.RunAsync(
             2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1",
             "--filter", "ClassName!~RowTests&ClassName!~CallTests&ClassName!~WalletTests");
         Assert.Matches(@"error: POST /transfers is applied in part.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
         Assert.Matches(@"error: Account.DepositAsync is applied twice.*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);
         Assert.Matches(@"(?s)error: \S+\.Retries_without_an_application fails .*Actual: +60.*happened.*FAULT.*UPDATE.* repro ", report);
         Assert.Matches(@"(?s)reaches \(1 route\): GET /untested.*Faults in 1 of 4 tests: (\d+) of \1 lost .*: 3 errors, 0 warn", report);
-        string request = await RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");
+        string request = await _tool.RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");
         Assert.Contains("every step is as recorded", request, StringComparison.Ordinal);
 
         // The campaign has shrunk its finding, so the command gets a further fault to remove.
-        string path = Assert.Single(Directory.GetFiles(Path.Join(_folder.Path, "artifacts"), "test-*.simgraph"));
+        string path = Assert.Single(Directory.GetFiles(Path.Join(_tool.Folder, "artifacts"), "test-*.simgraph"));
         RunArtifact found = RunArtifact.Load(path);
         HostedFault lost = Assert.Single(PlanOf(found).Faults);
         Assert.Equal((MachineFaultKind.LoseInFlight, "answer"), (lost.Kind, lost.Event));
         Assert.Contains("UPDATE", lost.Containing, StringComparison.Ordinal);
         HostedFault needless = new(MachineFaultKind.Pause, "db", TimeSpan.FromMilliseconds(50));
         (found with { Plan = PlanText.Write(PlanOf(found) with { Faults = [needless, lost] }) }).SaveAs(path);
-        await RunAsync(0, "shrink", path, "--jobs", "1", "--time", "1h");
+        await _tool.RunAsync(0, "shrink", path, "--jobs", "1", "--time", "1h");
         string shrunk = Assert.Single(Directory.GetFiles(Path.GetDirectoryName(path)!, "*-shrunk.simgraph"));
         Assert.Equal([lost], PlanOf(RunArtifact.Load(shrunk)).Faults);
 
-        string replay = await RunAsync(2, "repro", shrunk);
+        string replay = await _tool.RunAsync(2, "repro", shrunk);
         Assert.Contains("every step is as recorded", replay, StringComparison.Ordinal);
         Assert.Contains(found.Hash.ToString("x16", CultureInfo.InvariantCulture), replay, StringComparison.Ordinal);
     }
 
     private static HostedPlan PlanOf(RunArtifact recording) => (HostedPlan)PlanText.Read(recording.Plan!, typeof(HostedPlan));
-
-    private async Task<string> RunAsync(int exitCode, params string[] arguments)
-    {
-        string tool = Path.Join(AppContext.BaseDirectory, "simgraph.dll");
-        var command = new ChildCommand(ChildCommand.Dotnet, ["exec", tool, .. arguments], _folder.Path, RealTime.NoTimeout)
-        {
-            Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = _folder.Path },
-        };
-        ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
-        string output = string.Join('\n', result.Out.Concat(result.Error));
-        Assert.True(result.ExitCode == exitCode, output);
-        return output;
-    }
 }

@@ -16,8 +16,6 @@ internal static class ServerCommandLine
             start.Environment.Remove(name);
         }
 
-        // A test server runs for only seconds, too short to benefit from profile-guided optimization.
-        start.Environment["DOTNET_TieredPGO"] = "0";
         return start;
     }
 

@@ -13,12 +13,6 @@ internal sealed class SoakProject : IDisposable
 
     public SoakProject() => Directory.CreateSymbolicLink(PathOf("bin"), AppContext.BaseDirectory);
 
-    /// <summary>The runtime settings of <c>simgraph</c> suit long campaigns. These suit a process that ends after a few runs.</summary>
-    public static IReadOnlyDictionary<string, string?> ShortRuns { get; } = new Dictionary<string, string?>
-    {
-        ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TieredPGO"] = "0", ["DOTNET_EnableWriteXorExecute"] = "0",
-    };
-
     /// <summary>The value of <c>--build</c>.</summary>
     public static string Build => $"test ! -e unbuildable && ln -sfn '{AppContext.BaseDirectory}' bin";
 
@@ -62,6 +56,6 @@ internal sealed class SoakProject : IDisposable
         Timeout)
     {
         // The scenario does so little that no method is worth compiling a second time.
-        Environment = new Dictionary<string, string?>(ShortRuns) { ["TMPDIR"] = _folder.Path, ["DOTNET_TC_CallCounting"] = "0" },
+        Environment = new Dictionary<string, string?> { ["TMPDIR"] = _folder.Path, ["DOTNET_TC_CallCounting"] = "0" },
     };
 }

@@ -117,10 +117,7 @@ public sealed class SuiteTests : IDisposable
     {
         var command = new ChildCommand(
             ChildCommand.Dotnet, ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. arguments], _checkout.Path,
-            Timeout.InfiniteTimeSpan)
-        {
-            Environment = SoakProject.ShortRuns,
-        };
+            Timeout.InfiniteTimeSpan);
         ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         string output = string.Join('\n', result.Out.Concat(result.Error));
         Assert.True(result.ExitCode == exitCode, $"exit code {result.ExitCode}:\n{output}");
