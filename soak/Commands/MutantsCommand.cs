@@ -32,7 +32,7 @@ internal static class MutantsCommand
             "how often a defect is found with and without faults at events"),
         new("simgraph mutants --generic 120 --time 20s", "120 generated mutants"),
         new("simgraph mutants --generic 120 --time 60s --tests", "the same, and unit tests try what no run finds"),
-        new("simgraph mutants --markdown table.md", "all of them, with the table of docs/internals/planted-defects.md"),
+        new("simgraph mutants --markdown table.md", "all of them, with a table of the results"),
     ];
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
