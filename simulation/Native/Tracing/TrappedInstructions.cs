@@ -44,7 +44,7 @@ internal sealed class TrappedInstructions
         }
         else if (code is [0x0F, 0xA2, _])
         {
-            // This takes no virtual time, so that a run does not depend on whether the processor can trap it.
+            // This takes no virtual time, so the trap changes a run only if the program reacts to a hidden feature.
             (int eax, int ebx, int ecx, int edx) = Identify((int)registers.Rax, (int)registers.Rcx);
             (registers.Rax, registers.Rbx, registers.Rcx, registers.Rdx) = ((uint)eax, (uint)ebx, (uint)ecx, (uint)edx);
         }
