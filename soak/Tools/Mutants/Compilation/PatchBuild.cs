@@ -26,8 +26,7 @@ internal sealed partial class PatchBuild(Workspace workspace)
     public async Task<string?> BuildAsync(IReadOnlyList<string> patches, string program, string folder, CancellationToken cancellation)
     {
         string sources = Path.Combine(folder, "source");
-        string[] files = [.. patches.SelectMany(static patch => File.ReadLines(patch)).Select(static line => FileOfPatch().Match(line))
-            .Where(static match => match.Success).Select(static match => match.Groups["file"].Value).Distinct(StringComparer.Ordinal)];
+        string[] files = [.. patches.SelectMany(FilesOf).Distinct(StringComparer.Ordinal)];
         if (Array.Find(files, static file => !file.EndsWith(".cs", StringComparison.Ordinal)) is { } other)
         {
             return $"only C# files can be patched, and it changes {other}";
@@ -52,6 +51,10 @@ internal sealed partial class PatchBuild(Workspace workspace)
         Workspace.CopyFolder(program, ProgramIn(folder));
         return await CompileAsync(files, folder, cancellation) ?? Verify(folder);
     }
+
+    /// <summary>Lists the files that a patch changes, relative to the checkout.</summary>
+    public static IEnumerable<string> FilesOf(string patch) => File.ReadLines(patch).Select(static line => FileOfPatch().Match(line))
+        .Where(static match => match.Success).Select(static match => match.Groups["file"].Value);
 
     public static string ProgramIn(string folder) => Path.Combine(folder, "program");
 
