@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Requests;

@@ -1,9 +1,9 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Protocols.Amqp;
+using SimGraph.Hosting.Model.Servers.Amqp;
 using Xunit;
-using static SimGraph.Hosting.Model.Protocols.Amqp.AmqpMethod;
+using static SimGraph.Hosting.Model.Servers.Amqp.AmqpMethod;
 using static SimGraph.Tests.Messages.Conversation;
 
 namespace SimGraph.Tests.Messages;

@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;

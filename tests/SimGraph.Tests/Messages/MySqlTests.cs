@@ -1,6 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Protocols.MySql;
+using SimGraph.Hosting.Model.Servers.MySql;
 using Xunit;
 using static SimGraph.Tests.Messages.Conversation;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using FsCheck.Xunit;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;

@@ -1,6 +1,3 @@
-// Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
-// only difference is that the world runs in a child process.
-
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
@@ -9,7 +6,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Threads;
@@ -19,6 +16,10 @@ using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
+
+// Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
+// only difference is that the world runs in a child process.
+
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Coverage;
+
 namespace SimGraph.Hosting.Driver.Suites;
 
 /// <summary>How much of an application has met faults. A method that tests call directly counts as a route.</summary>
@@ -17,6 +19,18 @@ internal sealed record SweepTotals
 
     /// <summary>Sentences about what could not be tried or observed.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The state of each route.</summary>
+    public IReadOnlyList<RouteCoverage> Coverage =>
+    [
+        .. Routes.Union(Reached).Select(route => new RouteCoverage(route)
+        {
+            IsReached = Reached.Contains(route),
+            Trials = Tried.Contains(route) ? 1 : 0,
+            Gaps = Unfinished.Contains(route) ? [new(GapKind.Unfinished, "The time has ended before all trials.", "Allow more with --time.")]
+                : [.. Notes.Select(static note => new CoverageGap(GapKind.NotCompared, note, string.Empty))],
+        }),
+    ];
 
     public int Calls { get; init; }
 

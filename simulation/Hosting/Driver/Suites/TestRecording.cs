@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;

@@ -1,12 +1,13 @@
-// AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.
-// A redelivery is the broker's own, because the consumer's acknowledgement becomes a request to requeue.
-
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Protocols.Amqp;
+using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace.Messages;
+
+// AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.
+// A redelivery is the broker's own, because the consumer's acknowledgement becomes a request to requeue.
+
 
 namespace SimGraph.Hosting.Guest.Calls;
 

@@ -55,7 +55,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !SqlText.ReadsTable(shape));
         return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text, SqlText.LineMax))
         {
-            Kind = CallKind.Sqlite, Server = "sqlite", Writes = SqlText.Changes(shape) || SqlText.Commits(shape),
+            Protocol = CallProtocol.Sqlite, Server = "sqlite", Writes = SqlText.Changes(shape) || SqlText.Commits(shape),
         };
     }
 

@@ -1,7 +1,10 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Rows;
@@ -16,7 +19,8 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls, Func
     private readonly List<string> _notes = [];
     private bool _isIncomplete;
 
-    public IReadOnlyList<string> Notes => _notes;
+    public IReadOnlyList<CoverageGap> Gaps =>
+        _notes.ConvertAll(note => new CoverageGap(_isIncomplete ? GapKind.Unreadable : GapKind.NotCompared, note, string.Empty));
 
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
@@ -37,11 +41,6 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls, Func
             isKnown = false;
         }
 
-        if (Array.Exists(calls.Calls, static call => call is { Kind: CallKind.MongoDb, Writes: true }))
-        {
-            Note("The documents of MongoDB are neither compared nor restored.");
-        }
-
         return isKnown ? changes : [new RowChange(string.Empty, string.Empty) { Kind = RowChangeKind.Unknown }];
     }
 
@@ -59,16 +58,16 @@ internal sealed class CommittedRows(HostedProcess process, CallWatch calls, Func
     private void MarkNewDatabases()
     {
         // Other threads may change both lists while a database is marked.
-        foreach ((CallKind kind, Machine server, int port, string user, string name) in calls.Sessions.ToArray())
+        foreach ((CallProtocol kind, Machine server, int port, string user, string name) in calls.Sessions.ToArray())
         {
-            if (kind == CallKind.MySql && server.IsOn && IsNew((server, port, user, name)))
+            if (kind == MySqlConversation.Traits && server.IsOn && IsNew((server, port, user, name)))
             {
                 var session = new MySqlSession(() => new LoopbackLink(process, server, port), user, variablesOf(server));
                 Add(new MySqlRows(server.Name, session, table => IsNew((server, port, table))));
             }
 
             // A session on a template would make CREATE DATABASE fail.
-            if (kind == CallKind.PostgreSql && server.IsOn && name != "template1" && IsNew((server, port, name)))
+            if (kind == PostgresConversation.Traits && server.IsOn && name != "template1" && IsNew((server, port, name)))
             {
                 Add(new PostgresRows(name, user, role => new PostgresSession(new LoopbackLink(process, server, port), role, name)));
             }

@@ -1,8 +1,9 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Model.Servers.MySql;
+
 // InnoDB does not show the versions of rows. So the mark is a copy, and a digest of each block of rows shows what must be read again.
 
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Protocols.MySql;
-using SimGraph.Hosting.Model.Rows;
 
 namespace SimGraph.Hosting.Guest.Rows;
 

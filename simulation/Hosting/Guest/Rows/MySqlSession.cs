@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Protocols.MySql;
+using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Simulation.Trace.Messages;
-using static SimGraph.Hosting.Model.Protocols.MySql.MySqlPackets;
+using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 
 namespace SimGraph.Hosting.Guest.Rows;
 

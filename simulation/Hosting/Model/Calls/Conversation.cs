@@ -7,7 +7,7 @@ internal abstract class Conversation
 {
     private const int PartsMax = 4;
 
-    public abstract CallKind Kind { get; }
+    public abstract CallProtocol Protocol { get; }
 
     /// <summary>Whether it receives the plaintext of requests, but the ciphertext of answers.</summary>
     public bool IsEncrypted { get; set; }
@@ -57,7 +57,8 @@ internal abstract class Conversation
         IEnumerable<ProtocolMessage> results = answers.Where((answer, i) => !answer.IsRoutine || i == answers.Length - 1);
         return new ObservedCall(Join(names.Distinct()), Join(positions.Select(position => TextOf(messages[position]))))
         {
-            Kind = Kind,
+            Protocol = Protocol,
+            Statements = [.. names],
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,
         };

@@ -9,7 +9,9 @@ internal sealed partial class HttpConversation : Conversation
 {
     private readonly Http1Protocol _protocol = new();
 
-    public override CallKind Kind => CallKind.Http;
+    public static CallProtocol Traits { get; } = new("HTTP", ServerRole.Service);
+
+    public override CallProtocol Protocol => Traits;
 
     public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
 

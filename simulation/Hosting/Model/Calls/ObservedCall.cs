@@ -8,7 +8,10 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Identifies the request or the background work that has made the call.</summary>
     public int Owner { get; init; }
 
-    public CallKind Kind { get; init; }
+    public CallProtocol Protocol { get; init; } = CallProtocol.Sqlite;
+
+    /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted.</summary>
+    public IReadOnlyList<string> Statements { get; init; } = [Name];
 
     /// <summary>The name of the server's machine, <c>localhost</c> for a server in the test process, or <c>sqlite</c>.</summary>
     public string Server { get; init; } = string.Empty;
@@ -44,8 +47,14 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The name of an HTTP call or a message that its server has accepted, and that must not be repeated.</summary>
     public string? Effect { get; init; }
 
+    /// <summary>The whole path and query, or the exchange and routing key, of a call with an <see cref="Effect"/>.</summary>
+    public string? Address { get; init; }
+
+    /// <summary>The whole body of such a call, with its secrets. A hash stands for one that is binary or very large.</summary>
+    public string? Body { get; init; }
+
     public string? IdempotencyKey { get; init; }
 
     /// <summary>Whether it is a message that a broker has sent to the application.</summary>
-    public bool IsDelivery() => Kind == CallKind.Amqp && !Writes;
+    public bool IsDelivery() => Protocol.Role == ServerRole.Broker && !Writes;
 }

@@ -105,9 +105,9 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
             true when missing.HasOnlyCalls && unusual.IsEmpty && HasFinishedBackgroundRows() => null,
             true when unusual.IsEmpty && IsMarkedAsPublished(missing) => null,
             true => Later,
-            _ when _call?.Kind == CallKind.Amqp && !unusual.IsEmpty => Later,
+            _ when _call?.Protocol.Role == ServerRole.Broker && !unusual.IsEmpty => Later,
             _ when !missing.IsEmpty && expected.IsBackground(missing) => Later,
-            _ when _call?.Kind is CallKind.Http or CallKind.Redis => Optional,
+            _ when _call?.Protocol.Role is ServerRole.Service or ServerRole.Cache => Optional,
             _ when Conventions.Mentions(expected.Route, "graphql") => "the body reports the error",
             _ when unusual.Deletes => null,
             _ when _once.Beyond(_effect).IsEmpty && missing.Parts.TrueForAll(static part => part.Growth is null) => "both values are valid",
@@ -118,7 +118,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
 
     private bool HasFinishedBackgroundRows() =>
         expected.Alone.Calls.Any(static call =>
-            call is { Owner: CallOwners.Background, Writes: true, Effect: null, Kind: not CallKind.Http });
+            call is { Owner: CallOwners.Background, Writes: true, Effect: null, Protocol.Role: not ServerRole.Service });
 
     // An outbox has continued without a confirmation. The changes of the consumers are then missing too.
     private bool IsMarkedAsPublished(Effect missing) => missing.Parts.Exists(part => part.IsMessage && part.Place == _call?.Name)
@@ -127,9 +127,9 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
 
     private RequestVerdict? JudgeFailedTest()
     {
-        if (_call?.Kind != CallKind.Redis)
+        if (_call?.Protocol.Role != ServerRole.Cache)
         {
-            return isDirect ? null : Unless(RequestRule.Ignored, _call is { Kind: not CallKind.Http, Writes: false } ? null : Optional);
+            return isDirect ? null : Unless(RequestRule.Ignored, _call is { Protocol.Role: not ServerRole.Service, Writes: false } ? null : Optional);
         }
 
         // A cache that cannot be read or filled is only slow. One that keeps an old value is wrong.
@@ -161,7 +161,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
 
         bool isProtection = retry.Status is 429 or 503
             || retry.Errors.Any(static error => error.Types.Any(static type => type.Contains("BrokenCircuit", StringComparison.Ordinal)))
-            || (!Statuses.IsServerError(retry.Status) && retry.Calls.Any(static call => call.Kind == CallKind.Redis));
+            || (!Statuses.IsServerError(retry.Status) && retry.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache));
         return Unless(RequestRule.NoRecovery, isProtection ? "a circuit breaker, a limit or a lock expires later" : null);
     }
 
@@ -218,7 +218,7 @@ internal sealed class FaultRules(Expectation expected, TrialResult trial, bool i
             return null;
         }
 
-        if (Statuses.IsSuccess(trial.First.Status) && (!isDirect || _call?.Kind is CallKind.Http or CallKind.Redis))
+        if (Statuses.IsSuccess(trial.First.Status) && (!isDirect || _call?.Protocol.Role is ServerRole.Service or ServerRole.Cache))
         {
             return Optional;
         }

@@ -72,7 +72,7 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
         return verdict with
         {
             Cause = verdict.Cause.Length > 0 ? verdict.Cause : $"{verdict.Name} {place}",
-            Title = $"{subject} {Of(verdict.Rule).Predicate} if {DescribeFault()}",
+            Title = $"{subject} {Of(verdict.Rule).Predicate} if {TrialText.ConditionOf(trial.Trial, StruckCallOf(trial), other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
         };
     }
@@ -82,26 +82,6 @@ internal sealed class VerdictText(Expectation expected, TrialResult trial, strin
     // One worker serves many routes, and has several calls.
     private string BackgroundPlace() =>
         StruckCallOf(trial)?.Source is { } source ? $"background work in {source.Split(':')[0]}" : "background work";
-
-    private string DescribeFault() => (trial.Trial.Kind, StruckCallOf(trial)?.Kind) switch
-    {
-        (TrialKind.Overlap, _) => trial.Trial.Partner is null ? "two copies overlap" : $"it overlaps with {other}",
-        (TrialKind.Cancellation, _) => "the client cancels",
-        (TrialKind.Redelivery, _) => "a message is delivered twice",
-        (TrialKind.TransientError, CallKind.Amqp) => "the broker refuses a message",
-        (TrialKind.AnswerLost, CallKind.Amqp) => "a confirmation of the broker is lost",
-        (_, CallKind.Amqp) => "the connection to the broker breaks",
-        (TrialKind.TransientError, CallKind.Http) => "an HTTP call gets status 503",
-        (TrialKind.TransientError, CallKind.Redis) => "Redis refuses a command",
-        (TrialKind.TransientError, CallKind.Sqlite) => "the database is locked",
-        (TrialKind.TransientError, _) => "the database reports a transient error",
-        (TrialKind.AnswerLost, CallKind.Http) => "the answer to an HTTP call is lost",
-        (TrialKind.AnswerLost, CallKind.Redis) => "an answer of Redis is lost",
-        (TrialKind.AnswerLost, _) => "an answer of the database is lost",
-        (_, CallKind.Http) => "an HTTP connection breaks",
-        (_, CallKind.Redis) => "the connection to Redis breaks",
-        _ => "the database connection breaks",
-    };
 
     private string DescribeOutcome()
     {

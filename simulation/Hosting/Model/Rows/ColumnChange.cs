@@ -5,4 +5,7 @@ internal sealed record ColumnChange(string Name, string? Old, string? New)
 {
     /// <summary>Whether the database numbers the rows in this column.</summary>
     public bool IsSerial { get; init; }
+
+    /// <summary>The <see cref="RowChange.Table"/> to which a foreign key of this column refers.</summary>
+    public string? References { get; init; }
 }

@@ -1,10 +1,10 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Protocols;
-using SimGraph.Hosting.Model.Protocols.PostgreSql;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Servers.PostgreSql;
 using Xunit;
-using static SimGraph.Hosting.Model.Protocols.PostgreSql.PostgresFrames;
+using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgresFrames;
 
 namespace SimGraph.Tests.Hosting.Calls;
 

@@ -88,7 +88,7 @@ public sealed class FaultVerdictTests
     [InlineData("lost", "+outbox:sent=t")]
     public void An_outbox_delivers_at_least_once(string verdict, string effect)
     {
-        ObservedCall send = Call("POST /mails", CallKind.Http, CallOwners.Background);
+        ObservedCall send = Call("POST /mails", ServerRole.Service, CallOwners.Background);
         var request = new JudgedRequest($"200 {Paid} +outbox:sent=t,attempts=1 /mails")
         {
             Calls = [Call("INSERT INTO outbox"), send, Call("UPDATE outbox", owner: CallOwners.Background)],
@@ -104,7 +104,7 @@ public sealed class FaultVerdictTests
     [InlineData("sound", "GET /price", "200", "GET price")]
     public void A_cache_may_be_empty_but_not_stale(string verdict, string route, string outcome, string command)
     {
-        ObservedCall call = Call(command, CallKind.Redis);
+        ObservedCall call = Call(command, ServerRole.Cache);
         var request = new JudgedRequest(outcome) { Route = route, Calls = [call] };
         TrialResult trial = At(Trial(outcome), call);
 

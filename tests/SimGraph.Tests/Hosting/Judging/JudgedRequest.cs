@@ -47,9 +47,10 @@ internal sealed record JudgedRequest(string Once)
         First = trial.First with { Calls = [call with { Fault = CallFault.RequestLost }] },
     };
 
-    public static ObservedCall Call(string name, CallKind kind = CallKind.PostgreSql, int owner = CallOwners.Request) => new(name, name)
+    public static ObservedCall Call(string name, ServerRole kind = ServerRole.Database, int owner = CallOwners.Request) => new(name, name)
     {
-        Kind = kind, Owner = owner, Writes = name.Split(' ')[0] is not ("GET" or "SELECT"), Effect = kind == CallKind.Http ? name : null,
+        Protocol = new("server", kind) { HasRows = kind == ServerRole.Database },
+        Owner = owner, Writes = name.Split(' ')[0] is not ("GET" or "SELECT"), Effect = kind == ServerRole.Service ? name : null,
     };
 
     /// <summary>Returns "sound", the name of an error, or that of a warning with a question mark.</summary>

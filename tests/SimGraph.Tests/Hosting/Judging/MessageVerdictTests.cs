@@ -9,9 +9,9 @@ public sealed class MessageVerdictTests
 {
     private const string Order = "+orders:total=5", Whole = $"{Order} @paid stock#1:items=9>8";
 
-    private static readonly ObservedCall Publish = Call("publish paid", CallKind.Amqp) with { Effect = "publish paid" };
-    private static readonly ObservedCall Deliver = Call("deliver paid", CallKind.Amqp, CallOwners.Background) with { Writes = false };
-    private static readonly ObservedCall Consume = Call("UPDATE stock", CallKind.MySql, CallOwners.Background);
+    private static readonly ObservedCall Publish = Call("publish paid", ServerRole.Broker) with { Effect = "publish paid" };
+    private static readonly ObservedCall Deliver = Call("deliver paid", ServerRole.Broker, CallOwners.Background) with { Writes = false };
+    private static readonly ObservedCall Consume = Call("UPDATE stock", ServerRole.Database, CallOwners.Background);
 
     private static JudgedRequest Request => new($"200 {Whole}") { Calls = [Publish, Deliver, Consume] };
 

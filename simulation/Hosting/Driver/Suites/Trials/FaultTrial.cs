@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Sweeps;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Protocols;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 

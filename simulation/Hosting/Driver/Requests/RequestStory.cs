@@ -1,0 +1,130 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Driver.Requests;
+
+/// <summary>The calls of a trial around its fault, with their source lines.</summary>
+internal sealed partial class RequestStory
+{
+    private const string FaultLabel = "FAULT";
+    private const int CallsMax = 12;
+    private const int TextLengthMax = 140;
+    private const int AnswerLengthMax = 50;
+
+    private readonly List<(ObservedCall Call, string Label, string Text)> _lines = [];
+    private readonly RequestTrial _trial;
+    private readonly ObservedCall[] _calls;
+
+    public RequestStory(TrialResult result)
+    {
+        _trial = result.Trial;
+        _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
+            ? _trial.IsBackground : !(_trial.IsBackground && result.First.HasHostStopped))];
+        int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
+        int previous = -1;
+        foreach (int index in Enumerable.Range(0, _calls.Length)
+            .OrderBy(index => (Math.Abs(index - fault) > 1, !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
+            .Take(CallsMax).Order())
+        {
+            AddGap(_calls[(previous + 1)..index]);
+            Add(_calls[previous = index]);
+        }
+
+        AddGap(_calls[(previous + 1)..]);
+        if (_trial.Kind == TrialKind.Overlap && fault >= 0)
+        {
+            MoveToArrival(_calls[fault]);
+        }
+        else if (_trial.Kind == TrialKind.Redelivery && fault >= 0)
+        {
+            MoveFaultToRedelivery(_calls[fault]);
+        }
+    }
+
+    [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
+    private static partial Regex Columns { get; }
+
+    [GeneratedRegex(@"(?<=\()[^()\n]+:[0-9]+(?=\))")]
+    private static partial Regex Source { get; }
+
+    public IEnumerable<string> Lines() =>
+        _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
+
+    /// <summary>Links each line to the event that has sent its call.</summary>
+    public Story Over(IReadOnlyList<TraceRecord> events)
+    {
+        long EventOf(ObservedCall call) => (events.FirstOrDefault(one => one.Step == call.Step && one.Kind == TraceKind.Send)
+            ?? events.LastOrDefault(one => one.Step <= call.Step))?.Number ?? 0;
+        StoryLine[] lines = [.. _lines.Select(line => new StoryLine(EventOf(line.Call), line.Call.At, $"{line.Label} {line.Text}"))];
+        return new Story(lines, lines.ElementAtOrDefault(_lines.FindIndex(static line => line.Label == FaultLabel))?.Event ?? 0);
+    }
+
+    // The tables and the conditions of a query matter more than its columns.
+    private static string Shortened(string text) =>
+        StoryText.Printable(text.Length <= TextLengthMax ? text : Columns.Replace(text, "…"), TextLengthMax);
+
+    private void MoveToArrival(ObservedCall held)
+    {
+        int sent = _lines.FindLastIndex(line => ReferenceEquals(line.Call, held));
+        int overtaking = _lines.Skip(sent + 1)
+            .TakeWhile(line => line.Call.Owner != held.Owner && line.Call.At < held.At + RequestTrial.HoldTime).Count();
+        _lines.Insert(sent + overtaking + 1, _lines[sent]);
+        _lines.RemoveAt(sent);
+    }
+
+    private void MoveFaultToRedelivery(ObservedCall first)
+    {
+        int fault = _lines.FindIndex(static line => line.Label == FaultLabel);
+        if (_lines.FindIndex(fault + 1, line => line.Call.Name == first.Name) is >= 0 and var again)
+        {
+            _lines.Insert(again, _lines[fault] with { Call = _lines[again].Call });
+            _lines.RemoveAt(fault);
+        }
+    }
+
+    // The line in a shared method, such as a repository, does not say which step of the request this is.
+    private static string SourceOf(ObservedCall call) => call.Stack is null ? $"{call.Source}" : string.Join(
+        " ← ", Source.Matches(call.Stack).Select(static one => one.Value).DistinctBy(static one => one.Split(':')[0]).Take(2));
+
+    private void AddGap(ObservedCall[] omitted)
+    {
+        if (omitted is [var first, ..])
+        {
+            _lines.Add((first, "…", omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
+        }
+    }
+
+    private void Add(ObservedCall call)
+    {
+        string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
+        string outcome = call.Fault == CallFault.RequestLost ? " (never arrives)" : answer;
+        string line = $"{Shortened(call.Text)}{outcome}    {SourceOf(call)}";
+        _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
+        if (call.Fault is not null)
+        {
+            bool followsCall = call.Fault is CallFault.AnswerLost or CallFault.Redelivery;
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call)));
+        }
+    }
+
+    private string CallerOf(ObservedCall call) => call.Owner switch
+    {
+        CallOwners.Background => "background",
+        CallOwners.Other => "second",
+        _ => _trial.Kind == TrialKind.Overlap ? "first" : "api",
+    };
+
+    private string FaultAt(ObservedCall call) => _trial.Kind switch
+    {
+        TrialKind.RequestLost => "the connection is reset",
+        TrialKind.AnswerLost => $"the answer is lost, but {call.Server} has received the call",
+        TrialKind.TransientError => $"{call.Server} refuses the next call with a transient error",
+        TrialKind.Redelivery => $"the acknowledgement is lost, so {call.Server} delivers the message again",
+        TrialKind.Cancellation => "the client cancels its request during the next call",
+        _ => "a call of the first request is delayed, and the second request begins",
+    };
+}

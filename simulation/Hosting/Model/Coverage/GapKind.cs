@@ -1,0 +1,17 @@
+namespace SimGraph.Hosting.Model.Coverage;
+
+/// <summary>Why a route is only partly checked.</summary>
+internal enum GapKind
+{
+    /// <summary>Some faults could not be injected.</summary>
+    NotTried,
+
+    /// <summary>A part of the effect is not compared.</summary>
+    NotCompared,
+
+    /// <summary>A database could not be read, so a pass is inconclusive.</summary>
+    Unreadable,
+
+    /// <summary>A limit has ended the sweep.</summary>
+    Unfinished,
+}

@@ -1,0 +1,18 @@
+namespace SimGraph.Hosting.Model.Coverage;
+
+/// <summary>How far a route has been checked. A method that tests call directly counts as a route.</summary>
+internal sealed record RouteCoverage(string Route)
+{
+    /// <summary>Whether a test has sent it a request.</summary>
+    public bool IsReached { get; init; }
+
+    /// <summary>The number of trials whose fault has struck.</summary>
+    public int Trials { get; init; }
+
+    public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
+
+    /// <summary>The columns and members whose values differ in each execution, and which are therefore not compared in full.</summary>
+    public IReadOnlyList<string> Generated { get; init; } = [];
+
+    public RouteState State => !IsReached ? RouteState.NotReached : Gaps is [] ? RouteState.Checked : RouteState.PartlyChecked;
+}

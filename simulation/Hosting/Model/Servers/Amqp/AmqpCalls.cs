@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.Amqp;
+
+/// <summary>Describes published and delivered messages as calls.</summary>
+internal static partial class AmqpCalls
+{
+    public static CallProtocol Traits { get; } = new("AMQP", ServerRole.Broker);
+
+    /// <summary>Returns null for other commands.</summary>
+    /// <param name="command">A decoded command.</param>
+    /// <param name="isUnsent">Whether all its bytes can still be changed.</param>
+    public static ObservedCall? Describe(AmqpCommand command, bool isUnsent)
+    {
+        if (command.Method is not (AmqpMethod.Publish or AmqpMethod.Deliver or AmqpMethod.GetOk))
+        {
+            return null;
+        }
+
+        bool isPublished = command.Method == AmqpMethod.Publish;
+        string name = MessageText.Line($"{(isPublished ? "publish" : "deliver")} {Generated.Replace(command.Address, "*")}");
+        var call = new ObservedCall(name, MessageText.Line(command.Text!)) { Protocol = Traits, Writes = isPublished };
+        if (!isPublished)
+        {
+            // A queue that the broker has named ends with its connection.
+            bool canReturn = command.IsAcknowledged && !command.Address.StartsWith("amq.", StringComparison.Ordinal);
+            return call with { Faults = canReturn ? [CallFault.Redelivery] : [] };
+        }
+
+        return call with
+        {
+            Faults = command switch
+            {
+                { IsAcknowledged: true, Address.Length: <= byte.MaxValue } when isUnsent =>
+                    [CallFault.RequestLost, CallFault.AnswerLost, CallFault.TransientError, CallFault.Hold],
+                { IsAcknowledged: true } or { IsInTransaction: true } => [CallFault.RequestLost, CallFault.AnswerLost, CallFault.Hold],
+                _ => [CallFault.RequestLost],
+            },
+        };
+    }
+
+    /// <summary>
+    /// Adds the effect of a message that the broker accepts. A copy is no further effect, because consumers must expect redeliveries.
+    /// Without an identifier, only the same work can publish a copy.
+    /// </summary>
+    public static ObservedCall Accept(ObservedCall call, AmqpContent content) =>
+        call with { Effect = call.Name, IdempotencyKey = content.Id ?? $"{call.Owner} {content.Hash}" };
+
+    /// <summary>A name that the broker has chosen, or a part of a name with a digit, unless it is a version.</summary>
+    [GeneratedRegex(@"(?<=amq\.(?:gen-|rabbitmq\.reply-to\.)).*|(?<![^./:])(?![vV][0-9]+\b)[^./:0-9]*[0-9][^./:]*")]
+    private static partial Regex Generated { get; }
+}

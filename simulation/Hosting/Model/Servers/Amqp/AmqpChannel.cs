@@ -1,0 +1,170 @@
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.Amqp;
+
+/// <summary>Pairs the commands of a channel, and returns their <see cref="AmqpCommand.Text"/>.</summary>
+internal sealed class AmqpChannel
+{
+    private const int WaitingMax = 100_000;
+    private const int FirstErrorCode = 300;
+
+    private readonly Dictionary<string, AmqpCommand> _consumers = new(StringComparer.Ordinal);
+    private readonly List<AmqpCommand> _requests = [], _published = [], _delivered = [];
+    private bool _confirms, _hasTransactions;
+    private long _publishedCount;
+
+    /// <summary>The next channel with the same number.</summary>
+    public AmqpChannel Successor => field ??= new AmqpChannel();
+
+    public string? OnClient(AmqpCommand command)
+    {
+        var reader = new ByteReader(command.Arguments);
+        _confirms |= command.Method == AmqpMethod.ConfirmSelect;
+        _hasTransactions |= command.Method == AmqpMethod.TxSelect;
+        switch (command.Method)
+        {
+            case AmqpMethod.Publish:
+                reader.Take(2);
+                (command.Address, command.IsAcknowledged, command.IsInTransaction) = (Route(ref reader), _confirms, _hasTransactions);
+                command.Tag = _confirms ? ++_publishedCount : 0;
+                Keep(_published, command, _confirms || _hasTransactions);
+                return $"publish {command.Address} {command.Content!.Show(command.Address)}"
+                    + (command.Content.IsPersistent ? null : " (transient)");
+            case AmqpMethod.Ack or AmqpMethod.Nack or AmqpMethod.Reject:
+                return Acknowledge(command, _delivered);
+            case AmqpMethod.TxCommit or AmqpMethod.TxRollback:
+                command.Settled = Take(_published, 0, _published.Count);
+                Keep(_requests, command, waits: true);
+                return command.Method == AmqpMethod.TxCommit ? "commit" : "rollback";
+            default:
+                return Request(command, ref reader);
+        }
+    }
+
+    public string? OnServer(AmqpCommand command)
+    {
+        var reader = new ByteReader(command.Arguments);
+        AmqpCommand? request = Answer(command, command.Method == AmqpMethod.GetEmpty ? AmqpMethod.Get : command.Method - 1);
+        switch (command.Method)
+        {
+            case AmqpMethod.Ack or AmqpMethod.Nack:
+                Acknowledge(command, _published);
+                command.IsError = command.Method == AmqpMethod.Nack;
+                return command.IsError ? "refused (nack)" : "confirmed";
+            case AmqpMethod.Deliver or AmqpMethod.GetOk:
+                request = command.Method == AmqpMethod.Deliver ? _consumers.GetValueOrDefault(Text(ref reader)) : request;
+                return Deliver(command, request, ref reader);
+            case AmqpMethod.ConsumeOk when request is not null:
+                _consumers[Text(ref reader)] = request;
+                return "ok";
+            case AmqpMethod.QueueDeclareOk:
+                Text(ref reader);
+                return MessageText.Count(reader.Number(4), "message");
+            case AmqpMethod.GetEmpty:
+                return "empty";
+            case AmqpMethod.Return:
+                command.IsError = true;
+                return $"return {reader.Number(2)} {Text(ref reader)}: {Route(ref reader)}";
+            case AmqpMethod.ConnectionClose or AmqpMethod.ChannelClose when reader.Number(2) is >= FirstErrorCode and var code:
+                string reason = Text(ref reader);
+                Answer(command, unchecked((AmqpMethod)reader.Number(4)));
+                command.IsError = true;
+                return $"close {code} {reason}";
+            case AmqpMethod.ConnectionBlocked:
+                return $"blocked: {Text(ref reader)}";
+            case AmqpMethod.Cancel:
+                return "cancel the consumer";
+            default:
+                return request is null ? null : "ok";
+        }
+    }
+
+    private static string Text(ref ByteReader reader) => MessageText.Decode(reader.Take(reader.Number(1)));
+
+    private static string Route(ref ByteReader reader) => $"{Text(ref reader)}/{Text(ref reader)}".Trim('/');
+
+    private static void Keep(List<AmqpCommand> waiting, AmqpCommand command, bool waits)
+    {
+        if (waits && waiting.Count < WaitingMax)
+        {
+            waiting.Add(command);
+        }
+    }
+
+    private static List<AmqpCommand> Take(List<AmqpCommand> waiting, int start, int count)
+    {
+        List<AmqpCommand> taken = waiting.GetRange(start, count);
+        waiting.RemoveRange(start, count);
+        return taken;
+    }
+
+    private static string Acknowledge(AmqpCommand command, List<AmqpCommand> waiting)
+    {
+        var reader = new ByteReader(command.Arguments);
+        (long tag, long bits) = (reader.Number(8), reader.Number(1));
+        (bool isMultiple, bool requeues) = command.Method == AmqpMethod.Reject ? (false, bits != 0) : ((bits & 1) != 0, (bits & 2) != 0);
+        int end = waiting.TakeWhile(message => message.Tag <= tag || tag == 0).Count();
+        int start = isMultiple ? 0 : waiting.Take(end).Count(message => message.Tag != tag);
+        command.Settled = Take(waiting, start, end - start);
+        string verb = command.Method == AmqpMethod.Ack ? "ack" : requeues ? "requeue" : "reject";
+        return $"{verb} {(isMultiple ? "up to " : null)}#{tag}";
+    }
+
+    private AmqpCommand? Answer(AmqpCommand answer, AmqpMethod asked) =>
+        _requests is [var first, ..] && first.Method == asked ? (answer.Settled = Take(_requests, 0, 1))[0] : null;
+
+    private string Deliver(AmqpCommand command, AmqpCommand? consumer, ref ByteReader reader)
+    {
+        (command.Tag, bool isRepeated, string route) = (reader.Number(8), reader.Number(1) != 0, Route(ref reader));
+        (command.Address, command.IsAcknowledged) = (consumer?.Address ?? route, consumer is { IsAcknowledged: true });
+        Keep(_delivered, command, command.IsAcknowledged);
+        return $"deliver {command.Address} #{command.Tag} {command.Content!.Show($"{command.Address} {route}")}"
+            + (isRepeated ? " (redelivered)" : null);
+    }
+
+    // Each of these requests has a reserved number, some names, and bits, one of which says that it needs no answer.
+    private string? Request(AmqpCommand command, ref ByteReader reader)
+    {
+        (string? verb, int nameCount, int noWait) = command.Method switch
+        {
+            AmqpMethod.ExchangeDeclare => ("declare exchange", 2, 16),
+            AmqpMethod.ExchangeDelete => ("delete exchange", 1, 2),
+            AmqpMethod.QueueDeclare => ("declare queue", 1, 16),
+            AmqpMethod.QueueBind => ("bind", 3, 1),
+            AmqpMethod.QueueUnbind => ("unbind", 3, 0),
+            AmqpMethod.QueuePurge => ("purge", 1, 1),
+            AmqpMethod.QueueDelete => ("delete queue", 1, 4),
+            AmqpMethod.Consume => ("consume", 2, 8),
+            AmqpMethod.Get => ("get", 1, 0),
+            _ => (null, 0, 0),
+        };
+        if (verb is null)
+        {
+            return null;
+        }
+
+        reader.Take(2);
+        List<string> names = [];
+        while (names.Count < nameCount)
+        {
+            names.Add(Text(ref reader));
+        }
+
+        long bits = reader.Number(1);
+        Keep(_requests, command, (bits & noWait) == 0);
+        if (command.Method is not (AmqpMethod.Consume or AmqpMethod.Get))
+        {
+            const int PassiveOrDurable = 3;
+            bool isTransient = command.Method is AmqpMethod.QueueDeclare or AmqpMethod.ExchangeDeclare && (bits & PassiveOrDurable) == 0;
+            return $"{verb} {string.Join(' ', names)}{(isTransient ? " (transient)" : null)}";
+        }
+
+        if (names is [_, var tag])
+        {
+            _consumers[tag] = command;
+        }
+
+        (command.Address, command.IsAcknowledged) = (names[0], (bits & (command.Method == AmqpMethod.Get ? 1 : 2)) == 0);
+        return $"{verb} {names[0]}{(command.IsAcknowledged ? null : " (auto-ack)")}";
+    }
+}

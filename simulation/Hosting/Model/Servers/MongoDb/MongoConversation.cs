@@ -1,0 +1,39 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.MongoDb;
+
+/// <summary>A connection to MongoDB. Its calls are never refused.</summary>
+internal sealed class MongoConversation : Conversation
+{
+    private readonly MongoProtocol _protocol = new();
+
+    public static CallProtocol Traits { get; } = new("MongoDB", ServerRole.Database);
+
+    public override CallProtocol Protocol => Traits;
+
+    public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
+
+    public override bool IsComplete(ReadOnlySpan<byte> request) =>
+        request.Length > sizeof(int) && request.Length >= BitConverter.ToInt32(request);
+
+    public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => IsComplete(answer) ? answer.Length : null;
+
+    public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        if (_protocol.Read(request, answer) is not [{ IsRoutine: false } command, ..] messages)
+        {
+            return null;
+        }
+
+        string[] words = [.. command.Text.Split(' ').Take(2).Where(static word => word is not ['{', ..])];
+        return Combine([string.Join(' ', words)], messages, [0]) with
+        {
+            Writes = words is ["insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction", ..],
+            Faults = FaultsOf(canBeRefused: false),
+        };
+    }
+
+    public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => throw new UnreachableException();
+}

@@ -1,0 +1,100 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.MySql;
+
+/// <summary>A connection to MySQL or MariaDB. A refused call gets a deadlock, so the server rolls its whole transaction back.</summary>
+internal sealed partial class MySqlConversation : Conversation
+{
+    private const ushort Deadlock = 1213;
+
+    private readonly MySqlDecoder _decoder = new();
+    private bool _isInTransaction;
+
+    public static CallProtocol Traits { get; } = new("MySQL", ServerRole.Database) { HasRows = true };
+
+    public override CallProtocol Protocol => Traits;
+
+    public override bool Recognizes(ReadOnlySpan<byte> first) => MySqlPackets.IsLogin(first);
+
+    public override bool AsksForTls(ReadOnlySpan<byte> first) => MySqlPackets.AsksForTls(first);
+
+    // The first command shows that the login has succeeded.
+    public override (string User, string Database)? SessionIn(ReadOnlySpan<byte> request) => IsCommand(request) ? _decoder.Login : null;
+
+    public override bool IsComplete(ReadOnlySpan<byte> request)
+    {
+        var reader = new ByteReader(request);
+        while (reader.HasMore)
+        {
+            reader.Packet();
+        }
+
+        return !reader.IsCut || (_decoder.Login is not null && (_decoder.Capabilities & MySqlPackets.Compression) != 0);
+    }
+
+    public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) =>
+        IsCommand(request) && !IsEncrypted && Decode(request, answer).IsCut ? null : answer.Length;
+
+    public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        (List<ProtocolMessage> messages, int[] positions, string[] shapes, _) = Decode(request, answer);
+        bool isReplaceable = !IsEncrypted && messages.Count(static message => message.IsFromClient) == 1 && IsComplete(request);
+        return shapes is [] ? null : Combine(shapes, messages, positions) with
+        {
+            // Without the answer to its preparation, a statement may be unknown.
+            Writes = Array.Exists(shapes, static shape =>
+                SqlText.Changes(shape) || SqlText.Commits(shape) || shape.StartsWith("EXECUTE", StringComparison.OrdinalIgnoreCase)),
+            IsInTransaction = _isInTransaction,
+            Faults = FaultsOf(isReplaceable && CanDeadlock(shapes)),
+        };
+    }
+
+    public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        foreach (Match boundary in Decode(request, answer).Shapes.Select(static shape => Boundary.Match(shape)))
+        {
+            _isInTransaction = boundary.Success ? boundary.Groups["begin"].Success : _isInTransaction;
+        }
+
+        _isInTransaction &= request is not [_, _, _, 0, MySqlPackets.ResetConnection or MySqlPackets.ChangeUser, ..]
+            && answer is not [_, _, _, 1, MySqlPackets.Error, Deadlock & 0xFF, Deadlock >> 8, ..];
+    }
+
+    public override byte[] MakeFail(ReadOnlySpan<byte> request)
+    {
+        byte[] noAttributes = (_decoder.Capabilities & MySqlPackets.QueryAttributes) != 0 ? [0, 1] : [];
+        return MySqlPackets.Create(0, [MySqlPackets.Query, .. noAttributes, .. "ROLLBACK"u8]);
+    }
+
+    public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => MySqlPackets.Create(1, [
+        MySqlPackets.Error, .. BitConverter.GetBytes(Deadlock),
+        .. "#40001Deadlock found when trying to get lock; try restarting transaction"u8,
+    ]);
+
+    protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
+
+    private static bool IsCommand(ReadOnlySpan<byte> request) => request is [_, _, _, 0, not MySqlPackets.ChangeUser, ..];
+
+    // No part of the batch is executed, so none of the statements before the victim may commit.
+    private bool CanDeadlock(string[] shapes) => Array.Find(shapes, static shape =>
+            SqlText.Changes(shape) || SqlText.LocksRows(shape) || Boundary.IsMatch(shape)) is { } first
+        && (SqlText.LocksRows(first) || (_isInTransaction && SqlText.Changes(first)));
+
+    private (List<ProtocolMessage> Messages, int[] Positions, string[] Shapes, bool IsCut) Decode(
+        ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        var client = new ByteReader(request);
+        var server = new ByteReader(IsEncrypted ? [] : answer);
+        List<ProtocolMessage> messages = [];
+        List<(int Position, MySqlStatement Statement)> executed = _decoder.Read(ref client, ref server, messages);
+        string[] shapes = [.. executed.SelectMany(static one => SqlText.ShapesOf(one.Statement.Sql))];
+        return (messages, [.. executed.Select(static one => one.Position)], shapes, server.IsCut);
+    }
+
+    [GeneratedRegex(
+        @"^(?:(?<begin>BEGIN|START TRANSACTION|XA START)|(?:XA )?(?:COMMIT|ROLLBACK)(?!.* TO ))\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Boundary { get; }
+}

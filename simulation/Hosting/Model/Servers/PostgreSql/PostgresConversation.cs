@@ -1,0 +1,172 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Trace.Messages;
+
+// A transient error must leave the server as the real one does. So the server is asked to execute a portal that does not exist, just before
+// the statement. It aborts the transaction, releases its locks and skips the rest of the batch; only the text of its error is replaced.
+
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
+
+/// <summary>A connection to PostgreSQL. A refused call gets a deadlock or a serialization failure.</summary>
+internal sealed class PostgresConversation : Conversation
+{
+    private const string Deadlock = "C40P01\0Mdeadlock detected";
+    private const string ConcurrentUpdate = "C40001\0Mcould not serialize access due to concurrent update";
+    private const string Dependencies = "C40001\0Mcould not serialize access due to read/write dependencies among transactions";
+    private const int PreparedMax = 4096;
+
+    private readonly Dictionary<string, PostgresRequests.Statement> _prepared = new(StringComparer.Ordinal);
+    private Transaction _transaction;
+    private bool _isInTransaction;
+
+    public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { HasRows = true };
+
+    public override CallProtocol Protocol => Traits;
+
+    public override bool Recognizes(ReadOnlySpan<byte> first) => new PostgresProtocol().Read(first, []) is not null;
+
+    public override (string User, string Database)? SessionIn(ReadOnlySpan<byte> request)
+    {
+        if (request is not [0, 0, _, _, 0, 3, _, _, .. var body])
+        {
+            return null;
+        }
+
+        string[][] settings = [.. MessageText.Decode(body).Split('\0').Chunk(2)];
+        return Find("user") is { } user ? (user, Find("database") ?? user) : null;
+
+        string? Find(string name) => Array.Find(settings, pair => pair[0] == name)?[^1];
+    }
+
+    public override bool IsComplete(ReadOnlySpan<byte> request) => !HasStatements(request)
+        || (PostgresFrames.In(request) is [.., ('Q' or 'S' or 'H', _, var end)] && end == request.Length);
+
+    public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        // The server is ready after each simple query and each Sync, unless it waits for the data of a COPY.
+        int expected = HasStatements(request) ? PostgresFrames.In(request).Count(static frame => frame.Type is 'Q' or 'S') : 0;
+        return PostgresFrames.In(answer).Count(static frame => frame.Type is 'Z' or 'G' or 'W') >= expected ? answer.Length : null;
+    }
+
+    public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        Statement[] all = Decode(request, answer, out List<ProtocolMessage> messages);
+
+        // Entity Framework ignores some errors of its savepoints, so they are calls, although reports omit them.
+        Statement[] own = Array.FindAll(all, one => !messages[one.Position].IsRoutine || Has(one.Shape, "SAVEPOINT "));
+        return own is [] ? null : Combine(own.Select(static one => one.Shape), messages, [.. own.Select(static one => one.Position)]) with
+        {
+            Writes = Array.Exists(own, static one => SqlText.Changes(one.Shape) || SqlText.Commits(one.Shape)),
+            IsInTransaction = _isInTransaction,
+            Faults = FaultsOf(FindVictim(request, all) is not null),
+        };
+    }
+
+    public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        _isInTransaction = answer is [.., (byte)'Z', 0, 0, 0, 5, (byte)'T' or (byte)'E'];
+        Statement[] statements = _isInTransaction || NamesStatement(request) ? Decode(request, answer, out _) : [];
+        _transaction = !_isInTransaction ? default
+            : statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape)) with { HasFailed = answer[^1] == 'E' };
+        if (_prepared.Count > PreparedMax)
+        {
+            _prepared.Clear();
+        }
+    }
+
+    public override byte[] MakeFail(ReadOnlySpan<byte> request)
+    {
+        (int start, int end, _) = FindVictim(request, Decode(request, [], out _))!.Value;
+
+        // A COMMIT that fails also ends its transaction.
+        return request[start] == 'Q' ? [.. request[..start], .. PostgresFrames.Create('Q', "ROLLBACK\0"), .. request[end..]]
+            : [.. request[..start], .. PostgresFrames.Create('E', "injected fault\0\0\0\0\0"), .. request[start..]];
+    }
+
+    public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        (int victim, _, string error) = FindVictim(request, Decode(request, [], out _))!.Value;
+        char replaced = request[victim] == 'Q' ? 'C' : 'E';
+        (_, int start, int end) = PostgresFrames.In(answer).FindLast(frame => frame.Type == replaced);
+        return end == 0 ? [.. answer]
+            : [.. answer[..start], .. PostgresFrames.Create('E', $"SERROR\0VERROR\0{error}\0\0"), .. answer[end..]];
+    }
+
+    protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
+
+    // The startup, the authentication, the data of a COPY and the records of TLS have none.
+    private static bool HasStatements(ReadOnlySpan<byte> request) => request is [var type, 0, ..] && "QPBCDE"u8.Contains(type);
+
+    private static bool NamesStatement(ReadOnlySpan<byte> request)
+    {
+        foreach ((char type, int start, int end) in PostgresFrames.In(request))
+        {
+            if (type == 'P' && request[(start + PostgresFrames.HeaderBytes)..end] is [not 0, ..])
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static string Shorten(string sql) => sql == "BEGIN TRANSACTION ISOLATION LEVEL READ COMMITTED" ? "BEGIN" : SqlText.Shorten(sql);
+
+    private static bool Has(string shape, string words) => shape.Contains(words, StringComparison.OrdinalIgnoreCase);
+
+    private Statement[] Decode(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages)
+    {
+        var requests = new PostgresRequests(messages = []) { Statements = _prepared, Shorten = Shorten };
+        var reader = new ByteReader(HasStatements(request) ? request : []);
+        requests.Read(ref reader);
+        List<PostgresRequests.Batch> batches = requests.Batches[1..];
+        reader = new ByteReader(answer);
+        new PostgresAnswers(messages, batches).Read(ref reader);
+        List<ProtocolMessage> decoded = messages;
+        return [.. batches.SelectMany(static batch => batch.Requests)
+            .Select(one => new Statement(one.Position, decoded[one.Position].End, SqlText.ShapeOf(one.Statement.Sql)))];
+    }
+
+    /// <summary>Returns the message that executes the first statement which other transactions could make fail.</summary>
+    private (int Start, int End, string Error)? FindVictim(ReadOnlySpan<byte> request, Statement[] statements)
+    {
+        List<(char Type, int Start, int End)> executions = PostgresFrames.In(request).FindAll(static frame => frame.Type is 'E' or 'Q');
+        (Transaction state, int previous) = (_transaction, 0);
+        foreach (Statement statement in statements)
+        {
+            (char type, int start, int end) = executions.Find(frame => frame.Start >= previous && frame.End <= statement.End);
+            if (type == (SqlText.Commits(statement.Shape) ? 'Q' : 'E') && state.ErrorOf(statement.Shape) is { } error)
+            {
+                return (start, end, error);
+            }
+
+            (state, previous) = (state.After(statement.Shape), statement.End);
+        }
+
+        return null;
+    }
+
+    private sealed record Statement(int Position, int End, string Shape);
+
+    private readonly record struct Transaction(bool IsSerializable, bool IsRepeatable, bool HoldsLocks, bool HasFailed)
+    {
+        public Transaction After(string shape) => this with
+        {
+            IsSerializable = IsSerializable || Has(shape, "ISOLATION LEVEL SERIALIZABLE"),
+            IsRepeatable = IsRepeatable || Has(shape, "ISOLATION LEVEL REPEATABLE READ"),
+            HoldsLocks = HoldsLocks || SqlText.Changes(shape) || SqlText.LocksRows(shape),
+        };
+
+        public string? ErrorOf(string shape) => this switch
+        {
+            { HasFailed: true } => null,
+            _ when SqlText.LocksRows(shape) => IsSerializable || IsRepeatable ? ConcurrentUpdate : Deadlock,
+            { IsSerializable: true } when SqlText.Changes(shape) => Dependencies,
+            { IsSerializable: true, HoldsLocks: true } when SqlText.Commits(shape) || SqlText.ReadsTable(shape) => Dependencies,
+
+            // An insertion waits for unique and foreign keys, but that closes a cycle only if its transaction has other locks.
+            { HoldsLocks: true } when SqlText.Changes(shape) => Deadlock,
+            _ => null,
+        };
+    }
+}

@@ -1,0 +1,198 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
+
+/// <summary>Decodes what a client of PostgreSQL sends after its startup message: one message for each statement that it executes.</summary>
+/// <param name="messages">Receives the messages. Its last element is the startup message.</param>
+internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
+{
+    private const int ParametersMax = 100;
+    private static readonly Statement Unknown = new("(unknown statement)", []);
+    private readonly Dictionary<string, (string Text, Request Request)> _portals = new(StringComparer.Ordinal);
+    private (string Text, Request Request)? _unexecuted;
+
+    /// <summary>The groups of requests after each of which the server reports that it is ready. The first one is the startup.</summary>
+    public List<Batch> Batches { get; } = [new() { Requests = { new Request(messages.Count - 1, Unknown, []) } }, new()];
+
+    /// <summary>The prepared statements of the connection, by their names.</summary>
+    public Dictionary<string, Statement> Statements { get; init; } = new(StringComparer.Ordinal);
+
+    /// <summary>Rewrites the whole text of a statement before it is cut off.</summary>
+    public Func<string, string> Shorten { get; init; } = static sql => sql;
+
+    public void Read(ref ByteReader reader)
+    {
+        while (reader.HasMore)
+        {
+            char type = (char)reader.Number(1);
+            var body = new ByteReader(reader.Take(reader.Number(4) - 4));
+            Read(type, ref body, reader.Position, reader.IsCut);
+        }
+
+        if (_unexecuted is var (text, request))
+        {
+            Add(reader.Position, $"{text} (incomplete)", request);
+        }
+    }
+
+    private static string Text(ref ByteReader reader) => MessageText.Decode(reader.Until(0));
+
+    private void Read(char type, ref ByteReader body, int end, bool isCut)
+    {
+        switch (type)
+        {
+            case 'Q':
+                Prepare(ReadStatement(ref body));
+                if (!isCut)
+                {
+                    Batches[^1].Described.Enqueue(Execute(end, _unexecuted!.Value));
+                    Batches.Add(new Batch());
+                }
+
+                break;
+            case 'P':
+                Parse(ref body);
+                break;
+            case 'B':
+                Bind(ref body);
+                break;
+            case 'D':
+                Batches[^1].Described.Enqueue(body.Number(1) == 'S'
+                    ? Statements.GetValueOrDefault(Text(ref body), Unknown)
+                    : _portals.GetValueOrDefault(Text(ref body)).Request?.Statement ?? Unknown);
+                break;
+            case 'E' when !isCut && _portals.TryGetValue(Text(ref body), out (string, Request) portal):
+                Execute(end, portal);
+                break;
+            case 'S' when !isCut:
+                Synchronize(end);
+                break;
+            case 'p' or 'X':
+                messages.Add(new ProtocolMessage(true, end, type == 'p' ? "authenticate" : "disconnect") { IsRoutine = true });
+                break;
+            case 'd':
+                messages.Add(new ProtocolMessage(true, end, $"COPY data, {MessageText.Count(body.Rest.Length, "byte")}"));
+                break;
+        }
+    }
+
+    private Statement ReadStatement(ref ByteReader body)
+    {
+        string sql = Shorten(Encoding.UTF8.GetString(body.Until(0)));
+        return new Statement(sql[..Math.Min(sql.Length, MessageText.ExaminedMax)], []);
+    }
+
+    private void Parse(ref ByteReader body)
+    {
+        string name = Text(ref body);
+        Statement statement = ReadStatement(ref body);
+        for (long count = body.Number(2); count > 0 && !body.IsCut; count--)
+        {
+            statement.Types.Add(body.Number(4));
+        }
+
+        Prepare(Statements[name] = statement);
+    }
+
+    private void Prepare(Statement statement) => _unexecuted = (statement.Sql, new Request(-1, statement, []));
+
+    private void Bind(ref ByteReader body)
+    {
+        string portal = Text(ref body);
+        Statement statement = Statements.GetValueOrDefault(Text(ref body), Unknown);
+        List<bool> formats = PostgresValue.ReadFormats(ref body);
+        var values = new List<string>();
+        for (long count = body.Number(2); values.Count < count && !body.IsCut;)
+        {
+            bool isBinary = PostgresValue.IsBinary(formats, values.Count);
+            long type = statement.Types.ElementAtOrDefault(values.Count);
+            values.Add(PostgresValue.Read(ref body, type, isBinary, statement.HasSecrets || values.Count >= ParametersMax));
+        }
+
+        string text = ParameterOrQuoted().Replace(statement.Sql, match => match.Groups["number"] is { Success: true } number
+            ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
+        _unexecuted = _portals[portal] = (text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)));
+    }
+
+    private Statement Execute(int end, (string Text, Request Request) portal)
+    {
+        Add(end, portal.Text, portal.Request, Housekeeping().IsMatch(portal.Request.Statement.Sql));
+        return portal.Request.Statement;
+    }
+
+    private void Synchronize(int end)
+    {
+        if (_unexecuted is var (text, request))
+        {
+            Add(end, $"prepare {text}", request, isRoutine: true);
+        }
+        else if (Batches[^1].Requests.Count == 0)
+        {
+            Add(end, "sync", new Request(-1, Unknown, []), isRoutine: true);
+        }
+
+        // The server commits and answers only when this message arrives.
+        messages[^1] = messages[^1] with { End = end };
+        Batches.Add(new Batch());
+    }
+
+    private void Add(int end, string text, Request request, bool isRoutine = false)
+    {
+        _unexecuted = null;
+        Batches[^1].Requests.Add(request with { Position = messages.Count });
+        (string line, string detail) = (MessageText.Line(text), MessageText.Lines(text));
+        messages.Add(new ProtocolMessage(true, end, line) { IsRoutine = isRoutine, Detail = detail == line ? string.Empty : detail });
+    }
+
+    // Literals, quoted names and comments are matched too, because a "$1" within them is no parameter.
+    [GeneratedRegex(
+        @"\b[Ee]'(?:[^'\\]|''|\\.)*'?|'[^']*'?|""[^""]*""?|--[^\n]*|/\*.*?(?:\*/|\z)"
+            + @"|(?<![\w$])(?:(?<tag>\$(?:[^\W\d]\w*)?\$).*?(?:\k<tag>|\z)|\$(?<number>[0-9]{1,5}))",
+        RegexOptions.Singleline)]
+    private static partial Regex ParameterOrQuoted();
+
+    [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
+    private static partial Regex Literal();
+
+    // What drivers send by themselves: to load types, to reset or check a pooled connection, and the savepoints of Entity Framework.
+    [GeneratedRegex(
+        @"^(?>[\s;]*)(?:$|(?:DISCARD|RESET|DEALLOCATE|UNLISTEN|CLOSE ALL|SET SESSION AUTHORIZATION DEFAULT)\b|SELECT 1;?$"
+            + @"|SELECT (?:version|pg_advisory_unlock_all)\(\))|\b(?:FROM|JOIN) (?:pg_catalog\.)?pg_(?:type|enum)\b|__EFSavePoint",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Housekeeping();
+
+    /// <summary>A statement as it was parsed. If it mentions a secret, none of its text values are shown.</summary>
+    internal sealed class Statement
+    {
+        public Statement(string sql, List<long> types)
+        {
+            HasSecrets = Secrets.AreMentionedIn(sql);
+            Sql = HasSecrets ? Literal().Replace(sql, $"'{Secrets.Mask}'") : sql;
+            Types = types;
+        }
+
+        public string Sql { get; }
+
+        public bool HasSecrets { get; }
+
+        /// <summary>The types of its parameters.</summary>
+        public List<long> Types { get; }
+
+        /// <summary>The columns of its result. The server describes those of a prepared statement only once.</summary>
+        public List<(string Name, long Type)> Columns { get; set; } = [];
+    }
+
+    /// <summary>An execution of a statement: the position of its message, and which columns are binary.</summary>
+    internal sealed record Request(int Position, Statement Statement, List<bool> Formats);
+
+    /// <summary>The requests up to a Sync message, and the statements that the server was asked to describe.</summary>
+    internal sealed class Batch
+    {
+        public List<Request> Requests { get; } = [];
+
+        public Queue<Statement> Described { get; } = [];
+    }
+}
