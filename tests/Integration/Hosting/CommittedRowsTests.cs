@@ -41,5 +41,5 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
     }
 
     private static IEnumerable<string> Describe(RequestOutcome outcome) => outcome.Rows.Select(static row =>
-        $"{row.Kind} {row.Table} {row.Key}: {string.Join(' ', row.Columns.Select(static column => column.New))}");
+        $"{row.Kind} {row.Table} {row.Key}: {string.Join(' ', row.Columns.Select(static column => column.New).OfType<string>())}");
 }

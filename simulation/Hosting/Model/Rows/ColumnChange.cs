@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Model.Rows;
 
-/// <summary>The value of a column before and after a change, as text. Long values are shortened, and secrets are hidden.</summary>
+/// <summary>The whole value of a column before and after a change, as text. It may be a secret.</summary>
 internal sealed record ColumnChange(string Name, string? Old, string? New)
 {
     /// <summary>Whether the database numbers the rows in this column.</summary>

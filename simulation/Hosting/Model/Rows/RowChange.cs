@@ -7,7 +7,7 @@ internal sealed record RowChange(string Table, string Key)
 {
     public RowChangeKind Kind { get; init; }
 
-    /// <summary>All columns of an inserted row, and the changed ones of an updated row.</summary>
+    /// <summary>All columns of an inserted or deleted row, and the changed ones of an updated row.</summary>
     public IReadOnlyList<ColumnChange> Columns { get; init; } = [];
 
     /// <summary>Whether a foreign key refers to the table.</summary>

@@ -1,5 +1,3 @@
-using SimGraph.Simulation.Trace.Messages;
-
 namespace SimGraph.Hosting.Model.Rows;
 
 /// <summary>A table, with the columns that can be written.</summary>
@@ -8,8 +6,6 @@ namespace SimGraph.Hosting.Model.Rows;
 /// <param name="IsReferenced">Whether a foreign key refers to it.</param>
 internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
 {
-    private const int ValueLengthMax = 1000;
-
     public List<(string Name, bool IsKey, bool IsSerial)> Columns { get; } = [];
 
     public string ColumnList => string.Join(',', Columns.Select(static column => Quote(column.Name)));
@@ -28,7 +24,7 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
         foreach (string identity in oldRows.Concat(newRows).Select(static rows => rows.Key).Distinct().Order(StringComparer.Ordinal))
         {
             (string?[][] olds, string?[][] news) = ([.. oldRows[identity]], [.. newRows[identity]]);
-            changes.AddRange(olds.Skip(news.Length).Select(row => Create(RowChangeKind.Deleted, row, row, [])));
+            changes.AddRange(olds.Skip(news.Length).Select(row => Create(RowChangeKind.Deleted, row, null, all)));
             changes.AddRange(news.Skip(olds.Length).Select(row => Create(RowChangeKind.Inserted, null, row, all)));
             if ((olds, news) is ([var old], [var now]) && Array.FindAll(all, i => old[i] != now[i]) is [_, ..] changed)
             {
@@ -40,21 +36,13 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
 
         string IdentityOf(string?[] row) => string.Join(',', (key is [] ? all : key).Select(i => Literal(row[i])));
 
-        RowChange Create(RowChangeKind kind, string?[]? old, string?[] now, int[] columns) =>
-            new(Name, string.Join('/', key.Select(i => Show(now, i))))
+        RowChange Create(RowChangeKind kind, string?[]? old, string?[]? now, int[] columns) =>
+            new(Name, string.Join('/', key.Select(i => (now ?? old)![i])))
             {
                 Kind = kind,
                 IsReferenced = IsReferenced,
                 Columns = Array.ConvertAll(
-                    columns, i => new ColumnChange(Columns[i].Name, Show(old, i), Show(now, i)) { IsSerial = Columns[i].IsSerial }),
+                    columns, i => new ColumnChange(Columns[i].Name, old?[i], now?[i]) { IsSerial = Columns[i].IsSerial }),
             };
     }
-
-    // Short values, such as flags and counters, are no secrets whatever their column is called.
-    private string? Show(string?[]? row, int column) => row?[column] switch
-    {
-        { Length: > 5 } when Secrets.AreMentionedIn(Columns[column].Name) => "*",
-        { Length: > ValueLengthMax } text => text[..(char.IsLowSurrogate(text[ValueLengthMax]) ? ValueLengthMax - 1 : ValueLengthMax)],
-        var text => text,
-    };
 }

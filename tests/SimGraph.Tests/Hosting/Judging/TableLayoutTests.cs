@@ -19,8 +19,18 @@ public sealed class TableLayoutTests
         RowChangeKind.Inserted, Assert.Single(Table("name", hasKey: false).Compare([["1", "a"]], [["1", "a"], ["1", "a"]])).Kind);
 
     [Fact]
-    public void A_changed_secret_is_seen_but_not_shown() => Assert.Equal(
-        [new ColumnChange("password", "*", "*")], Assert.Single(Table("password").Compare([["1", "sesame"]], [["1", "hunter2"]])).Columns);
+    public void Values_are_whole_whatever_their_column_is_called()
+    {
+        string old = new('x', 5000);
+
+        RowChange change = Assert.Single(Table("password").Compare([["1", old]], [["1", old + "y"]]));
+
+        Assert.Equal([new ColumnChange("password", old, old + "y")], change.Columns);
+    }
+
+    [Fact]
+    public void A_deleted_row_has_its_old_values() => Assert.Equal(
+        [new("id", "1", null), new("name", "a", null)], Assert.Single(Table("name").Compare([["1", "a"]], [])).Columns);
 
     private static TableLayout Table(string column, bool hasKey = true) =>
         new("users", "users", IsReferenced: false) { Columns = { ("id", hasKey, false), (column, false, false) } };
