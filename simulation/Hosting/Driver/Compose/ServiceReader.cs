@@ -28,7 +28,12 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
         ComposeNode? own = service[ComposeKeys.Extension];
         ComposeNode? health = service["healthcheck"] is { } check
             ? image.Health?.MergedWith(check with { Overrides = false }) ?? check : image.Health;
-        var defaults = new HostedService(service.Key, image.Program!) { Image = image.Image };
+        var defaults = new HostedService(service.Key, image.Program!)
+        {
+            Image = image.Image,
+            WorkingFolder = image.WorkingFolder,
+            Volumes = _volumes.Read(service, image.Volumes),
+        };
         Preset? server = Preset.OfServer(defaults);
         var variables = new Interpolation(input, defaults.Program.Environment.GetValueOrDefault, isShell: true);
         return defaults with
@@ -40,8 +45,6 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             Health = image.Settings is { } settings ? HealthCommand.ReadInImage(health, settings.Health)
                 : (health is null ? null : HealthCommand.Read(health, variables, input, server)) ?? server?.Health,
             ImageFolder = image.ImageFolder,
-            WorkingFolder = image.WorkingFolder,
-            Volumes = _volumes.Read(service, image.Volumes),
             StopTimeout = service["stop_grace_period"]?.AsDuration() is { Ticks: > 0 } timeout ? timeout : defaults.StopTimeout,
             StopSignal = service["stop_signal"] is not { } signal
                 ? image.Settings?.StopSignal ?? server?.StopSignal ?? defaults.StopSignal

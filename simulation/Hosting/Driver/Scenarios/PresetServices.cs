@@ -138,8 +138,17 @@ internal sealed class PresetServices(Action<string> progress)
             }
 
             program = ServerCommand.WithSearchPath(ServerOf(service), program);
-            return Preset.OfServer(service, program) is not { } preset ? program
-                : preset.Configure(service, preset.Connect(setup, service, program));
+            if (Preset.OfServer(service, program) is not { } preset)
+            {
+                return program;
+            }
+
+            if (!ServerCommand.NamesServer(preset, program))
+            {
+                program = EntryScript.AddTo(ServerOf(service), program);
+            }
+
+            return preset.Configure(service, preset.Connect(setup, service, program));
         }
     }
 

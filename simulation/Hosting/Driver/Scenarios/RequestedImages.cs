@@ -60,12 +60,14 @@ internal sealed class RequestedImages(
         Preset preset = Preset.Of(image)!;
         InstalledServer server = InstalledServer.Require(preset.Repository, image);
         string[] words = [.. request.EntryPoint.Where(static word => word.Length > 0), .. request.Command];
-        HostedProgram program = ServerCommand.Find(server, words)
+        string folder = request.WorkingFolder ?? preset.WorkingFolder;
+        bool IsMounted(string path) => request.Files.Any(file => file.Path == ServiceFiles.Normalize(path, folder));
+        HostedProgram program = ServerCommand.Find(server, words, IsMounted)
             ?? throw new FormatException($"its command {words[0]} is neither {preset.Title} nor another installed program");
         return new HostedService(preset.Repository, program with { Environment = request.Variables })
         {
             Image = image,
-            WorkingFolder = request.WorkingFolder ?? preset.WorkingFolder,
+            WorkingFolder = folder,
             StopSignal = preset.StopSignal,
         };
     }

@@ -1,10 +1,12 @@
 // The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
+using System.Text;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 using static SimGraph.Hosting.Linux.Files.MachineFiles;
@@ -52,6 +54,11 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         if (service.WorkingFolder is null && program.Root is null)
         {
             LinkVolumes(program, mounts);
+        }
+
+        foreach ((string path, string text) in EntryScript.FilesOf(program).Where(file => !IsInFile(PlaceOf(file.Path))))
+        {
+            Image.Preload(PlaceOf(path), Encoding.UTF8.GetBytes(text)).Mode = NodeStatus.AllPermissions;
         }
 
         Image.IsFull = isFull;

@@ -27,6 +27,11 @@ public sealed record HostedProgram(string Path, params IReadOnlyList<string> Arg
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal ImageRoot? Root { get; init; }
 
+    /// <summary>The installed server that this script starts, and the arguments to append. The driver adds it before the runs.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? WrappedServer { get; init; }
+
     /// <summary>Creates a program from an assembly that the test references.</summary>
     public static HostedProgram Of(Assembly assembly, params IReadOnlyList<string> arguments)
     {

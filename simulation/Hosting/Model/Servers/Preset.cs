@@ -60,7 +60,7 @@ internal abstract partial class Preset
 
     /// <summary>Returns the preset whose server a service starts; null for a client such as <c>psql</c>, and for other services.</summary>
     public static Preset? OfServer(HostedService service, HostedProgram? program = null) =>
-        Of(service.Image) is { } preset && ServerCommand.Starts(preset, program ?? service.Program) ? preset : null;
+        Of(service.Image) is { } preset && ServerCommand.Starts(preset, service, program ?? service.Program) ? preset : null;
 
     /// <exception cref="Description.InvalidSystemException">The image would refuse to start.</exception>
     public virtual void Check(HostedSystem system, HostedService service)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Syntax;
 
@@ -21,18 +22,21 @@ internal static class OfficialImage
         }
 
         string[] words = [.. service["entrypoint"]?.AsTexts() ?? [], .. service["command"]?.AsTexts() ?? []];
-        if (ServerCommand.Find(server, words) is not { } program)
+        string folder = (service.Line with { Folder = server.Preset.WorkingFolder }).FullPathOf(service["working_dir"]?.AsText() ?? ".");
+        ComposeNode[] mounts = [.. service["volumes"]?.AsMapping() ?? [], .. service["configs"]?.AsMapping() ?? []];
+        bool IsMounted(string path) =>
+            mounts.Any(mount => MachineFiles.IsWithin((service.Line with { Folder = folder }).FullPathOf(path), mount.Key));
+        if (ServerCommand.Find(server, words, IsMounted) is not { } program)
         {
             return ServiceProgram.Refuse(
                 service, service["entrypoint"] ?? service["command"]!,
                 $"runs {Spelling.Quote(string.Join(' ', words))}, which is neither {server.Preset.Title} nor another installed program");
         }
 
-        string folder = service["working_dir"]?.AsText() ?? ".";
         return new ServiceProgram(program with { Environment = environment.Remove("PWD") })
         {
             Image = image,
-            WorkingFolder = (service.Line with { Folder = server.Preset.WorkingFolder }).FullPathOf(folder),
+            WorkingFolder = folder,
         };
     }
 }

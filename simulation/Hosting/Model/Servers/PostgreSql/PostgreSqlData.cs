@@ -1,6 +1,7 @@
 // The data folder is created in two steps, each cached by itself: initdb, which is slow and has few inputs, and then the init scripts.
 
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Syntax;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgreSqlSettings;
 
@@ -10,7 +11,7 @@ namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 /// <param name="system">A valid system.</param>
 /// <param name="servers">Finds the server of a service.</param>
 /// <param name="folders">Creates and keeps the folders.</param>
-internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, InstalledServer> servers, IDataFolders folders)
+internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedService, InstalledServer> servers, IDataFolders folders)
 {
     private const string Shell = "/bin/bash";
     private const string SocketFolder = "/run/postgresql";
@@ -68,6 +69,7 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
     /// <exception cref="Description.InvalidSystemException">The image would refuse to start.</exception>
     public static void Check(HostedSystem system, HostedService service)
     {
+        CheckWrapper(service);
         ImmutableSortedDictionary<string, string> variables = Of(system, service, installedMajor: 0);
         if (service.StandbyOf is null && FindOwnData(service, variables) is null
             && string.IsNullOrEmpty(variables.GetValueOrDefault(Password)) && variables[Authentication] != "trust")
@@ -114,6 +116,27 @@ internal sealed class PostgreSqlData(HostedSystem system, Func<HostedService, In
         static string? Escape(string? value) =>
             value?.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("'", @"\'", StringComparison.Ordinal);
     }
+
+    // The data folder is created before a wrapper runs.
+    private static void CheckWrapper(HostedService service)
+    {
+        if (service.Program.WrappedServer is not null || ServerCommand.NamesServer(Preset.Of(service.Image)!, service.Program))
+        {
+            return;
+        }
+
+        string script = EntryScript.TextOf(service, service.Program);
+        if (EntryScript.IsSourced(script) || InitializationInput.IsMatch(script))
+        {
+            throw Error(
+                service,
+                $"has a script that changes how {EntryScript.Name} creates the database, which only the image itself can do: "
+                + $"save {service.Image} in a folder of SIMGRAPH_IMAGES");
+        }
+    }
+
+    [GeneratedRegex($@"\b(?:POSTGRES_\w+|{Data})=|{PostgreSqlPreset.ScriptFolder}")]
+    private static partial Regex InitializationInput { get; }
 
     // The image leaves a folder alone that has been initialised.
     private static string? FindOwnData(HostedService service, ImmutableSortedDictionary<string, string> variables) =>
