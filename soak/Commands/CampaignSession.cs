@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 
@@ -24,21 +24,18 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
     /// <param name="explore">Runs the campaign, and prints its figures.</param>
     public CampaignReport Run(IScenario scenario, ExplorerOptions options, Func<ExplorerOptions, CampaignReport> explore)
     {
-        Baseline.Entry EntryOf(Violation found) =>
-            new(ResultRow.Simulation, scenario.Name, FindingRank.Error, $"{found.Class} {ViolationSignature.Of(found)}");
-
-        static Baseline.Entry EntryOfRace(RaceWarning race) => Baseline.Entry.OfRace(ResultRow.Simulation, race.Subject);
+        Finding FindingOf(Violation found) => Finding.Of(found, scenario.Name);
 
         // A failure of the harness says nothing about the system.
         bool Accepts(Violation found) =>
-            found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(EntryOf(found)));
+            found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(FindingOf(found)));
 
         CampaignReport report = explore(files is { Baseline.IsEmpty: true, UpdatesBaseline: false } ? options
             : options with { Accepts = Accepts });
-        files.Update(
-            report.Accepted.Select(group => EntryOf(group.First)).Concat(report.Races.Select(static seen => EntryOfRace(seen.Race))),
-            terminal.Out);
-        report = report with { Races = [.. report.Races.Where(seen => !files.Baseline.Accepts(EntryOfRace(seen.Race)))] };
+        Finding[] known =
+            [.. report.Accepted.Select(group => FindingOf(group.First)), .. report.Races.Select(static seen => Finding.Of(seen.Race))];
+        files.Update(known, terminal.Out);
+        report = report with { Races = [.. report.Races.Where(seen => !files.Baseline.Accepts(Finding.Of(seen.Race)))] };
 
         // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.
         if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
@@ -47,9 +44,12 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             Summarize(report, options);
         }
 
-        IReadOnlyList<ResultRow.Failure> failures =
+        IReadOnlyList<Finding> failures =
             new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }.Write(report);
         RaceView.Write(report, IsVerbose, terminal);
+        IEnumerable<BaselineLine> unused = files.Baseline.Unused(known, usedTables: [])
+            .Where(line => line.Suite == Finding.Simulation && (line.Subject == scenario.Name || line.Subject == Finding.AnySubject));
+        files.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
         _rows.Add(RowOf(report, failures));
         _elapsed += report.WallTime;
         files.Write(_rows, _elapsed);
@@ -58,12 +58,13 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
 
     public void Dispose() => _summary?.Dispose();
 
-    private ResultRow RowOf(CampaignReport report, IReadOnlyList<ResultRow.Failure> failures)
+    private ResultRow RowOf(CampaignReport report, IReadOnlyList<Finding> failures)
     {
         string? shortcoming = ReferenceEquals(report, _decisive) && !report.Interrupted ? report.Shortcoming : null;
-        return new ResultRow(ResultRow.Simulation, report.Scenario, report.Profile, report.WallTime)
+        return new ResultRow(Finding.Simulation, report.Scenario, report.Profile, report.WallTime)
         {
-            Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)] : failures,
+            Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)]
+                : [.. failures.Select(ResultRow.Failure.Of)],
             SkipReason = report.Interrupted ? "interrupted" : report.Shortcoming,
             Notes = string.Join('\n', report.Accepted.Select(static group => $"Accepted: {ViolationSignature.Of(group.First)}")
                 .Concat(report.Races.SelectMany(static seen => seen.Race.Lines()))

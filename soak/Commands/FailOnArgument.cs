@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary>The option <c>--fail-on</c> of <c>simgraph test</c>.</summary>
 internal sealed class FailOnArgument
 {
-    private const string Kinds = "margin, margin=20ms (up to that margin), race, leak, warning or always-fails";
+    private const string Kinds = "margin, margin=20ms (up to that margin), race, leak, warning, always-fails or incomplete";
 
     private static readonly TimeSpan MarginMax = TimeSpan.FromSeconds(10);
 
@@ -31,6 +31,7 @@ internal sealed class FailOnArgument
         ["race"] => policy with { Races = true },
         ["leak"] => policy with { Leaks = true },
         ["always-fails"] => policy with { AlwaysFailing = true },
+        ["incomplete"] => policy with { Incomplete = true },
         ["margin"] => policy with { Margin = MarginTrial.StallMax },
         ["margin", [.., 's'] text] when Parsing.TryDuration(text) is { } margin && margin <= MarginMax => policy with { Margin = margin },
         ["margin", var text] => throw new UsageException($"--fail-on: '{text}' is not a margin; write 20ms or 1s (at most 10s)"),

@@ -1,8 +1,6 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Results;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Commands;
@@ -19,11 +17,11 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
 
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Returns the reports for result files, also those that were too many to print.</summary>
-    public IReadOnlyList<ResultRow.Failure> Write(CampaignReport report)
+    /// <summary>Returns the findings, also those that were too many to print.</summary>
+    public IReadOnlyList<Finding> Write(CampaignReport report)
     {
         ReportedFailure[] failures = [.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, profile))];
-        var written = new List<ResultRow.Failure>();
+        var written = new List<Finding>();
         using var abort = new CancellationTokenSource();
         using CancellationTokenRegistration grace = terminal.Interrupted.Register(() => abort.CancelAfter(InterruptGrace));
         foreach ((int index, ReportedFailure failure) in failures.Take(ReportsMax).Index())
@@ -45,7 +43,7 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
             terminal.Out.Flush();
             ShownFailure shown = getsStory ? analysis.Show(failure.Found) : analysis.ShowViolation(failure.Found);
             Write(failure, shown);
-            written.Add(ResultOf(failure.Found, shown.ToReport().ToString()));
+            written.Add(shown.ToReport().ToFinding() with { Subject = scenario.Name });
         }
 
         if (failures.Length > ReportsMax)
@@ -53,11 +51,10 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
             terminal.Out.WriteLine($"and {failures.Length - ReportsMax} more kinds");
         }
 
-        return [.. written, .. failures.Skip(ReportsMax).Select(static rest => ResultOf(rest.Found, rest.Found.Commands.Repeat))];
+        return [.. written, .. failures.Skip(ReportsMax).Select(rest => WithoutStory(rest.Found))];
     }
 
-    private static ResultRow.Failure ResultOf(FoundFailure found, string details) =>
-        new(ViolationSignature.Of(found.Violation), found.Violation.Message.Split('\n')[0], details);
+    private Finding WithoutStory(FoundFailure found) => Finding.Of(found.Violation, scenario.Name) with { Command = found.Commands.Repeat };
 
     private void Write(ReportedFailure failure, ShownFailure shown)
     {

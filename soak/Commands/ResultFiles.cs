@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
@@ -23,7 +24,7 @@ internal sealed class ResultFiles
     public bool UpdatesBaseline => _updatedPath is not null;
 
     /// <summary>Adds the findings to the baseline, if the user has asked for that.</summary>
-    public void Update(IEnumerable<Baseline.Entry> findings, TextWriter output)
+    public void Update(IEnumerable<Finding> findings, TextWriter output)
     {
         if (_updatedPath is not null)
         {
@@ -39,7 +40,8 @@ internal sealed class ResultFiles
         Write("--trx", _trx, () => TrxReport.Write(rows, elapsed, DateTimeOffset.UtcNow));
     }
 
-    private static Baseline OpenBaseline(string? path, bool updates)
+    /// <exception cref="UsageException">The file is missing or malformed.</exception>
+    public static Baseline OpenBaseline(string? path, bool updates)
     {
         if (path is null)
         {

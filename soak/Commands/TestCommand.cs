@@ -18,8 +18,8 @@ internal static class TestCommand
         Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
         (docs/guide/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
         seeds, and tests that may share state run in other orders and in parallel.
-        Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed or a project was skipped.
-        Warnings change the code only with --fail-on.
+        Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed, a project was skipped, or --faults
+        could not read a database. Warnings change the code only with --fail-on.
         """;
 
     private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
@@ -83,9 +83,15 @@ internal static class TestCommand
                 throw new UsageException(string.Join("\n  ", skipped.Prepend(arguments.DescribeNoTests(parsed))));
             }
 
-            report = publish(report with { IsShard = shard.Count > 1, IsInterrupted = terminal.Interrupted.IsCancellationRequested });
+            report = publish(report with
+            {
+                IsShard = shard.Count > 1,
+                IsFiltered = setup.Filters is not [],
+                IsInterrupted = terminal.Interrupted.IsCancellationRequested,
+                MustBeComplete = options.FailOn.Incomplete,
+            });
             early.Remove();
-            SuiteView.Write(report with { IsFiltered = setup.Filters is not [] }, terminal);
+            SuiteView.Write(report, terminal);
             return ExitCodeOf(report);
         });
         return command;

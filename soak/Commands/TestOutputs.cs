@@ -29,11 +29,10 @@ internal sealed class TestOutputs
     {
         ResultFiles files = _results.Open(parsed, logged: _loggers.FilesOf(parsed));
         AcceptedTables = files.Baseline.Tables;
-        TestFinding Marked(TestFinding finding) => finding with { IsAccepted = files.Baseline.Accepts(TestOutcome.EntryOf(finding)) };
         return report =>
         {
-            files.Update(report.Findings.Select(TestOutcome.EntryOf), output);
-            report = report with { Findings = [.. report.Findings.Select(Marked)] };
+            files.Update(report.Findings.Select(FindingText.Describe), output);
+            report = SuiteBaseline.Apply(files.Baseline, report);
             report = TestPages.Write(report, FolderOf(parsed), output);
             files.Write(TestOutcome.Of(report), report.Elapsed);
             return report;

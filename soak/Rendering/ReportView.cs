@@ -8,12 +8,16 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the report of a failure. Lines are never wrapped, so that they can be copied.</summary>
 internal static class ReportView
 {
-    public static void Write(ShownFailure shown, Terminal terminal)
+    public static void Write(ShownFailure shown, Terminal terminal) => Write(shown.ToReport().ToFinding(), terminal);
+
+    public static void Write(Finding finding, Terminal terminal)
     {
-        IReadOnlyList<string> lines = shown.ToReport().Lines();
+        IReadOnlyList<string> lines = finding.Lines();
         if (terminal.IsInteractive)
         {
-            terminal.Console.MarkupLine($"[red bold]{Markup.Escape(lines[0])}[/]");
+            Color color = finding.Rank is FindingRank.Warning or FindingRank.NotSimulated ? Color.Yellow : Color.Red;
+            terminal.Console.Write(new Text(lines[0], new Style(color, decoration: Decoration.Bold)));
+            terminal.Out.WriteLine();
         }
 
         foreach (string line in lines.Skip(terminal.IsInteractive ? 1 : 0))

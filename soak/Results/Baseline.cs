@@ -1,5 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
@@ -8,25 +9,16 @@ namespace SimGraph.Soak.Results;
 internal sealed class Baseline
 {
     private const string Header = "# SimGraph baseline 1";
-    private const string TablePrefix = "table ";
-    private const string RoutePrefix = "route ";
+    private const int UnusedMax = 10;
 
-    private static readonly Dictionary<FindingRank, string> Ranks = new()
-    {
-        [FindingRank.Error] = "error",
-        [FindingRank.Warning] = "warning",
-        [FindingRank.AlwaysFails] = "always-fails",
-    };
-
-    // Each entry has the comment lines above it, which move with it.
-    private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, BaselineLine> _lines = new(StringComparer.Ordinal);
     private string _lastComments = string.Empty;
+    private string _path = string.Empty;
 
-    public bool IsEmpty => _entries.Count == 0;
+    public bool IsEmpty => _lines.Count == 0;
 
     /// <summary>The tables that the sweep of requests must not compare.</summary>
-    public IReadOnlyList<string> Tables =>
-        [.. _entries.Keys.Where(static line => IsShort(line, TablePrefix)).Select(static line => line[TablePrefix.Length..].Trim())];
+    public IReadOnlyList<string> Tables => [.. _lines.Values.Select(static line => line.Table).OfType<string>()];
 
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
@@ -37,27 +29,19 @@ internal sealed class Baseline
             throw new UsageException($"{path}:1: a baseline begins with the line '{Header}'");
         }
 
-        var baseline = new Baseline();
+        var baseline = new Baseline { _path = path };
         var comments = new StringBuilder();
         foreach ((int index, string line) in lines.Index().Skip(1).Where(static one => !string.IsNullOrWhiteSpace(one.Item)))
         {
-            if (line.StartsWith('#'))
+            if (line.TrimStart().StartsWith('#'))
             {
                 comments.Append(line).Append('\n');
                 continue;
             }
 
-            string[] fields = line.Split('\t', StringSplitOptions.TrimEntries);
-            string entry = string.Join('\t', fields);
-            bool isFinding = fields is [not "", not "", { } rank, not ""] && Ranks.ContainsValue(rank);
-            if (!isFinding && !IsShort(entry, TablePrefix) && !IsShort(entry, RoutePrefix))
-            {
-                throw new UsageException(
-                    $"{path}:{index + 1}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, "
-                    + "separated by tabs; or 'table NAME'; or 'route METHOD /PATH'");
-            }
-
-            baseline._entries[entry] = baseline._entries.GetValueOrDefault(entry) + comments;
+            BaselineLine entry = ParseLine(line, $"{path}:{index + 1}");
+            string? ofDuplicate = baseline._lines.GetValueOrDefault(entry.Text)?.Comments;
+            baseline._lines[entry.Text] = entry with { Comments = ofDuplicate + comments };
             comments.Clear();
         }
 
@@ -65,17 +49,51 @@ internal sealed class Baseline
         return baseline;
     }
 
-    /// <summary>An accepted error also covers the same failure as a warning. An accepted warning does not cover the error.</summary>
-    public bool Accepts(Entry finding) => Ranks.ContainsKey(finding.Rank)
-        && (_entries.ContainsKey(LineOf(finding))
-            || (finding.Routes is not [] && finding.Routes.All(route => _entries.ContainsKey(RoutePrefix + Field(route))))
-            || (finding.Rank == FindingRank.Warning && Accepts(finding with { Rank = FindingRank.Error })));
+    /// <summary>A finding that several routes have shown needs its own line, or lines that cover all of them.</summary>
+    public bool Accepts(Finding finding)
+    {
+        bool IsCovered(string route) => _lines.Values.Any(line => line.Covers(finding.Rule, route));
+        return _lines.Values.Any(line => line.Lists(finding)) || (finding.Routes is not [] && finding.Routes.All(IsCovered));
+    }
 
     /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
-    public int Add(IEnumerable<Entry> findings) => findings.OrderBy(static finding => finding.Rank)
-        .Count(finding => Ranks.ContainsKey(finding.Rank) && !Accepts(finding) && _entries.TryAdd(LineOf(finding), string.Empty));
+    public int Add(IEnumerable<Finding> findings)
+    {
+        int before = _lines.Count;
+        foreach (Finding finding in findings.OrderBy(static finding => finding.Rank))
+        {
+            if (!Accepts(finding) && BaselineLine.Of(finding) is { } line)
+            {
+                _lines.TryAdd(line.Text, line);
+            }
+        }
 
-    public string ToText() => $"{Header}\n{string.Concat(_entries.Select(static entry => $"{entry.Value}{entry.Key}\n"))}{_lastComments}";
+        return _lines.Count - before;
+    }
+
+    /// <summary>The lines that match none of these findings and tables.</summary>
+    public IEnumerable<BaselineLine> Unused(IReadOnlyList<Finding> findings, IEnumerable<string> usedTables) =>
+        from line in _lines.Values
+        where !usedTables.Contains(line.Table)
+        where !findings.Any(finding => line.Lists(finding) || finding.Routes.Any(route => line.Covers(finding.Rule, route)))
+        select line;
+
+    /// <summary>Lines that people write come first, because they may be misspelled.</summary>
+    public List<string> DescribeUnused(IEnumerable<BaselineLine> unused)
+    {
+        BaselineLine[] all = [.. unused.OrderBy(static line => line.Suite is not null)];
+        List<string> sentences =
+            [.. all.Take(UnusedMax).Select(line => SafeText.Printable($"{_path}: this line matched nothing: {line.Text}"))];
+        if (all.Length > UnusedMax)
+        {
+            sentences.Add($"and {all.Length - UnusedMax} more");
+        }
+
+        return sentences;
+    }
+
+    public string ToText() =>
+        $"{Header}\n{string.Concat(_lines.Values.Select(static line => $"{line.Comments}{line.Text}\n"))}{_lastComments}";
 
     /// <summary>Replaces the file atomically.</summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
@@ -83,9 +101,7 @@ internal sealed class Baseline
     {
         try
         {
-            string temporary = $"{path}.{Environment.ProcessId}.tmp";
-            File.WriteAllText(temporary, ToText());
-            File.Move(temporary, path, overwrite: true);
+            WholeFile.Write(path, ToText());
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -93,21 +109,11 @@ internal sealed class Baseline
         }
     }
 
-    private static bool IsShort(string line, string prefix) =>
-        line.StartsWith(prefix, StringComparison.Ordinal) && !line.Contains('\t', StringComparison.Ordinal);
-
-    private static string LineOf(Entry finding) => string.Join(
-        '\t', Field(finding.Suite), Field(finding.Subject), Ranks[finding.Rank], Field(finding.Signature));
-
-    private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
-
-    /// <summary>Identifies a finding of a test or of a scenario.</summary>
-    internal sealed record Entry(string Suite, string Subject, FindingRank Rank, string Signature)
+    private static BaselineLine ParseLine(string text, string place)
     {
-        /// <summary>The routes that have shown it. If the baseline accepts them all, it accepts the finding.</summary>
-        public IReadOnlyList<string> Routes { get; init; } = [];
-
-        /// <summary>A data race names no test, because chance decides which test shows it first.</summary>
-        public static Entry OfRace(string suite, string subject) => new(suite, "-", FindingRank.Warning, $"DataRace {subject}");
+        BaselineLine line = BaselineLine.Parse(text) ?? throw new UsageException(
+            $"{place}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, separated by tabs; "
+            + "or 'table NAME', 'route METHOD /PATH', 'rule NAME' or 'rule NAME METHOD /PATH'");
+        return line;
     }
 }

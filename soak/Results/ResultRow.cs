@@ -1,11 +1,10 @@
+using SimGraph.Simulation.Reports;
+
 namespace SimGraph.Soak.Results;
 
-/// <summary>One test case of a JUnit or TRX file: a test method, or a scenario with a profile.</summary>
+/// <summary>One test case of a JUnit or TRX file: a test method, a route, or a scenario with a profile.</summary>
 internal sealed record ResultRow(string Suite, string Class, string Name, TimeSpan Elapsed)
 {
-    /// <summary>The suite of scenarios, where tests have the name of their assembly.</summary>
-    public const string Simulation = "simulation";
-
     public IReadOnlyList<Failure> Failures { get; init; } = [];
 
     /// <summary>Why the row has not passed, although it may have no failure; null if nothing prevents it from passing.</summary>
@@ -18,5 +17,8 @@ internal sealed record ResultRow(string Suite, string Class, string Name, TimeSp
 
     public bool IsSkipped => !HasFailed && SkipReason is not null;
 
-    internal sealed record Failure(string Type, string Summary, string Details);
+    internal sealed record Failure(string Type, string Summary, string Details)
+    {
+        public static Failure Of(Finding finding) => new(finding.Name, finding.Violation.Message.Split('\n')[0], finding.ToString());
+    }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Variants;
 
@@ -32,15 +33,19 @@ internal sealed record RunSummaryViolation
 
     public string ToSignature() => ViolationSignature.Join(Name, Detail);
 
-    public static RunSummaryViolation Of(ViolationGroup group) => new()
+    public static RunSummaryViolation Of(Finding finding, ulong seed, long runs) => new()
     {
-        Class = group.First.Class,
-        Name = group.First.Name,
-        Message = group.First.Message,
-        Detail = ViolationSignature.DetailOf(group.First),
-        Seed = group.FirstSeed,
+        Class = finding.Violation.Class,
+        Name = finding.Violation.Name,
+        Message = finding.Violation.Message,
+        Detail = ViolationSignature.DetailOf(finding.Violation),
+        Seed = seed,
+        Runs = runs,
+    };
+
+    public static RunSummaryViolation Of(ViolationGroup group) => Of(new(group.First, FindingRank.Error), group.FirstSeed, group.Runs) with
+    {
         Sweep = Variant.OfSweep(group.Case)?.ToString(),
-        Runs = group.Runs,
         Artifact = group.ArtifactPath,
     };
 }

@@ -46,7 +46,8 @@ internal static class TrxReport
         ],
         Element(
             "Output", [], test.Notes is { Length: > 0 } notes ? Element("StdOut", [], notes) : null,
-            test.HasFailed ? Element("ErrorInfo", [], Element("Message", [], DetailsOf(test))) : null));
+            test.HasFailed ? Element("ErrorInfo", [], Element("Message", [], DetailsOf(test))) : null,
+            test.IsSkipped ? Element("ErrorInfo", [], Element("Message", [], test.SkipReason)) : null));
 
     private static XElement Definition(ResultRow test, Guid execution) => Element(
         "UnitTest", [("name", NameOf(test)), ("storage", $"{test.Suite}.dll"), ("id", IdOf(test))],

@@ -1,36 +1,127 @@
 using System.Globalization;
+using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>The text of a finding in the terminal, in report files and in <c>soak</c>: what failed, why, and the story.</summary>
+/// <summary>Describes a failure of tests as a <see cref="Finding"/>: what failed, why, and the story.</summary>
 internal static class FindingText
 {
     private const int NamesMax = 5;
 
-    /// <param name="finding">The finding.</param>
+    public static Finding Describe(TestFinding found) => Abridge(found, int.MaxValue);
+
+    /// <param name="found">The failure.</param>
     /// <param name="linesMax">Limits the message and the explanation, each by itself.</param>
-    public static IEnumerable<string> Lines(TestFinding finding, int linesMax) => finding.Result.RequestVerdict is { } verdict ?
+    public static Finding Abridge(TestFinding found, int linesMax)
+    {
+        TestRunResult result = found.Result;
+        Violation violation = TestResults.ViolationOf(result, result.Step, TimeSpan.Zero) with { Name = found.Test };
+        string? recording = found.Run.NeedsRecording ? null : found.Recording;
+        var finding = new Finding(violation, found.Rank)
+        {
+            Suite = found.Assembly,
+            Subject = result.Verdict is TestVerdict.DataRace or TestVerdict.Request ? Finding.AnySubject : found.Test,
+            Rule = $"{result.Verdict}",
+            Signatures = [.. found.Signatures.Select(signature => $"{result.Verdict} {signature}")],
+            Heading = $"{LabelOf(found)}: {TitleOf(found)}",
+            Story = Story(found, linesMax),
+            Command = found.Command,
+            Notes = [new("Recording", recording ?? string.Empty), new("Page", found.Page ?? string.Empty)],
+        };
+        return result.RequestVerdict is not { } verdict ? finding : finding with
+        {
+            Violation = violation with { Name = verdict.Cause, Detail = null },
+            Rule = verdict.Name,
+            Routes = found.Routes,
+        };
+    }
+
+    public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
+        $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
+
+    private static string LabelOf(TestFinding finding) => finding switch
+    {
+        { IsAccepted: true } => "accepted",
+        { Rank: FindingRank.Warning } => "warning",
+        { Rank: FindingRank.Error } => "error",
+        _ => "note",
+    };
+
+    private static string TitleOf(TestFinding finding) =>
+        finding.Result.RequestVerdict?.Title ?? $"{finding.Test} {VerbOf(finding.Result.Verdict)} {FrequencyOf(finding)}";
+
+    private static string VerbOf(TestVerdict verdict) => verdict switch
+    {
+        TestVerdict.Hung => "hangs",
+        TestVerdict.CollectionRace => "uses a collection without synchronization",
+        TestVerdict.UnobservedException => "ignores a failed task",
+        TestVerdict.DataRace => "has a data race",
+        TestVerdict.Leak => "leaks a resource",
+        TestVerdict.NotSimulated => "cannot be simulated",
+        TestVerdict.NotRepeatable => "runs differently",
+        _ => "fails",
+    };
+
+    private static string FrequencyOf(TestFinding finding)
+    {
+        if (finding.Runs == 0)
+        {
+            return $"with seed {finding.Run.Seed}";
+        }
+
+        if (finding.Prerequisites.Count > 0)
+        {
+            return "when it runs alone";
+        }
+
+        string runs = Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run");
+        string? faults = finding.Run.Faults.Count > 0 ? " under faults" : null;
+        return $"in {Quantity.Count(finding.Failures)} of {runs}{faults}{MarginOf(finding)}";
+    }
+
+    private static string? MarginOf(TestFinding finding) => finding.Margin is not { } margin ? null
+        : $", with a margin of {(finding.Smallest is null ? "at most " : null)}{Quantity.Count((long)margin.TotalMilliseconds)} ms";
+
+    // Selecting the events is slow, and a baseline does not read them.
+    private static IEnumerable<string> Story(TestFinding finding, int linesMax)
+    {
+        string[] lines = finding.Result.RequestVerdict is { } verdict ? OfRequest(finding, verdict, linesMax) : OfTest(finding, linesMax);
+        foreach (string line in lines)
+        {
+            yield return line;
+        }
+
+        if (finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others)
+        {
+            yield return $"Also: {TestText.Line(List(others))}";
+        }
+    }
+
+    private static string[] OfRequest(TestFinding finding, RequestVerdict verdict, int linesMax) =>
     [
         .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
         .. TestText.Lines($"Repair: {verdict.Repair}", linesMax),
         .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding)}", 1),
-        .. TestText.Lines($"Test: {finding.Result.Test}", 1),
-    ] :
+        .. TestText.Lines($"Test: {finding.Test}", 1),
+    ];
+
+    private static string[] OfTest(TestFinding finding, int linesMax) =>
     [
         .. TestText.Lines(finding.Result.Message, linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
         .. new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines(),
     ];
-
-    public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
-        $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
 
     private static string AcceptanceOf(TestFinding finding) =>
         finding.Result.RequestVerdict is { Tables: [var table] } verdict && verdict.Cause == $"table {table}"
@@ -43,7 +134,7 @@ internal static class FindingText
             yield return $"{plan.Route} {(trial.Kind == TrialKind.Overlap ? "overlaps with a second request" : "meets a fault")}";
         }
 
-        string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Except([TestOutcome.TestOf(finding)])];
+        string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Except([finding.Test])];
         if (others.Length > 0)
         {
             yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";

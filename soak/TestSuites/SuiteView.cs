@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
-using Spectre.Console;
 
 namespace SimGraph.Soak.TestSuites;
 
@@ -17,26 +17,7 @@ internal static class SuiteView
             .ToLookup(static one => one.Rank);
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
-            string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
-                : $"in {Quantity.Count(finding.Failures)} of "
-                    + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")
-                    + (finding.Run.Faults.Count > 0 ? " under faults" : null) + MarginOf(finding);
-            WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
-            if (finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others)
-            {
-                terminal.Out.WriteLine($"  Also: {TestText.Line(FindingText.List(others))}");
-            }
-
-            terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
-            if (finding is { Recording: { } recording, Run.NeedsRecording: false })
-            {
-                terminal.Out.WriteLine($"  Recording: {TestText.Line(recording)}");
-            }
-
-            if (finding.Page is { } page)
-            {
-                terminal.Out.WriteLine($"  Page: {TestText.Line(page)}");
-            }
+            WriteFinding(finding, terminal);
         }
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
@@ -51,11 +32,25 @@ internal static class SuiteView
         {
             terminal.Out.WriteLine("These tests use a database. Add --faults to see what each request leaves behind if a call fails.");
         }
+
+        if (SweepText.Incomplete(report) is { } last)
+        {
+            terminal.Out.WriteLine(last);
+        }
+    }
+
+    public static void WriteFinding(TestFinding finding, Terminal terminal)
+    {
+        terminal.Out.WriteLine();
+        ReportView.Write(FindingText.Abridge(finding with { Result = Shortened(finding.Result) }, MessageLinesMax), terminal);
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
-    public static void WriteRun(TestFinding finding, Terminal terminal) =>
-        WriteFinding(finding, $"with seed {finding.Run.Seed}", int.MaxValue, terminal);
+    public static void WriteRun(TestFinding finding, Terminal terminal)
+    {
+        terminal.Out.WriteLine();
+        ReportView.Write(FindingText.Describe(finding) with { Command = string.Empty }, terminal);
+    }
 
     private static void WriteSummary(SuiteReport report, ILookup<FindingRank, TestFinding> ranks, Terminal terminal)
     {
@@ -78,14 +73,12 @@ internal static class SuiteView
         Array.ForEach([.. isOnlySwept ? [] : ExerciseText.Sentences(report.Counters), .. SweepText.Lines(report)], terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
         WriteNotes(report, terminal.Out);
+        report.BaselineNotes.ToList().ForEach(terminal.Out.WriteLine);
         terminal.Out.WriteLine(
             $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
             + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
     }
-
-    private static string? MarginOf(TestFinding finding) => finding.Margin is not { } margin ? null
-        : $", with a margin of {(finding.Smallest is null ? "at most " : null)}{Quantity.Count((long)margin.TotalMilliseconds)} ms";
 
     private static void WriteNotes(SuiteReport report, TextWriter output)
     {
@@ -140,24 +133,6 @@ internal static class SuiteView
             + $"{tried} of {aimed} lost requests and answers were tried, and random faults in {Quantity.Count(drawn, "run")}.");
     }
 
-    private static void WriteFinding(TestFinding finding, string frequency, int linesMax, Terminal terminal)
-    {
-        (string label, Color color) = finding.Rank switch
-        {
-            FindingRank.Warning => ("warning", Color.Yellow),
-            FindingRank.NotSimulated => ("note", Color.Yellow),
-            _ => ("error", Color.Red),
-        };
-        terminal.Out.WriteLine();
-        terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
-        string title = finding.Result.RequestVerdict?.Title ?? $"{NameOf(finding)} {VerbOf(finding.Result.Verdict)} {frequency}";
-        terminal.Out.WriteLine($": {TestText.Line(title)}");
-        foreach (string line in FindingText.Lines(finding, linesMax))
-        {
-            terminal.Out.WriteLine($"  {line}");
-        }
-    }
-
     /// <summary>One object that is never disposed can outlive every test of a class.</summary>
     private static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
         .GroupBy(
@@ -193,17 +168,5 @@ internal static class SuiteView
         }
     }
 
-    private static string NameOf(TestFinding finding) => finding.Result.Test ?? finding.Run.Tests[^1].Name;
-
-    private static string VerbOf(TestVerdict verdict) => verdict switch
-    {
-        TestVerdict.Hung => "hangs",
-        TestVerdict.CollectionRace => "uses a collection without synchronization",
-        TestVerdict.UnobservedException => "ignores a failed task",
-        TestVerdict.DataRace => "has a data race",
-        TestVerdict.Leak => "leaks a resource",
-        TestVerdict.NotSimulated => "cannot be simulated",
-        TestVerdict.NotRepeatable => "runs differently",
-        _ => "fails",
-    };
+    private static string NameOf(TestFinding finding) => finding.Test;
 }

@@ -1,41 +1,82 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Says which parts of an application have met faults, and which have not.</summary>
+/// <summary>Says how far the routes of an application have been checked.</summary>
 internal static class SweepText
 {
     private const int RoutesMax = 40;
-    private const int NotesMax = 10;
+    private const int GapsMax = 20;
 
-    public static IEnumerable<string> Lines(SuiteReport report)
+    public static List<string> Lines(SuiteReport report)
     {
-        if (report.Sweep is not { } sweep || sweep is { Routes: [], Reached: [] })
+        if (report.Sweep is not { Coverage: [_, ..] routes } sweep)
         {
             return [];
         }
 
-        string tests = report switch
-        {
-            { IsShard: true } => "No test of this shard",
-            { IsFiltered: true } => "No selected test",
-            { Unfinished: not [] } => "No test that has run",
-            _ => "No test",
-        };
-        int routes = sweep.Routes.Union(sweep.Reached).Count();
-        return
+        ILookup<RouteState, string> states = routes.ToLookup(static one => one.State, static one => one.Route);
+        int tried = routes.Count(static route => route.Trials > 0);
+        List<string> lines =
         [
-            $"Faults at {Quantity.Count(sweep.Calls, "call")} of {sweep.Tried.Count} of {Quantity.Count(routes, "route")}: "
+            $"Faults at {Quantity.Count(sweep.Calls, "call")} of {tried} of {Quantity.Count(routes.Count, "route")}: "
                 + $"{Quantity.Count(sweep.Trials, "trial")} in {Quantity.Count(sweep.Runs, "run")}.",
-            .. Listed($"{tests} reaches", sweep.Routes.Except(sweep.Reached)),
-            .. Listed("No successful request with a call to try", sweep.Reached.Except(sweep.Tried).Except(sweep.Unfinished)),
-            .. Listed("Not finished in time", sweep.Unfinished),
-            .. TestText.Lines(string.Join('\n', sweep.Notes), NotesMax),
+            $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
+                + $"{states[RouteState.NotReached].Count()} not reached.",
+            .. Gaps(routes),
         ];
+        if (states.Contains(RouteState.NotReached))
+        {
+            lines.Add(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
+        }
+
+        return lines;
     }
 
-    private static string[] Listed(string label, IEnumerable<string> routes) =>
-        routes.Order(StringComparer.Ordinal).ToArray() is [_, ..] names
-            ? [$"{label} ({Quantity.Count(names.Length, "route")}): {TestText.Line(FindingText.List(names, RoutesMax))}"] : [];
+    /// <summary>The last line of a sweep that a limit has ended; otherwise null.</summary>
+    public static string? Incomplete(SuiteReport report) => report is { Sweep: not null, IsInterrupted: false, Remainder: { } remainder }
+        ? $"Incomplete: a limit ended the sweep before {remainder}." : null;
+
+    public static string Describe(CoverageGap gap) => $"{gap.Reason} {gap.Remedy}".TrimEnd();
+
+    private static IEnumerable<string> Gaps(IReadOnlyList<RouteCoverage> routes)
+    {
+        IGrouping<CoverageGap, string>[] gaps =
+        [
+            .. from route in routes
+               where route.IsReached
+               from gap in route.Gaps
+               orderby gap.Kind descending
+               group route.Route by gap,
+        ];
+        foreach (IGrouping<CoverageGap, string> gap in gaps.Take(GapsMax))
+        {
+            yield return Listed("Partly checked", gap);
+            foreach (string line in TestText.Lines(gap.Key.Reason, 1).Concat(TestText.Lines(gap.Key.Remedy, 1)))
+            {
+                yield return $"  {line}";
+            }
+        }
+
+        if (gaps.Length > GapsMax)
+        {
+            yield return Listed("Partly checked for other reasons, which --junit lists", gaps.Skip(GapsMax).SelectMany(static gap => gap));
+        }
+    }
+
+    private static string NoTest(SuiteReport report) => report switch
+    {
+        { IsShard: true } => "No test of this shard",
+        { IsFiltered: true } => "No selected test",
+        { Unfinished: not [] } => "No test that has run",
+        _ => "No test",
+    };
+
+    private static string Listed(string label, IEnumerable<string> routes)
+    {
+        string[] names = [.. routes.Distinct().Order(StringComparer.Ordinal)];
+        return $"{label} ({Quantity.Count(names.Length, "route")}): {TestText.Line(FindingText.List(names, RoutesMax))}";
+    }
 }

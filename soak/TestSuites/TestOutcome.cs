@@ -1,32 +1,25 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
+using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Translates tests and their findings for result files and baselines.</summary>
+/// <summary>Translates tests, routes and their findings for result files.</summary>
 internal static class TestOutcome
 {
-    /// <summary>Whether a finding makes the command fail.</summary>
-    public static bool Fails(TestFinding finding) => finding.FailsCommand;
-
-    /// <summary>The name of the test that a finding is about.</summary>
-    public static string TestOf(TestFinding finding) => finding.Result.Test ?? (finding.Run.Tests is [.., { } last] ? last.Name : "-");
-
-    public static Baseline.Entry EntryOf(TestFinding finding) => finding.Result.Verdict switch
-    {
-        TestVerdict.DataRace => Baseline.Entry.OfRace(finding.Assembly, finding.Result.Signature),
-
-        // Many tests send the same request, and filters and shards decide which of them shows the finding.
-        TestVerdict.Request => new(finding.Assembly, "-", finding.Rank, $"Request {finding.Result.Signature}") { Routes = finding.Routes },
-        var verdict => new(finding.Assembly, TestOf(finding), finding.Rank, $"{verdict} {finding.Result.Signature}"),
-    };
+    private const string Routes = "routes";
 
     /// <summary>A finding that belongs to no listed test gets a row of its own, so that no report hides it.</summary>
     public static ResultRow[] Of(SuiteReport report)
     {
-        ILookup<(string Assembly, string Test), TestFinding> findings = report.Findings.ToLookup(static one => (one.Assembly, TestOf(one)));
+        IReadOnlyList<RouteCoverage> routes = report.Sweep?.Coverage ?? [];
+        ILookup<(string Assembly, string Test), TestFinding> findings = report.Findings
+            .Where(one => !routes.Any(route => one.Routes.Contains(route.Route)))
+            .ToLookup(static one => (one.Assembly, one.Test));
         IEnumerable<ResultRow> unlisted = findings
             .ExceptBy(report.Tests.Select(static test => (test.Assembly, test.Test.Name)), static group => group.Key)
             .Select(static group => RowOf(
@@ -35,36 +28,55 @@ internal static class TestOutcome
         [
             .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
             .. unlisted,
+            .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
             .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
             {
                 SkipReason = one.IsSlow ? "set aside as slow" : "not reached",
             }),
             .. report.Skipped.Select(static one => new ResultRow(one.Name, one.Name, "all tests", default) { SkipReason = one.Reason }),
         ];
-        var campaign = new ResultRow(ResultRow.Simulation, "campaign", "conclusive", TimeSpan.Zero);
+        var campaign = new ResultRow(Finding.Simulation, "campaign", "conclusive", TimeSpan.Zero);
         return report.Shortcoming is { } reason ? [.. rows, campaign with { Failures = [new("inconclusive", reason, reason)] }] : rows;
     }
 
-    /// <summary>The failure, its explanation and its story.</summary>
-    public static string Describe(TestFinding finding) => SafeText.Of(
-        string.Join('\n', FindingText.Lines(finding, int.MaxValue).Prepend(finding.Result.RequestVerdict?.Title).OfType<string>()));
-
-    private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)
+    /// <summary>The row of a route without its findings. Only a route that is fully checked passes.</summary>
+    public static ResultRow RowOf(RouteCoverage route)
     {
-        TestRunResult? decisive = findings.OrderByDescending(Fails).FirstOrDefault()?.Result;
-        string summary = SafeText.Of(decisive?.Message ?? $"{totals.Quiet}").Split('\n')[0];
-        return new ResultRow(totals.Assembly, totals.Test.Class, totals.Test.Method, totals.Elapsed)
+        string[] gaps = [.. route.Gaps.Select(SweepText.Describe)];
+        string[] generated = route.Generated is [] ? [] : [$"Generated, and not compared in full: {string.Join(", ", route.Generated)}"];
+        return new ResultRow(Routes, Routes, route.Route, TimeSpan.Zero)
         {
-            Failures = findings.Any(Fails) ? [new($"{decisive!.Verdict}", summary, Describe(findings.Where(Fails)))] : [],
-            SkipReason = totals.Quiet is TestVerdict.Passed or TestVerdict.Leak ? null : summary,
-            Notes = Describe(findings.Where(static finding => !Fails(finding))),
+            SkipReason = route.State switch
+            {
+                RouteState.NotReached => "not reached: no test has sent it a request",
+                RouteState.PartlyChecked => $"partly checked: {string.Join(' ', gaps)}",
+                _ => null,
+            },
+            Notes = string.Join('\n', [Quantity.Count(route.Trials, "trial"), .. gaps, .. generated]),
         };
     }
 
-    private static string Describe(IEnumerable<TestFinding> some) => string.Join("\n\n", some.Select(static finding =>
-        $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} "
-        + $"{(finding.Result.Verdict == TestVerdict.Request ? "trials" : "runs")}: {Describe(finding)}"
-        + $"\nRepeat it: {finding.Command}"
-        + (finding.Recording is { } recording ? $"\nRecording: {recording}" : null)
-        + (finding.Page is { } page ? $"\nPage: {page}" : null)));
+    private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)
+    {
+        string reason = SafeText.Of(findings.FirstOrDefault()?.Result.Message ?? $"{totals.Quiet}").Split('\n')[0];
+        var row = new ResultRow(totals.Assembly, totals.Test.Class, totals.Test.Method, totals.Elapsed)
+        {
+            SkipReason = totals.Quiet is TestVerdict.Passed or TestVerdict.Leak ? null : reason,
+        };
+        return With(row, findings);
+    }
+
+    // Most readers of JUnit show only one failure of a test case.
+    private static ResultRow With(ResultRow row, TestFinding[] findings)
+    {
+        ILookup<bool, Finding> byFailing = findings.ToLookup(static one => one.FailsCommand, FindingText.Describe);
+        row = row with { Notes = $"{row.Notes}\n\n{string.Join("\n\n", byFailing[false])}".Trim() };
+        if (byFailing[true].FirstOrDefault() is not { } first)
+        {
+            return row;
+        }
+
+        string details = string.Join("\n\n", byFailing[true]);
+        return row with { Failures = [ResultRow.Failure.Of(first) with { Type = first.Rule, Details = details }] };
+    }
 }

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 
@@ -18,24 +19,29 @@ internal static class TestPages
         TestFinding[] findings = [.. report.Findings];
         HashSet<string> names = [];
         int pages = 0;
-        try
+        string? problem = null;
+        foreach ((int index, TestFinding finding) in report.Findings.Index().Where(static one => !one.Item.IsAccepted))
         {
-            foreach ((int index, TestFinding finding) in report.Findings.Index().Where(static one => !one.Item.IsAccepted))
+            string name = NameOf(finding);
+            string path = Path.Join(folder, names.Add(name) ? name : $"{name}-{index + 1}");
+            try
             {
-                string name = NameOf(finding);
-                string path = Path.Join(folder, names.Add(name) ? name : $"{name}-{index + 1}");
                 findings[index] = WithRecording(finding, path);
                 if (finding is { Rank: FindingRank.Error, Result.Timeline.Count: > 0 } && pages++ < PagesMax)
                 {
-                    Directory.CreateDirectory(folder);
-                    File.WriteAllText($"{path}.html", RunPage.Write(TestRecording.Of(findings[index])));
+                    WholeFile.Write($"{path}.html", RunPage.Write(TestRecording.Of(findings[index])));
                     findings[index] = findings[index] with { Page = $"{path}.html" };
                 }
             }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException or ArtifactException)
+            {
+                problem ??= e.Message;
+            }
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException or ArtifactException)
+
+        if (problem is not null)
         {
-            output.WriteLine($"--artifacts: no page was written, and no recording: {TestText.Line(exception.Message)}");
+            output.WriteLine($"--artifacts: recordings or pages are missing: {TestText.Line(problem)}");
         }
 
         return report with { Findings = findings };
@@ -52,7 +58,7 @@ internal static class TestPages
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         }
 
-        return NameOf(TestOutcome.TestOf(finding), finding.Run.Seed);
+        return NameOf(finding.Test, finding.Run.Seed);
     }
 
     public static string NameOf(string test, ulong seed)

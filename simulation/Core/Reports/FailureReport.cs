@@ -9,16 +9,21 @@ internal sealed class FailureReport(RecordedRun run)
     /// <summary>Named lines that follow the command, such as the path of the page.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> More { get; init; } = [];
 
+    public Finding ToFinding()
+    {
+        var finding = new Finding(run.Violation!, FindingRank.Error);
+        string[] faults = run.Story.Faults is [_, ..] sentence ? [sentence] : [];
+        return finding with
+        {
+            Heading = StoryText.Printable(finding.Heading, int.MaxValue),
+            Story = [.. ViolationLines.Of(run), .. faults, .. StoryLines()],
+            Command = run.Repeat,
+            Notes = More,
+        };
+    }
+
     /// <summary>The first line is the heading.</summary>
-    public IReadOnlyList<string> Lines() =>
-    [
-        StoryText.Printable($"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}", int.MaxValue),
-        .. ViolationLines.Of(run).Select(static line => $"  {line}"),
-        .. run.Story.Faults is [_, ..] faults ? [$"  {faults}"] : Array.Empty<string>(),
-        .. StoryLines().Select(static line => $"  {line}"),
-        .. More.Prepend(new("reproduce", run.Repeat)).Where(static line => line.Value.Length > 0)
-            .Select(static line => $"  {line.Key,-10} {line.Value}"),
-    ];
+    public IReadOnlyList<string> Lines() => ToFinding().Lines();
 
     /// <summary>The story with its heading; no lines if it is empty.</summary>
     public IEnumerable<string> StoryLines() => run.Story.Lines.Count == 0 ? [] : run.Story.Lines

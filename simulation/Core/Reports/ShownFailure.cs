@@ -55,8 +55,7 @@ internal sealed record ShownFailure(RecordedRun Run)
         string page = $"{path}.html";
         try
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(page))!);
-            File.WriteAllText(page, RunPage.Write(Run));
+            WholeFile.Write(page, RunPage.Write(Run));
             return With("page", page) with { Page = page };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or NotSupportedException)

@@ -91,8 +91,8 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         state.Add(turns);
         early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
-            + $"errors: {report.Findings.Count(TestOutcome.Fails)}");
-        SweepText.Lines(report).ToList().ForEach(terminal.Out.WriteLine);
+            + $"errors: {report.Findings.Count(static one => one.FailsCommand)}");
+        SweepText.Lines(report).ForEach(terminal.Out.WriteLine);
         return report.Elapsed >= time;
     }
 }

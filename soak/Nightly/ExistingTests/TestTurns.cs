@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Nightly.ExistingTests;
 
@@ -16,7 +15,8 @@ internal static class TestTurns
 
     public static List<(Turn Turn, TurnResult Result)> Of(SuiteReport report, string scenario, ulong fromSeed)
     {
-        ILookup<string, TestFinding> failures = report.Findings.Where(TestOutcome.Fails).ToLookup(static finding => finding switch
+        IEnumerable<TestFinding> errors = report.Findings.Where(static one => one.FailsCommand);
+        ILookup<string, TestFinding> failures = errors.ToLookup(static finding => finding switch
         {
             { Routes: not [] } => Requests,
             { Run.Tests: [{ } only] } => only.Name,

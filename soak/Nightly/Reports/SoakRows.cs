@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
@@ -7,7 +8,7 @@ internal static class SoakRows
 {
     public static ResultRow[] Of(SoakReport report) =>
     [
-        .. report.Totals.Select(total => new ResultRow(ResultRow.Simulation, total.Scenario, total.Profile, total.CpuTime)
+        .. report.Totals.Select(total => new ResultRow(Finding.Simulation, total.Scenario, total.Profile, total.CpuTime)
         {
             Failures =
             [
@@ -15,7 +16,7 @@ internal static class SoakRows
                     .Select(failure => new ResultRow.Failure(failure.Name, SoakReport.TitleOf(failure), report.DetailsOf(failure))),
             ],
         }),
-        new ResultRow(ResultRow.Simulation, "session", "valid", TimeSpan.Zero)
+        new ResultRow(Finding.Simulation, "session", "valid", TimeSpan.Zero)
         {
             Failures = report.Shortcoming is { } reason ? [new("session", reason, string.Join('\n', report.Summary))] : [],
         },

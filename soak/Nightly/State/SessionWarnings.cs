@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Nightly.State;
 
@@ -18,7 +18,7 @@ internal static class SessionWarnings
     public static IEnumerable<KeyValuePair<string, long>> Of(SuiteReport report) => report.Findings
         .Where(static finding => finding is { Result.Verdict: TestVerdict.DataRace } or { Rank: FindingRank.Warning, Margin: not null })
         .Select(static finding => finding.Margin is { } margin
-            ? new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {TestOutcome.TestOf(finding)}", finding.Failures)
+            ? new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {finding.Test}", finding.Failures)
             : OfRace(finding.Result.Signature, finding.Failures));
 
     /// <summary>The names of the counters sort the smallest margins first, and data races last.</summary>

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 
@@ -27,18 +27,16 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         failure is { Artifact: ['{', ..] json } && failure.Scenario.StartsWith(ScenarioPrefix, StringComparison.Ordinal)
             ? JsonSerializer.Deserialize<StoredTestRun>(json) : null;
 
-    public static RunSummaryViolation ViolationOf(TestFinding finding) => new()
+    public static RunSummaryViolation ViolationOf(TestFinding found)
     {
-        Class = TestResults.ClassOf(finding.Result.Verdict),
-        Name = NameOf(finding),
-        Message = TestOutcome.Describe(finding),
-        Seed = finding.Run.Seed,
-        Runs = finding.Failures,
-        Artifact = JsonSerializer.Serialize(new StoredTestRun(TestsOf(finding), finding.Run.IsParallel, finding.Command)
+        Finding finding = FindingText.Describe(found);
+        var run = new StoredTestRun(TestsOf(found), found.Run.IsParallel, finding.Command) { IsSwept = found.Routes is not [] };
+        return RunSummaryViolation.Of(finding, found.Run.Seed, found.Failures) with
         {
-            IsSwept = finding.Routes is not [],
-        }),
-    };
+            Message = string.Join('\n', finding.Story.Prepend(found.Result.RequestVerdict?.Title).OfType<string>()),
+            Artifact = JsonSerializer.Serialize(run),
+        };
+    }
 
     /// <summary>Runs the seeds of a turn with a build of any commit, until the failure occurs.</summary>
     /// <exception cref="FormatException">The tests cannot be listed.</exception>
@@ -52,7 +50,8 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         for (long done = 0; done < seeds; done++)
         {
             var run = new TestRun(tests, turn.FromSeed + (ulong)done) { IsParallel = IsParallel };
-            if (FindingsOf(run, assembly, cancellation).Any(finding => finding.Result.IsFailure && NameOf(finding) == failure.Name))
+            if (FindingsOf(run, assembly, cancellation).Any(finding => finding.Result.IsFailure
+                && FindingText.Describe(finding).Name == failure.Name))
             {
                 var violation = new RunSummaryViolation
                 {
@@ -72,9 +71,6 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
 
     private static string[] TestsOf(TestFinding finding) =>
         [.. finding.Run.Tests.Append(finding.Partner).OfType<TestMethod>().Select(static test => test.Name).Distinct()];
-
-    private static string NameOf(TestFinding finding) =>
-        finding.Result.RequestVerdict?.Cause ?? $"{TestOutcome.TestOf(finding)} ({finding.Result.Signature})";
 
     // Another build may have other calls and other effects, so its requests are swept again.
     private IEnumerable<TestFinding> FindingsOf(TestRun run, ITestAssembly assembly, CancellationToken cancellation)

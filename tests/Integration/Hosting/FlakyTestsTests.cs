@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Processes;
 using Xunit;
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Rendering;

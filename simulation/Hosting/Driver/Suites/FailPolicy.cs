@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
@@ -13,6 +14,9 @@ internal sealed record FailPolicy
     public bool Leaks { get; init; }
 
     public bool AlwaysFailing { get; init; }
+
+    /// <summary>Whether a limit must not leave tests or requests untried.</summary>
+    public bool Incomplete { get; init; }
 
     /// <summary>The largest margin that fails; null if none does.</summary>
     public TimeSpan? Margin { get; init; }

@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 

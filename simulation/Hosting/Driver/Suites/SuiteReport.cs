@@ -1,5 +1,7 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
@@ -33,6 +35,28 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public bool IsInterrupted { get; init; }
 
+    /// <summary>Whether a <see cref="Remainder"/> makes it inconclusive.</summary>
+    public bool MustBeComplete { get; init; }
+
+    /// <summary>Sentences about the lines of the baseline that have matched nothing.</summary>
+    public IReadOnlyList<string> BaselineNotes { get; init; } = [];
+
+    /// <summary>What a limit has prevented, as the end of a sentence with "before"; null if it has prevented nothing.</summary>
+    public string? Remainder
+    {
+        get
+        {
+            (int Count, string Noun)[] parts =
+            [
+                (RoutesWith(GapKind.Unfinished), "route"),
+                (Unfinished.Count + Tests.Count(static test => test.Faults.Tried < test.Faults.Aimed), "test"),
+                (Skipped.Count(static project => project.IsLate), "project"),
+            ];
+            string[] left = [.. parts.Where(static part => part.Count > 0).Select(static part => Counted(part.Count, part.Noun))];
+            return left is [] ? null : $"it had finished {string.Join(" and ", left)}";
+        }
+    }
+
     /// <summary>Why the absence of errors proves too little; null if it does not, or if there are errors.</summary>
     public string? Shortcoming => IsInterrupted || Findings.Any(static one => one.FailsCommand) ? null
         : Premises.ShortcomingOf(CountersWithPremises());
@@ -64,12 +88,31 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
                     : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
             .. Sweep is null || IsShard ? [] : new[] { PremiseOf(Sweep) },
+            .. Omissions().Select(static reason => Premises.Of(isMet: false, reason)),
         ];
+    }
+
+    private static string Counted(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
+
+    private int RoutesWith(GapKind kind) => Sweep?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
+
+    // No other shard or campaign makes up for these.
+    private IEnumerable<string> Omissions()
+    {
+        if (RoutesWith(GapKind.Unreadable) is > 0 and int routes)
+        {
+            yield return $"the rows of {Counted(routes, "route")} were not compared, because a database could not be read";
+        }
+
+        if (MustBeComplete && Remainder is not null)
+        {
+            yield return "a limit has left work undone, which --fail-on incomplete forbids. Allow more with --time";
+        }
     }
 
     private KeyValuePair<string, long> PremiseOf(SweepTotals sweep) => Premises.Of(
         sweep.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
-        sweep.Unfinished is not [] || Unfinished is not [] ? "no fault was injected in time. Allow more with --time"
-            : "no fault was injected, because no passing test makes its application call PostgreSQL, SQLite, Redis or HTTP. "
-                + "Select integration tests, or start their servers with --compose");
+        Remainder is not null ? "no fault was injected in time. Allow more with --time"
+            : "no fault was injected, because no passing test makes its application call a supported database, cache, broker or "
+                + "HTTP service (docs/guide/integration-tests.md). Select integration tests, or start their servers with --compose");
 }

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
@@ -64,6 +65,12 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>For a test that always fails: the differences between the simulator and a real machine that it meets.</summary>
     public IReadOnlyList<string> Differences { get; init; } = [];
+
+    /// <summary>The name of the test that it is about.</summary>
+    public string Test => Result.Test ?? (Run.Tests is [.., { } last] ? last.Name : Finding.AnySubject);
+
+    /// <summary>Its signature, followed by those that count as the same finding.</summary>
+    public IReadOnlyList<string> Signatures => [Result.Signature];
 
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 

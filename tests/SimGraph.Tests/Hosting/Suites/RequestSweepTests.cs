@@ -37,7 +37,7 @@ public sealed class RequestSweepTests
             suite.Runs.Select(static run => (run.Requests!.Target, run.Requests.Trial is not null)));
         Assert.Matches(
             @"(?s)error: POST /transfers is applied in part.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
-            + @"of 2 of 3 routes: 4 trials in 3 runs.\nNo test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
+            + @"of 2 of 3 routes: 4 trials in 3 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
             TextOf(report));
         Assert.Contains(Transfer, Assert.Single(TestOutcome.Of(report), static row => row.HasFailed).Failures[0].Summary);
     }
@@ -99,7 +99,7 @@ public sealed class RequestSweepTests
         var baseline = Baseline.Parse($"# SimGraph baseline 1\n{line}\n", "baseline.txt");
         SuiteReport report = Suite(Half, Half).Explore(Default with { AcceptedTables = baseline.Tables });
 
-        Assert.Equal(accepts, report.Findings.Select(TestOutcome.EntryOf).All(baseline.Accepts));
+        Assert.Equal(accepts, report.Findings.Select(FindingText.Describe).All(baseline.Accepts));
         Assert.EndsWith($"\n{line}\n", baseline.ToText(), StringComparison.Ordinal);
     }
 

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
 

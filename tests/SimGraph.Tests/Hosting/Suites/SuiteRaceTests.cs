@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
@@ -26,11 +27,11 @@ public sealed class SuiteRaceTests
         var baseline = new Baseline();
 
         TestFinding warning = Assert.Single(suite.Explore(Seeds).Findings);
-        baseline.Add([TestOutcome.EntryOf(warning)]);
+        baseline.Add([FindingText.Describe(warning)]);
         TestFinding inOther = Assert.Single(suite.Explore(Seeds with { Selects = static test => test == B }).Findings);
 
         Assert.Equal((FindingRank.Warning, A.Name, B.Name), (warning.Rank, warning.Result.Test, Assert.Single(warning.OtherTests)));
-        Assert.True(baseline.Accepts(TestOutcome.EntryOf(inOther)));
+        Assert.True(baseline.Accepts(FindingText.Describe(inOther)));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

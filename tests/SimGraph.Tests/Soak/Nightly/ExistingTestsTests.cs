@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Tests.Hosting.Suites;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Xml.Linq;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
@@ -33,7 +34,7 @@ public sealed class TestOutputsTests : IDisposable
         Assert.Equal((4, 1, 1), ((int)suite.Attribute("tests")!, (int)suite.Attribute("failures")!, (int)suite.Attribute("skipped")!));
         Assert.Equal(["failure", "system-out", "system-out", "skipped"], suite.Elements().Elements().Select(one => one.Name.LocalName));
         Assert.EndsWith(
-            "<a> & ]]> \uFFFD\uFFFD\uFFFD\uFFFD\U0001F600\nRepeat it: repeat Races", suite.Descendants("failure").Single().Value,
+            "<a> & ]]> \uFFFD\uFFFD\uFFFD\uFFFD\U0001F600\n  Repeat: repeat Races", suite.Descendants("failure").Single().Value,
             StringComparison.Ordinal);
 
         XElement run = XElement.Parse(TrxReport.Write(TestOutcome.Of(report), report.Elapsed, DateTimeOffset.UnixEpoch));

@@ -2,6 +2,7 @@ using System.Net;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 

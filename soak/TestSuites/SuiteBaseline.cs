@@ -1,0 +1,38 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Results;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>Applies a baseline to the report of tests.</summary>
+internal static class SuiteBaseline
+{
+    /// <summary>Marks the accepted findings, and notes the lines that have matched nothing.</summary>
+    public static SuiteReport Apply(Baseline baseline, SuiteReport report)
+    {
+        Finding[] findings = [.. report.Findings.Select(FindingText.Describe)];
+        IEnumerable<BaselineLine> unused = baseline.Unused(findings, baseline.Tables);
+        return report with
+        {
+            Findings = [.. report.Findings.Zip(findings, (found, finding) => found with { IsAccepted = baseline.Accepts(finding) })],
+            BaselineNotes = report.IsInterrupted ? [] : baseline.DescribeUnused(unused.Where(line => Concerns(line, report))),
+        };
+    }
+
+    // Several commands may share a file.
+    private static bool Concerns(BaselineLine line, SuiteReport report)
+    {
+        if (line.Suite is null || line.Kind == nameof(TestVerdict.Request))
+        {
+            return report.Sweep is not null;
+        }
+
+        if (report.IsShard || report.IsFiltered)
+        {
+            return report.Tests.Any(test => test.Test.Name == line.Subject);
+        }
+
+        return line.Suite != Finding.Simulation;
+    }
+}
