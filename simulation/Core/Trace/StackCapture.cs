@@ -1,7 +1,6 @@
 // Walking a stack is fast compared with finding its source lines. So each call site is formatted once, and equal stacks share one string.
 
 using System.Diagnostics;
-using System.Globalization;
 using System.Reflection;
 using SimGraph.Simulation.Kernel;
 
@@ -13,7 +12,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 {
     private const int FramesMax = 12;
 
-    private readonly Dictionary<(nint Method, int Offset), string?> _sites = [];
+    private readonly Dictionary<(nint Method, int Offset), SourceFrame?> _sites = [];
     private readonly HashSet<string> _stacks = new(StringComparer.Ordinal);
 
     /// <summary>Creates the capture for code that runs in the process of the simulator.</summary>
@@ -22,14 +21,12 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
     {
     }
 
-    /// <summary>Formats a frame as <c>Type.Method (File.cs:12)</c>.</summary>
-    public static string Format(MethodBase method, string? file, int line)
+    public static SourceFrame FrameOf(MethodBase method, string? file, int line)
     {
         // A local function is called <Outer>g__Name|0_1, and its state machine has that name in brackets.
         string generated = method.Name == "MoveNext" ? method.DeclaringType!.Name : method.Name;
         string local = generated.Split(">g__") is [_, .., var rest] ? $".{rest.Split('|')[0]}" : string.Empty;
-        string place = file is null ? string.Empty : string.Create(CultureInfo.InvariantCulture, $" ({Path.GetFileName(file)}:{line})");
-        return $"{CallSites.NameOf(method)}{local}{place}";
+        return new SourceFrame(CallSites.NameOf(method) + local, Path.GetFileName(file), line);
     }
 
     /// <summary>Returns one frame on each line, innermost first; null if there is none.</summary>
@@ -39,20 +36,20 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
     /// Returns the frames down to the async method that has resumed. The frames below it belong to the code that has completed its await.
     /// </summary>
     /// <param name="resumed">The <c>MoveNext</c> of that method, or the runtime's dispatcher; null if none has resumed.</param>
-    public List<string> Frames(out MethodBase? resumed) =>
+    public List<SourceFrame> Frames(out MethodBase? resumed) =>
         Frames(new StackTrace(fNeedFileInfo: false), hasLines: false, out resumed)
         ?? Frames(new StackTrace(fNeedFileInfo: true), hasLines: true, out resumed)!;
 
-    public string? Join(List<string> frames)
+    public string? Join(List<SourceFrame> frames)
     {
         string stack = string.Join('\n', frames.Take(FramesMax));
         return stack.Length == 0 ? null : _stacks.TryGetValue(stack, out string? known) || !_stacks.Add(stack) ? known : stack;
     }
 
     // Returns null if it needs a source line that the stack does not have.
-    private List<string>? Frames(StackTrace stack, bool hasLines, out MethodBase? resumed)
+    private List<SourceFrame>? Frames(StackTrace stack, bool hasLines, out MethodBase? resumed)
     {
-        List<string> frames = [];
+        List<SourceFrame> frames = [];
         MethodBase? stateMachine = resumed = null;
         foreach (StackFrame frame in stack.GetFrames())
         {
@@ -75,7 +72,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 
             stateMachine = method.Name == "MoveNext" ? method : stateMachine;
             (nint, int) site = (method.MethodHandle.Value, frame.GetILOffset());
-            if (!_sites.TryGetValue(site, out string? text))
+            if (!_sites.TryGetValue(site, out SourceFrame? own))
             {
                 bool isWanted = isOwn(method);
                 if (isWanted && !hasLines)
@@ -85,12 +82,12 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 
                 // Methods without a line are generated wrappers, but an async method also has none while it leaves a using block.
                 isWanted = isWanted && (frame.GetFileName() is not null || method == stateMachine);
-                _sites[site] = text = isWanted ? Format(method, frame.GetFileName(), frame.GetFileLineNumber()) : null;
+                _sites[site] = own = isWanted ? FrameOf(method, frame.GetFileName(), frame.GetFileLineNumber()) : null;
             }
 
-            if (text is not null)
+            if (own is not null)
             {
-                frames.Add(text);
+                frames.Add(own);
             }
         }
 

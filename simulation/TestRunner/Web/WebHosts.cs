@@ -17,7 +17,7 @@ internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? ad
     /// <param name="handle">Receives each request in place of the application.</param>
     /// <param name="addRoute">Receives all routes of a host at its first request.</param>
     /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
-    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute, Func<string, string, StubCall> beginCall) =>
+    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute, Func<string, byte[]?, StubCall> beginCall) =>
         DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, new StubbedClients(beginCall)));
 
     public void OnNext(DiagnosticListener value)

@@ -41,7 +41,7 @@ public sealed class AmqpTests
     public void A_copy_of_a_message_is_no_further_effect(int effects, string id, string secondId, string secondBody, int secondOwner)
     {
         var session = new AmqpSession();
-        byte[] bytes = Encoding.Latin1.GetBytes(Message("v1.order.17", "1", id) + Message("v1.order.8", secondBody, secondId));
+        byte[] bytes = Encoding.Latin1.GetBytes(Message("v1.order.17", "1", id) + Message("v1.order.17", secondBody, secondId));
         IEnumerable<ObservedCall> calls = bytes
             .SelectMany(next => session.Read(isFromClient: true, [next]))
             .Select((one, i) => AmqpCalls.Accept(AmqpCalls.Describe(one, true)! with { Owner = i == 0 ? 2 : secondOwner }, one.Content!));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Simulation.Trace.Messages;
@@ -32,6 +33,14 @@ internal sealed partial class Http1Protocol : IProtocol
         return messages.Count > 0 ? messages : null;
     }
 
+    /// <summary>Returns the parts of a request that <see cref="Read"/> has recognized. They are neither shortened nor masked.</summary>
+    public static (string Method, string Target, HttpContent Content) ReadWholeRequest(ReadOnlySpan<byte> request)
+    {
+        var reader = new ByteReader(request);
+        string[] words = Encoding.UTF8.GetString(reader.Line()).Split(' ');
+        return (words[0], words[1], ReadContent(ref reader, hasBody: true, endsWithConnection: false, bodyBytesMax: int.MaxValue));
+    }
+
     private static void ReadAnswers(ReadOnlySpan<byte> server, List<string> requests, List<ProtocolMessage> messages)
     {
         var reader = new ByteReader(server);
@@ -59,9 +68,10 @@ internal sealed partial class Http1Protocol : IProtocol
         }
     }
 
-    private static HttpContent ReadContent(ref ByteReader reader, bool hasBody, bool endsWithConnection)
+    private static HttpContent ReadContent(
+        ref ByteReader reader, bool hasBody, bool endsWithConnection, int bodyBytesMax = MessageText.ExaminedMax)
     {
-        var content = new HttpContent();
+        var content = new HttpContent(bodyBytesMax);
         ReadHeaders(ref reader, content);
         if (!hasBody)
         {

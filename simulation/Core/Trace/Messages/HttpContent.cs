@@ -3,7 +3,8 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Simulation.Trace.Messages;
 
 /// <summary>The headers and the beginning of the body of one HTTP message, in any version of the protocol.</summary>
-internal sealed class HttpContent
+/// <param name="bodyBytesMax">How much of the body is kept.</param>
+internal sealed class HttpContent(int bodyBytesMax = MessageText.ExaminedMax)
 {
     private const int HeadersMax = 200;
     private readonly List<(string Name, string Value)> _headers = [];
@@ -17,6 +18,8 @@ internal sealed class HttpContent
     public string Headers => string.Join('\n', _headers.Where(header => !header.Name.StartsWith(':')).Select(header =>
         $"{header.Name}: {(IsSecret(header.Name) ? Secrets.Mask : header.Value)}"));
 
+    public ReadOnlySpan<byte> Body => CollectionsMarshal.AsSpan(_body);
+
     public void AddHeader(string name, string value)
     {
         if (_headers.Count < HeadersMax)
@@ -28,7 +31,7 @@ internal sealed class HttpContent
     public void AddBody(ReadOnlySpan<byte> bytes)
     {
         _length += bytes.Length;
-        _body.AddRange(bytes[..Math.Min(bytes.Length, MessageText.ExaminedMax - _body.Count)]);
+        _body.AddRange(bytes[..Math.Min(bytes.Length, bodyBytesMax - _body.Count)]);
     }
 
     /// <summary>Returns a message whose text is <paramref name="start"/> and a short form of the body.</summary>
@@ -39,7 +42,7 @@ internal sealed class HttpContent
     /// <param name="isCut">Whether its end was never sent.</param>
     public ProtocolMessage ToMessage(bool isFromClient, int end, string start, string request, bool isCut)
     {
-        ReadOnlySpan<byte> body = CollectionsMarshal.AsSpan(_body);
+        ReadOnlySpan<byte> body = Body;
 
         // Secrets are recognized by their names, which a bare value and the parts of a multipart form do not have beside them.
         bool isHidden = (body is not [(byte)'{', ..] && Secrets.AreMentionedIn(request.Split('?')[0]))
@@ -49,7 +52,7 @@ internal sealed class HttpContent
             : $" {MessageText.Value(body, _length)}";
         string text = MessageText.Line(start, 100) + value + (isCut ? " (incomplete)" : string.Empty);
         string shown = MessageText.Lines(isHidden ? string.Empty : MessageText.Printable(body) ?? string.Empty);
-        return new ProtocolMessage(isFromClient, end, text) { Detail = $"{MessageText.Lines(Headers)}\n\n{shown}".Trim() };
+        return new ProtocolMessage(isFromClient, end, text) { IsCut = isCut, Detail = $"{MessageText.Lines(Headers)}\n\n{shown}".Trim() };
     }
 
     private static bool IsSecret(string name) => Secrets.AreMentionedIn(name)

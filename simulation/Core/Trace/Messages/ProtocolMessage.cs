@@ -15,5 +15,17 @@ internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
 
     public bool IsRoutine { get; init; }
 
+    /// <summary>Whether its end has not been sent.</summary>
+    public bool IsCut { get; init; }
+
+    /// <summary>The name of the command, in a protocol that has commands.</summary>
+    public string Command { get; init; } = string.Empty;
+
+    /// <summary>The collection that the command addresses, in a protocol that has collections.</summary>
+    public string Collection { get; init; } = string.Empty;
+
+    /// <summary>The SQLSTATE of a database's error.</summary>
+    public string? SqlState { get; init; }
+
     public string Detail { get; init; } = string.Empty;
 }

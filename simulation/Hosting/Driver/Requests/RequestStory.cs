@@ -48,9 +48,6 @@ internal sealed partial class RequestStory
     [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
     private static partial Regex Columns { get; }
 
-    [GeneratedRegex(@"(?<=\()[^()\n]+:[0-9]+(?=\))")]
-    private static partial Regex Source { get; }
-
     public IEnumerable<string> Lines() =>
         _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
 
@@ -87,8 +84,7 @@ internal sealed partial class RequestStory
     }
 
     // The line in a shared method, such as a repository, does not say which step of the request this is.
-    private static string SourceOf(ObservedCall call) => call.Stack is null ? $"{call.Source}" : string.Join(
-        " ← ", Source.Matches(call.Stack).Select(static one => one.Value).DistinctBy(static one => one.Split(':')[0]).Take(2));
+    private static string SourceOf(ObservedCall call) => call.OuterSource is null ? $"{call.Source}" : $"{call.Source} ← {call.OuterSource}";
 
     private void AddGap(ObservedCall[] omitted)
     {

@@ -51,11 +51,15 @@ internal sealed class SqliteCalls(CallWatch watch)
     {
         string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
         string text = SqlText.Shorten(Secrets.AreMentionedIn(sql) ? SqlText.HideLiterals(expanded) : expanded);
+        string[] statements = SqlText.WholeShapesOf(sql);
         bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
-            || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !SqlText.ReadsTable(shape));
+            || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !statements.Any(SqlText.ReadsTable));
         return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text, SqlText.LineMax))
         {
-            Protocol = CallProtocol.Sqlite, Server = "sqlite", Writes = SqlText.Changes(shape) || SqlText.Commits(shape),
+            Protocol = CallProtocol.Sqlite,
+            Server = "sqlite",
+            Statements = statements,
+            Writes = Array.Exists(statements, static one => SqlText.Changes(one) || SqlText.Commits(one)),
         };
     }
 
@@ -86,6 +90,11 @@ internal sealed class SqliteCalls(CallWatch watch)
             return null;
         }
 
+        if (!entry.Call.Faults.Contains(CallFault.Hold))
+        {
+            watch.AddGap(entry.Call.Owner, CallGaps.SharedConnection);
+        }
+
         FaultMark? fault = entry.Fault is null ? null : watch.Report(entry.Call);
         if (entry.Fault is { Kind: CallFault.Hold } held)
         {
@@ -107,7 +116,7 @@ internal sealed class SqliteCalls(CallWatch watch)
     private List<CallFault> FaultsOf(ObservedCall call, nint statement, nint connection)
     {
         const int Reading = 1, Writing = 2;
-        int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : SqlText.ReadsTable(call.Name) ? Reading : 0;
+        int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : call.Statements.Any(SqlText.ReadsTable) ? Reading : 0;
 
         // Before version 3.34, SQLite does not reveal the locks of a transaction.
         int held = Sqlite.Find("sqlite3_txn_state") != 0 ? (int)Sqlite.Call("sqlite3_txn_state", connection)

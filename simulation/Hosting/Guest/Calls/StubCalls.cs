@@ -4,39 +4,58 @@ using SimGraph.Hosting.Model.Calls;
 
 namespace SimGraph.Hosting.Guest.Calls;
 
-/// <summary>Observes the HTTP calls that a handler of the tests answers without a connection. The adapter applies their faults.</summary>
+/// <summary>Observes the HTTP calls that a handler of the tests answers without a connection.</summary>
 internal sealed class StubCalls(CallWatch watch)
 {
+    private const int Unavailable = 503;
+
     private readonly HttpConversation _conversation = new();
 
     /// <param name="server">The host in the address.</param>
-    /// <param name="head">The request line and the headers, as in HTTP/1.1.</param>
-    public StubCall Begin(string server, string head)
+    /// <param name="request">The request in HTTP/1.1; null if it has a later version.</param>
+    public StubCall Begin(string server, byte[]? request)
     {
-        if (!watch.Origins.MayOwn || Describe(head, string.Empty) is not { } call
-            || watch.Add(call with { Server = server, Effect = null }) is not { } entry)
+        if (request is null)
         {
-            return (false, false, false, Task.CompletedTask, static _ => { });
+            watch.AddGap(watch.Owner.Value, Caller.Unsimulated(() => CallGaps.Http2(server)));
         }
 
-        CallFault? fault = entry.Call.Fault;
-        if (fault is not null)
+        if (request is null || !watch.Origins.MayOwn || Describe(request, string.Empty) is not { } call
+            || watch.Add(call with { Server = server, Effect = null }) is not { } entry)
+        {
+            return (Task.FromResult<int?>(null), static _ => Task.CompletedTask);
+        }
+
+        if (entry.Fault is not null)
         {
             watch.Report(entry.Call);
         }
 
-        Task released = fault == CallFault.Hold ? HoldAsync(entry.Fault!) : Task.CompletedTask;
-        return (fault == CallFault.RequestLost, fault == CallFault.AnswerLost, fault == CallFault.TransientError, released,
-            status => entry.Complete(Describe(head, $"HTTP/1.1 {status}\r\n\r\n")));
+        return (TransmitAsync(entry, isAnswer: false), AnswerAsync);
+
+        Task AnswerAsync(int status)
+        {
+            entry.Complete(Describe(request, $"HTTP/1.1 {status}\r\n\r\n"));
+            return TransmitAsync(entry, isAnswer: true);
+        }
     }
 
-    private static Task HoldAsync(ArmedFault fault)
+    private static Task<int?> TransmitAsync(LoggedCall entry, bool isAnswer) => (entry.Call.Fault, isAnswer) switch
     {
-        var released = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        fault.Hold(released.SetResult);
+        (CallFault.RequestLost, false) or (CallFault.AnswerLost, true) =>
+            Task.FromException<int?>(new IOException("Unable to read data from the transport connection.")),
+        (CallFault.TransientError, false) => Task.FromResult<int?>(Unavailable),
+        (CallFault.Hold, false) => HoldAsync(entry.Fault!),
+        _ => Task.FromResult<int?>(null),
+    };
+
+    private static Task<int?> HoldAsync(ArmedFault fault)
+    {
+        var released = new TaskCompletionSource<int?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        fault.Hold(() => released.SetResult(null));
         return released.Task;
     }
 
-    private ObservedCall? Describe(string request, string answer) =>
-        Caller.Unsimulated(() => _conversation.Describe(Encoding.UTF8.GetBytes(request), Encoding.UTF8.GetBytes(answer)));
+    private ObservedCall? Describe(byte[] request, string answer) =>
+        Caller.Unsimulated(() => _conversation.Describe(request, Encoding.UTF8.GetBytes(answer)));
 }

@@ -19,11 +19,14 @@ internal sealed class AwaitLines(string program) : IDisposable
     private readonly Dictionary<Assembly, ModuleDefinition?> _modules = [];
 
     /// <summary>Returns the file and line as a stack trace shows them, or an empty string without symbols.</summary>
-    public string Of(AsyncFrame frame) => frame.Address == 0 ? OfStateMachine(frame.State)
-        : frame.Locate() is { } place && place.GetFileName() is { } file
-            ? string.Create(CultureInfo.InvariantCulture, $" in {file}:line {place.GetFileLineNumber()}") : string.Empty;
+    public string Of(AsyncFrame frame) =>
+        Find(frame) is var (file, line) ? string.Create(CultureInfo.InvariantCulture, $" in {file}:line {line}") : string.Empty;
 
-    private string OfStateMachine(object stateMachine)
+    /// <summary>Returns null without symbols.</summary>
+    public (string File, int Line)? Find(AsyncFrame frame) => frame.Address == 0 ? OfStateMachine(frame.State)
+        : frame.Locate() is { } place && place.GetFileName() is { } file ? (file, place.GetFileLineNumber()) : null;
+
+    private (string File, int Line)? OfStateMachine(object stateMachine)
     {
         Type type = stateMachine.GetType();
         string name = (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '/');
@@ -32,8 +35,7 @@ internal sealed class AwaitLines(string program) : IDisposable
         Instruction? store = method?.Body.Instructions.FirstOrDefault(instruction => Equals(StateStoredBy(instruction), state));
         SequencePoint? point = store is null ? null
             : method!.DebugInformation.SequencePoints.LastOrDefault(one => !one.IsHidden && one.Offset <= store.Offset);
-        return point is null ? string.Empty
-            : string.Create(CultureInfo.InvariantCulture, $" in {point.Document.Url}:line {point.StartLine}");
+        return point is null ? null : (point.Document.Url, point.StartLine);
     }
 
     public void Dispose()

@@ -2,7 +2,6 @@
 // for it are found through the continuations of its task.
 
 using System.Diagnostics;
-using System.Globalization;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
@@ -18,6 +17,9 @@ internal sealed class ProgramStacks : IDisposable
 
     /// <summary>Returns null outside the threads of .NET programs, and if no frame belongs to the program's own code.</summary>
     public string? Capture() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Capture(process)) : null;
+
+    /// <summary>Returns the same frames as data.</summary>
+    public List<SourceFrame> Frames() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Frames(process)) : [];
 
     /// <summary>Returns the methods of those frames, however many they are.</summary>
     public List<MethodBase> Methods() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Methods(process)) : [];
@@ -37,7 +39,7 @@ internal sealed class ProgramStacks : IDisposable
 
     private sealed class Code : IDisposable
     {
-        private readonly Dictionary<(nint Type, object? State), string?> _awaits = [];
+        private readonly Dictionary<(nint Type, object? State), SourceFrame?> _awaits = [];
         private readonly OwnCode _own;
         private readonly StackCapture _stacks;
         private readonly AwaitLines _lines;
@@ -52,11 +54,13 @@ internal sealed class ProgramStacks : IDisposable
 
         public string Program { get; }
 
-        public string? Capture(HostedProcess process)
+        public string? Capture(HostedProcess process) => _stacks.Join(Frames(process));
+
+        public List<SourceFrame> Frames(HostedProcess process)
         {
-            List<string> frames = _stacks.Frames(out MethodBase? resumed);
-            frames.AddRange(Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(FrameOf).OfType<string>());
-            return _stacks.Join(frames);
+            List<SourceFrame> frames = _stacks.Frames(out MethodBase? resumed);
+            frames.AddRange(Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(FrameOf).OfType<SourceFrame>());
+            return frames;
         }
 
         public List<MethodBase> Methods(HostedProcess process)
@@ -88,7 +92,7 @@ internal sealed class ProgramStacks : IDisposable
                 ? AsyncStack.ContinuationsOf(caller).Prepend(caller) : [];
         }
 
-        private string? FrameOf(AsyncFrame waiting)
+        private SourceFrame? FrameOf(AsyncFrame waiting)
         {
             Type type = waiting.Type;
             if (!_own.Contains(type))
@@ -98,10 +102,10 @@ internal sealed class ProgramStacks : IDisposable
 
             (nint, object?) place =
                 (type.TypeHandle.Value, waiting.Address != 0 ? waiting.Address : Members.Read(waiting.State, AsyncFrame.StateField));
-            if (!_awaits.TryGetValue(place, out string? frame))
+            if (!_awaits.TryGetValue(place, out SourceFrame? frame))
             {
-                _awaits[place] = frame = _lines.Of(waiting).Split(":line ") is [var file, var line]
-                    ? StackCapture.Format(waiting.Method, file, int.Parse(line, CultureInfo.InvariantCulture)) : null;
+                frame = _lines.Find(waiting) is var (file, line) ? StackCapture.FrameOf(waiting.Method, file, line) : null;
+                _awaits[place] = frame;
             }
 
             return frame;

@@ -6,6 +6,7 @@ namespace SimGraph.Hosting.Model.Calls;
 internal abstract class Conversation
 {
     private const int PartsMax = 4;
+    private const string SerializationFailure = "40001";
 
     public abstract CallProtocol Protocol { get; }
 
@@ -45,8 +46,6 @@ internal abstract class Conversation
         ? [CallFault.RequestLost, CallFault.AnswerLost, CallFault.TransientError, CallFault.Hold]
         : [CallFault.RequestLost, CallFault.AnswerLost, CallFault.Hold];
 
-    protected static bool IsCut(ProtocolMessage message) => message.Text.EndsWith(" (incomplete)", StringComparison.Ordinal);
-
     protected virtual string TextOf(ProtocolMessage request) => request.Text;
 
     /// <summary>Makes one call of the requests at some positions, with their answers.</summary>
@@ -61,6 +60,7 @@ internal abstract class Conversation
             Statements = [.. names],
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,
+            IsSerializationFailure = error?.SqlState == SerializationFailure,
         };
     }
 

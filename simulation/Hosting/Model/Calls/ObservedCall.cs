@@ -10,7 +10,7 @@ internal sealed record ObservedCall(string Name, string Text)
 
     public CallProtocol Protocol { get; init; } = CallProtocol.Sqlite;
 
-    /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted.</summary>
+    /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted or cut off. Not for output.</summary>
     public IReadOnlyList<string> Statements { get; init; } = [Name];
 
     /// <summary>The name of the server's machine, <c>localhost</c> for a server in the test process, or <c>sqlite</c>.</summary>
@@ -22,8 +22,17 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether the answer is an error.</summary>
     public bool IsError { get; init; }
 
+    /// <summary>Whether the database has aborted the transaction because it conflicts with another (SQLSTATE 40001).</summary>
+    public bool IsSerializationFailure { get; init; }
+
     /// <summary>The innermost line of the user's code, such as <c>Transfers.cs:21</c>.</summary>
     public string? Source { get; init; }
+
+    /// <summary>The file of <see cref="Source"/>.</summary>
+    public string? File { get; init; }
+
+    /// <summary>The innermost line in another file, which tells the callers of a shared method apart.</summary>
+    public string? OuterSource { get; init; }
 
     /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
     public string? Stack { get; init; }
@@ -35,6 +44,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether it may change data, or commits.</summary>
     public bool Writes { get; init; }
 
+    /// <summary>Whether it deletes entries of a cache.</summary>
+    public bool Removes { get; init; }
+
     /// <summary>Whether an earlier call has begun its transaction.</summary>
     public bool IsInTransaction { get; init; }
 
@@ -44,7 +56,7 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The fault that has been injected.</summary>
     public CallFault? Fault { get; init; }
 
-    /// <summary>The name of an HTTP call or a message that its server has accepted, and that must not be repeated.</summary>
+    /// <summary>The name of an HTTP call or a message that its server has accepted, and that may change data.</summary>
     public string? Effect { get; init; }
 
     /// <summary>The whole path and query, or the exchange and routing key, of a call with an <see cref="Effect"/>.</summary>
@@ -53,6 +65,7 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The whole body of such a call, with its secrets. A hash stands for one that is binary or very large.</summary>
     public string? Body { get; init; }
 
+    /// <summary>Calls with the same effect and key count once.</summary>
     public string? IdempotencyKey { get; init; }
 
     /// <summary>Whether it is a message that a broker has sent to the application.</summary>

@@ -26,6 +26,19 @@ internal static partial class SqlText
     public static string[] ShapesOf(string sql) => Array.ConvertAll(
         Literal.Replace(sql, "?").Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries), ShapeOf);
 
+    /// <summary>Like <see cref="ShapesOf"/>, but for judging: comments are removed, and nothing is cut off or masked.</summary>
+    public static string[] WholeShapesOf(string sql)
+    {
+        string code = QuotedOrComment.Replace(sql, static token => token.Value[0] switch
+        {
+            '"' => token.Value,
+            '-' or '/' => " ",
+            _ => "?",
+        });
+        string shapes = Lists.Replace(Number.Replace(Spaces.Replace(code, " "), "?"), "?");
+        return shapes.Split(';', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+    }
+
     public static string LineOf(ProtocolMessage request) =>
         request.Detail.Length == 0 ? request.Text : MessageText.Line(request.Detail, LineMax);
 
@@ -34,6 +47,13 @@ internal static partial class SqlText
     public static bool Changes(string shape) => Change.IsMatch(shape);
 
     public static bool Commits(string shape) => Commit.IsMatch(shape);
+
+    /// <summary>Whether it is a query that calls a function. Only the server knows whether that writes.</summary>
+    public static bool CallsFunction(string shape) => Query.IsMatch(shape) && FunctionCall.IsMatch(shape);
+
+    /// <summary>See <see cref="ObservedCall.Writes"/>. <c>EXECUTE</c> runs a statement whose text is unknown.</summary>
+    public static bool MayWrite(string shape) =>
+        Changes(shape) || Commits(shape) || CallsFunction(shape) || shape.StartsWith("EXECUTE", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Whether it locks existing rows. It may lock several, also through foreign keys, so it can deadlock by itself.</summary>
     public static bool LocksRows(string shape) => RowLock.IsMatch(shape);
@@ -48,6 +68,26 @@ internal static partial class SqlText
 
     [GeneratedRegex(@"'(?:[^']|'')*'?")]
     private static partial Regex Literal { get; }
+
+    [GeneratedRegex(@"\bE'(?>[^'\\]+|''|\\.)*'?|'(?>[^']+|'')*'?|""[^""]*""|--[^\n]*|/\*.*?\*/", Options)]
+    private static partial Regex QuotedOrComment { get; }
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Spaces { get; }
+
+    /// <summary>A number or a parameter.</summary>
+    [GeneratedRegex(@"(?<![\w""$])(?:[$@]\w+|-?[0-9][0-9.]*\b)")]
+    private static partial Regex Number { get; }
+
+    [GeneratedRegex(@"^[( ]*(?:SELECT|WITH|VALUES)\b", Options)]
+    private static partial Regex Query { get; }
+
+    // In the grammar of SQL, these keywords precede a parenthesis too. Only an aggregate takes a star.
+    [GeneratedRegex(
+        @"(?:""|\b(?!(?:SELECT|FROM|JOIN|LATERAL|ON|USING|WHERE|HAVING|BY|AND|OR|NOT|IN|ANY|ALL|EXISTS|AS|VALUES|UNION|WHEN|THEN|ELSE"
+            + @"|OVER|CAST|COALESCE)\b)\w+) ?\((?!\*)",
+        Options)]
+    private static partial Regex FunctionCall { get; }
 
     // Generated names, as those of savepoints and temporary tables, count as values.
     [GeneratedRegex(@"'(?:[^']|'')*'?|[$@]\w+|[0-9a-f]{8}(?:-?[0-9a-f]{4}){6}|(?<![\w""])-?[0-9][0-9.]*", Options)]

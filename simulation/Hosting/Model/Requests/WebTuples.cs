@@ -18,6 +18,6 @@ global using WebArrival = (
     System.Threading.CancellationToken ClientLeft,
     System.Threading.CancellationToken HostStopping);
 
-// What happens to an HTTP call whose handler a test has replaced. It waits for Released, and reports the status of its answer.
-global using StubCall = (
-    bool LosesRequest, bool LosesAnswer, bool IsRefused, System.Threading.Tasks.Task Released, System.Action<int> Answered);
+// An HTTP call whose handler a test has replaced. Sent returns null when the handler may run, or the status that answers in its place.
+// Answer receives the status, and ends when that reaches the client. Both fail with an IOException if the connection breaks.
+global using StubCall = (System.Threading.Tasks.Task<int?> Sent, System.Func<int, System.Threading.Tasks.Task> Answer);

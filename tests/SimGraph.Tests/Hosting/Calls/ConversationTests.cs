@@ -64,6 +64,7 @@ public sealed class ConversationTests
             Assert.Equal(commits ? "Q" : "PBEES", string.Concat(In(failing).Select(static frame => frame.Type)));
             Assert.DoesNotContain("COMMIT", Encoding.ASCII.GetString(failing), StringComparison.Ordinal);
             Assert.StartsWith($"ERROR {code}:", conversation.Describe(request, refusal)!.Answer, StringComparison.Ordinal);
+            Assert.Equal(code == "40001", conversation.Describe(request, refusal)!.IsSerializationFailure);
             Assert.Equal(real[^1], refusal[^1]);
         }
     }
@@ -77,6 +78,7 @@ public sealed class ConversationTests
         ObservedCall call = conversation.Describe(request, "+PONG\r\n:1\r\n"u8)!;
 
         Assert.Equal(("DEL", "DEL price:1", "1", true), (call.Name, call.Text, call.Answer, call.Writes));
+        Assert.True(call.Removes);
         Assert.Contains(CallFault.TransientError, call.Faults);
         AssertEndsOnlyWhenComplete(conversation, request, conversation.Refuse(request, []));
         conversation.OnAnswered("*1\r\n$5\r\nMULTI\r\n"u8, "+OK\r\n"u8);
@@ -87,8 +89,10 @@ public sealed class ConversationTests
     [InlineData("POST /v1/orders/17/pay?x=1", "Accept: */*", 200, 2)]
     [InlineData("POST /v1/orders/17/pay", "Idempotency-Key: 17", 200, 1)]
     [InlineData("POST /v1/orders/17/pay", "Accept: */*", 409, 0)]
-    [InlineData("PUT /v1/orders/17/pay", "Accept: */*", 200, 0)]
-    [InlineData("POST /connect/token", "Accept: */*", 200, 0)]
+    [InlineData("PUT /v1/orders/17/pay", "Accept: */*", 200, 1)]
+    [InlineData("DELETE /v1/orders/17", "Accept: */*", 200, 1)]
+    [InlineData("GET /v1/orders/17", "Accept: */*", 200, 0)]
+    [InlineData("POST /graphql", "Accept: */*", 200, 2)]
     public void A_repeated_HTTP_call_has_one_effect_for_each_key(string start, string header, int status, int effects)
     {
         const string Body = "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n";
@@ -98,8 +102,55 @@ public sealed class ConversationTests
 
         ObservedCall call = conversation.Describe(request, answer)!;
 
-        Assert.Equal(Enumerable.Repeat("POST /v1/orders/*/pay", effects), CallWatch.EffectsOf([call, call]));
+        string name = start.Split('?')[0].Replace("17", "*", StringComparison.Ordinal);
+        Assert.Equal(Enumerable.Repeat(name, effects), CallWatch.EffectsOf([call, call]));
         AssertEndsOnlyWhenComplete(conversation, request, answer);
+    }
+
+    [Fact]
+    public void An_HTTP_call_keeps_its_whole_address_and_body()
+    {
+        string address = $"/stock?token={new string('a', 3000)}";
+        string body = $"password={new string('b', 5000)}";
+
+        Assert.Equal((address, body), (Put(body).Address, Put(body).Body));
+        Assert.NotEqual(Put(body).IdempotencyKey, Put($"{body}c").IdempotencyKey);
+        Assert.NotEqual(Put("\u00fe").Body, Put("\u00ff").Body);
+
+        ObservedCall Put(string content) => new HttpConversation()
+            .Describe(Encoding.Latin1.GetBytes($"PUT {address} HTTP/1.1\r\nContent-Length: {content.Length}\r\n\r\n{content}"), [])!;
+    }
+
+    [Fact]
+    public void The_statements_of_a_call_have_all_their_tables()
+    {
+        string sql = $"SELECT '{new string(';', 3000)}' FROM a; -- don't\nUPDATE tokens2 SET secret = 'x', n = 1";
+
+        ObservedCall call = new PostgresConversation().Describe(Create('Q', $"{sql}\0"), [])!;
+
+        Assert.Equal(["SELECT ? FROM a", "UPDATE tokens2 SET secret = ?, n = ?"], call.Statements);
+        Assert.True(call.Writes);
+    }
+
+    [Theory]
+    [InlineData("select überweise($1)", true)]
+    [InlineData("SELECT * FROM bank.\"Move\" (1)", true)]
+    [InlineData("SELECT count(*) FROM (SELECT 'f(1)' FROM t WHERE id = ANY ($1) AND n IN (1, 2)) AS u", false)]
+    public void A_query_may_write_if_it_calls_a_function(string sql, bool writes) =>
+        Assert.Equal(writes, new PostgresConversation().Describe(Execute(sql), [])!.Writes);
+
+    [Fact]
+    public void The_data_of_a_COPY_is_a_call_that_ends_with_the_commit()
+    {
+        var conversation = new PostgresConversation();
+        conversation.OnAnswered(Create('Q', "copy t from stdin\0"), Create('G', "\0\0\0"));
+        byte[] data = [.. Create('d', "5\n"), .. Create('c', string.Empty)];
+
+        ObservedCall call = conversation.Describe(data, Answer("COPY 1", 'I'))!;
+
+        Assert.Equal(("the data of copy t from stdin", "COPY 1", true), (call.Name, call.Answer, call.Writes));
+        Assert.False(conversation.IsComplete(Create('d', "5\n")));
+        AssertEndsOnlyWhenComplete(conversation, data, Answer("COPY 1", 'I'));
     }
 
     private static void AssertEndsOnlyWhenComplete(Conversation conversation, byte[] request, byte[] answer)

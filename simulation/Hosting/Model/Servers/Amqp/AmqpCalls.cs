@@ -21,7 +21,12 @@ internal static partial class AmqpCalls
 
         bool isPublished = command.Method == AmqpMethod.Publish;
         string name = MessageText.Line($"{(isPublished ? "publish" : "deliver")} {Generated.Replace(command.Address, "*")}");
-        var call = new ObservedCall(name, MessageText.Line(command.Text!)) { Protocol = Traits, Writes = isPublished };
+        var call = new ObservedCall(name, MessageText.Line(command.Text!))
+        {
+            Protocol = Traits,
+            Writes = isPublished,
+            Address = command.Address,
+        };
         if (!isPublished)
         {
             // A queue that the broker has named ends with its connection.
@@ -45,8 +50,12 @@ internal static partial class AmqpCalls
     /// Adds the effect of a message that the broker accepts. A copy is no further effect, because consumers must expect redeliveries.
     /// Without an identifier, only the same work can publish a copy.
     /// </summary>
-    public static ObservedCall Accept(ObservedCall call, AmqpContent content) =>
-        call with { Effect = call.Name, IdempotencyKey = content.Id ?? $"{call.Owner} {content.Hash}" };
+    public static ObservedCall Accept(ObservedCall call, AmqpContent content) => call with
+    {
+        Effect = call.Name,
+        Body = content.Body.ToString(),
+        IdempotencyKey = content.Id ?? $"{call.Owner} {call.Address} {content.Body.Hash}",
+    };
 
     /// <summary>A name that the broker has chosen, or a part of a name with a digit, unless it is a version.</summary>
     [GeneratedRegex(@"(?<=amq\.(?:gen-|rabbitmq\.reply-to\.)).*|(?<![^./:])(?![vV][0-9]+\b)[^./:0-9]*[0-9][^./:]*")]

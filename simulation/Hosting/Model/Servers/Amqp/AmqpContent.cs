@@ -1,17 +1,14 @@
-using System.Runtime.InteropServices;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.Amqp;
 
-/// <summary>The properties and the beginning of a message. Its headers are skipped, because they may carry credentials.</summary>
+/// <summary>The properties and the body of a message. Its headers are skipped, because they may carry credentials.</summary>
 internal sealed class AmqpContent
 {
     private const int Headers = 13, DeliveryMode = 12, Priority = 11, MessageId = 7, FirstProperty = 15;
-    private const ulong FnvPrime = 0x100000001B3;
 
-    private readonly List<byte> _head = [];
     private readonly long _size;
-    private long _received;
 
     public AmqpContent(ReadOnlySpan<byte> header)
     {
@@ -32,21 +29,12 @@ internal sealed class AmqpContent
 
     public bool IsPersistent { get; }
 
-    /// <summary>FNV-1a of the whole body.</summary>
-    public ulong Hash { get; private set; } = 0xCBF29CE484222325;
+    public CallBody Body { get; } = new();
 
-    public bool IsComplete => _received >= _size;
+    public bool IsComplete => Body.Length >= _size;
 
-    public void Add(ReadOnlySpan<byte> body)
-    {
-        _received += body.Length;
-        _head.AddRange(body[..Math.Min(body.Length, MessageText.ExaminedMax - _head.Count)]);
-        foreach (byte next in body)
-        {
-            Hash = unchecked((Hash ^ next) * FnvPrime);
-        }
-    }
+    public void Add(ReadOnlySpan<byte> body) => Body.Add(body);
 
     public string Show(string address) =>
-        Secrets.AreMentionedIn(address) ? Secrets.Mask : MessageText.Value(CollectionsMarshal.AsSpan(_head), _size);
+        Secrets.AreMentionedIn(address) ? Secrets.Mask : MessageText.Value(Body.Head, _size);
 }

@@ -27,10 +27,10 @@ internal sealed class MongoConversation : Conversation
             return null;
         }
 
-        string[] words = [.. command.Text.Split(' ').Take(2).Where(static word => word is not ['{', ..])];
-        return Combine([string.Join(' ', words)], messages, [0]) with
+        string name = command.Command is "" ? command.Text : MessageText.Line($"{command.Command} {command.Collection}");
+        return Combine([name], messages, [0]) with
         {
-            Writes = words is ["insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction", ..],
+            Writes = command.Command is "insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction",
             Faults = FaultsOf(canBeRefused: false),
         };
     }

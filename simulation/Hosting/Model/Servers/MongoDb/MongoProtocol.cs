@@ -27,7 +27,7 @@ internal sealed class MongoProtocol : IProtocol
             (long id, _, BsonElement? command) = ReadMessage(ref reader);
             positions[id] = messages.Count;
             ProtocolMessage request = RequestOf(command, reader.Position);
-            messages.Add(reader.IsCut ? request with { Text = $"{request.Text} (incomplete)" } : request);
+            messages.Add(reader.IsCut ? request with { Text = $"{request.Text} (incomplete)", IsCut = true } : request);
         }
 
         for (var reader = new ByteReader(server); ReadMessage(ref reader) is var (_, asked, reply) && !reader.IsCut;)
@@ -99,7 +99,8 @@ internal sealed class MongoProtocol : IProtocol
         }
 
         string collection = (command["collection"] ?? first).Text is ['"', .. var name, '"'] ? name : string.Empty;
-        return Create(true, end, $"{first.Name} {collection} {(Secrets.AreMentionedIn(collection) ? Secrets.Mask : Show(rest))}");
+        string arguments = Secrets.AreMentionedIn(collection) ? Secrets.Mask : Show(rest);
+        return Create(true, end, $"{first.Name} {collection} {arguments}") with { Command = first.Name, Collection = collection };
     }
 
     private static ProtocolMessage AnswerOf(BsonElement? reply, ProtocolMessage request, int end)

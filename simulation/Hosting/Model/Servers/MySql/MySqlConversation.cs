@@ -39,13 +39,13 @@ internal sealed partial class MySqlConversation : Conversation
 
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        (List<ProtocolMessage> messages, int[] positions, string[] shapes, _) = Decode(request, answer);
+        (List<ProtocolMessage> messages, int[] positions, string[] statements, _) = Decode(request, answer);
+        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf)];
         bool isReplaceable = !IsEncrypted && messages.Count(static message => message.IsFromClient) == 1 && IsComplete(request);
-        return shapes is [] ? null : Combine(shapes, messages, positions) with
+        return shapes is [] ? null : Combine(statements.SelectMany(SqlText.ShapesOf), messages, positions) with
         {
-            // Without the answer to its preparation, a statement may be unknown.
-            Writes = Array.Exists(shapes, static shape =>
-                SqlText.Changes(shape) || SqlText.Commits(shape) || shape.StartsWith("EXECUTE", StringComparison.OrdinalIgnoreCase)),
+            Statements = shapes,
+            Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
             Faults = FaultsOf(isReplaceable && CanDeadlock(shapes)),
         };
@@ -53,8 +53,9 @@ internal sealed partial class MySqlConversation : Conversation
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        foreach (Match boundary in Decode(request, answer).Shapes.Select(static shape => Boundary.Match(shape)))
+        foreach (string shape in Decode(request, answer).Statements.SelectMany(SqlText.WholeShapesOf))
         {
+            Match boundary = Boundary.Match(shape);
             _isInTransaction = boundary.Success ? boundary.Groups["begin"].Success : _isInTransaction;
         }
 
@@ -82,15 +83,15 @@ internal sealed partial class MySqlConversation : Conversation
             SqlText.Changes(shape) || SqlText.LocksRows(shape) || Boundary.IsMatch(shape)) is { } first
         && (SqlText.LocksRows(first) || (_isInTransaction && SqlText.Changes(first)));
 
-    private (List<ProtocolMessage> Messages, int[] Positions, string[] Shapes, bool IsCut) Decode(
+    private (List<ProtocolMessage> Messages, int[] Positions, string[] Statements, bool IsCut) Decode(
         ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         var client = new ByteReader(request);
         var server = new ByteReader(IsEncrypted ? [] : answer);
         List<ProtocolMessage> messages = [];
         List<(int Position, MySqlStatement Statement)> executed = _decoder.Read(ref client, ref server, messages);
-        string[] shapes = [.. executed.SelectMany(static one => SqlText.ShapesOf(one.Statement.Sql))];
-        return (messages, [.. executed.Select(static one => one.Position)], shapes, server.IsCut);
+        string[] statements = [.. executed.Select(static one => one.Statement.Sql)];
+        return (messages, [.. executed.Select(static one => one.Position)], statements, server.IsCut);
     }
 
     [GeneratedRegex(

@@ -40,7 +40,7 @@ internal sealed class MySqlDecoder
             (string line, string detail) = (MessageText.Line(text), MessageText.Lines(text));
             messages.Add(new ProtocolMessage(true, client.Position, line + (client.IsCut ? " (incomplete)" : null))
             {
-                IsRoutine = isRoutine, Detail = detail == line ? string.Empty : detail,
+                IsRoutine = isRoutine, IsCut = client.IsCut, Detail = detail == line ? string.Empty : detail,
             });
             if (command is not (Quit or LongData or CloseStatement))
             {

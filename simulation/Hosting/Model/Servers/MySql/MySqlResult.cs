@@ -12,6 +12,7 @@ internal sealed class MySqlResult
     private const int OldEofBytes = 5;
 
     private long _changed, _status;
+    private string? _state;
 
     public string? Failure { get; private set; }
 
@@ -75,7 +76,7 @@ internal sealed class MySqlResult
         if (Failure is not null)
         {
             // The message may quote values of the statement.
-            return new(false, end, MessageText.Line(hasSecrets ? Failure.Split('\'', '"')[0] : Failure)) { IsError = true };
+            return new(false, end, MessageText.Line(hasSecrets ? Failure.Split('\'', '"')[0] : Failure)) { IsError = true, SqlState = _state };
         }
 
         if (Columns is [])
@@ -117,8 +118,8 @@ internal sealed class MySqlResult
         if (body.Number(1) == Error)
         {
             long code = body.LittleEndian(2);
-            string? state = body.Rest is [(byte)'#', ..] ? $" ({MessageText.Decode(body.Take(6)[1..])})" : null;
-            Failure = $"ERROR {code}{state}: {MessageText.Decode(body.Rest)}";
+            _state = body.Rest is [(byte)'#', ..] ? MessageText.Decode(body.Take(6)[1..]) : null;
+            Failure = $"ERROR {code}{(_state is null ? null : $" ({_state})")}: {MessageText.Decode(body.Rest)}";
             return;
         }
 

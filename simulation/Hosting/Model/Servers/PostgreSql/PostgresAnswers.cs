@@ -128,7 +128,8 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         string message = fields.GetValueOrDefault('M', string.Empty);
         string text = $"{fields.GetValueOrDefault('S')} {fields.GetValueOrDefault('C')}: {(hasSecrets ? message.Split('"')[0] : message)}";
         string detail = hasSecrets ? string.Empty : MessageText.Lines(fields.GetValueOrDefault('D', string.Empty));
-        Answer(new ProtocolMessage(false, end, MessageText.Line(text)) { IsError = true, Detail = detail });
+        string? state = fields.GetValueOrDefault('C');
+        Answer(new ProtocolMessage(false, end, MessageText.Line(text)) { IsError = true, SqlState = state, Detail = detail });
     }
 
     private void BecomeReady(int end)

@@ -19,6 +19,9 @@ internal sealed class PostgresConversation : Conversation
     private Transaction _transaction;
     private bool _isInTransaction;
 
+    // The COPY whose data the server awaits.
+    private Statement? _copy;
+
     public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { HasRows = true };
 
     public override CallProtocol Protocol => Traits;
@@ -38,25 +41,33 @@ internal sealed class PostgresConversation : Conversation
         string? Find(string name) => Array.Find(settings, pair => pair[0] == name)?[^1];
     }
 
-    public override bool IsComplete(ReadOnlySpan<byte> request) => !HasStatements(request)
-        || (PostgresFrames.In(request) is [.., ('Q' or 'S' or 'H', _, var end)] && end == request.Length);
+    public override bool IsComplete(ReadOnlySpan<byte> request) => !(HasStatements(request) || IsCopyData(request))
+        || (PostgresFrames.In(request) is [.., ('Q' or 'S' or 'H' or 'c' or 'f', _, var end)] && end == request.Length);
 
     public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         // The server is ready after each simple query and each Sync, unless it waits for the data of a COPY.
         int expected = HasStatements(request) ? PostgresFrames.In(request).Count(static frame => frame.Type is 'Q' or 'S') : 0;
-        return PostgresFrames.In(answer).Count(static frame => frame.Type is 'Z' or 'G' or 'W') >= expected ? answer.Length : null;
+        int ready = PostgresFrames.In(answer).Count(static frame => frame.Type is 'Z' or 'G' or 'W');
+        return ready >= (IsCopyData(request) ? 1 : expected) ? answer.Length : null;
     }
 
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
+        if (IsCopyData(request))
+        {
+            return DescribeData(_copy!, answer);
+        }
+
         Statement[] all = Decode(request, answer, out List<ProtocolMessage> messages);
 
         // Entity Framework ignores some errors of its savepoints, so they are calls, although reports omit them.
         Statement[] own = Array.FindAll(all, one => !messages[one.Position].IsRoutine || Has(one.Shape, "SAVEPOINT "));
-        return own is [] ? null : Combine(own.Select(static one => one.Shape), messages, [.. own.Select(static one => one.Position)]) with
+        string[] shapes = [.. own.SelectMany(static one => one.Parts)];
+        return own is [] ? null : Combine(own.Select(static one => one.Name), messages, [.. own.Select(static one => one.Position)]) with
         {
-            Writes = Array.Exists(own, static one => SqlText.Changes(one.Shape) || SqlText.Commits(one.Shape)),
+            Statements = shapes,
+            Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
             Faults = FaultsOf(FindVictim(request, all) is not null),
         };
@@ -64,10 +75,16 @@ internal sealed class PostgresConversation : Conversation
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        _isInTransaction = answer is [.., (byte)'Z', 0, 0, 0, 5, (byte)'T' or (byte)'E'];
-        Statement[] statements = _isInTransaction || NamesStatement(request) ? Decode(request, answer, out _) : [];
-        _transaction = !_isInTransaction ? default
-            : statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape)) with { HasFailed = answer[^1] == 'E' };
+        Statement[] statements = Decode(request, answer, out _);
+        _copy = statements is [.., var last] && Has(last.Shape, " FROM STDIN") ? last : null;
+        _transaction = statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape));
+        if (PostgresFrames.In(answer).FindLast(static frame => frame.Type == 'Z').End is > 0 and var end)
+        {
+            char status = (char)answer[end - 1];
+            _isInTransaction = status != 'I';
+            _transaction = _isInTransaction ? _transaction with { HasFailed = status == 'E' } : default;
+        }
+
         if (_prepared.Count > PreparedMax)
         {
             _prepared.Clear();
@@ -97,22 +114,25 @@ internal sealed class PostgresConversation : Conversation
     // The startup, the authentication, the data of a COPY and the records of TLS have none.
     private static bool HasStatements(ReadOnlySpan<byte> request) => request is [var type, 0, ..] && "QPBCDE"u8.Contains(type);
 
-    private static bool NamesStatement(ReadOnlySpan<byte> request)
-    {
-        foreach ((char type, int start, int end) in PostgresFrames.In(request))
-        {
-            if (type == 'P' && request[(start + PostgresFrames.HeaderBytes)..end] is [not 0, ..])
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
     private static string Shorten(string sql) => sql == "BEGIN TRANSACTION ISOLATION LEVEL READ COMMITTED" ? "BEGIN" : SqlText.Shorten(sql);
 
     private static bool Has(string shape, string words) => shape.Contains(words, StringComparison.OrdinalIgnoreCase);
+
+    private bool IsCopyData(ReadOnlySpan<byte> request) => _copy is not null && request is [(byte)'d' or (byte)'c' or (byte)'f', ..];
+
+    // The data is a round trip of its own. Outside a transaction, its answer reports the commit.
+    private ObservedCall DescribeData(Statement copy, ReadOnlySpan<byte> answer)
+    {
+        string name = $"the data of {copy.Name}";
+        Decode(PostgresFrames.Create('Q', $"{name}\0"), answer, out List<ProtocolMessage> messages);
+        return Combine([name], messages, [0]) with
+        {
+            Statements = copy.Parts,
+            Writes = true,
+            IsInTransaction = _isInTransaction,
+            Faults = FaultsOf(canBeRefused: false),
+        };
+    }
 
     private Statement[] Decode(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages)
     {
@@ -124,7 +144,7 @@ internal sealed class PostgresConversation : Conversation
         new PostgresAnswers(messages, batches).Read(ref reader);
         List<ProtocolMessage> decoded = messages;
         return [.. batches.SelectMany(static batch => batch.Requests)
-            .Select(one => new Statement(one.Position, decoded[one.Position].End, SqlText.ShapeOf(one.Statement.Sql)))];
+            .Select(one => new Statement(one.Position, decoded[one.Position].End, one.Statement))];
     }
 
     /// <summary>Returns the message that executes the first statement which other transactions could make fail.</summary>
@@ -146,7 +166,15 @@ internal sealed class PostgresConversation : Conversation
         return null;
     }
 
-    private sealed record Statement(int Position, int End, string Shape);
+    private sealed record Statement(int Position, int End, PostgresRequests.Statement Parsed)
+    {
+        public string Name => SqlText.ShapeOf(Parsed.Sql);
+
+        /// <summary>A simple query may have several statements.</summary>
+        public string[] Parts { get; } = SqlText.WholeShapesOf(Parsed.WholeSql);
+
+        public string Shape => string.Join("; ", Parts);
+    }
 
     private readonly record struct Transaction(bool IsSerializable, bool IsRepeatable, bool HoldsLocks, bool HasFailed)
     {

@@ -82,7 +82,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     private Statement ReadStatement(ref ByteReader body)
     {
         string sql = Shorten(Encoding.UTF8.GetString(body.Until(0)));
-        return new Statement(sql[..Math.Min(sql.Length, MessageText.ExaminedMax)], []);
+        return new Statement(sql[..Math.Min(sql.Length, MessageText.ExaminedMax)], []) { WholeSql = sql };
     }
 
     private void Parse(ref ByteReader body)
@@ -171,10 +171,14 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         {
             HasSecrets = Secrets.AreMentionedIn(sql);
             Sql = HasSecrets ? Literal().Replace(sql, $"'{Secrets.Mask}'") : sql;
+            WholeSql = sql;
             Types = types;
         }
 
         public string Sql { get; }
+
+        /// <summary>Neither cut off nor masked, so it is not for output.</summary>
+        public string WholeSql { get; init; }
 
         public bool HasSecrets { get; }
 

@@ -20,7 +20,7 @@ internal sealed partial class RedisConversation : Conversation
     public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
 
     public override bool IsComplete(ReadOnlySpan<byte> request) =>
-        _protocol.Read(request, []) is [.., var last] && !IsCut(last) && last.End == request.Length;
+        _protocol.Read(request, []) is [.., var last] && !last.IsCut && last.End == request.Length;
 
     public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
@@ -35,19 +35,23 @@ internal sealed partial class RedisConversation : Conversation
         int[] positions = [.. Enumerable.Range(0, messages.Count).Where(i => messages[i] is { IsFromClient: true, IsRoutine: false })];
 
         // A client sends a script once, and then only its hash. Keys are no part of the name, because they may be generated.
-        string[] names = [.. positions.Select(i => messages[i].Text.Split(' ')[0]).Select(static one => one == "EVALSHA" ? "EVAL" : one)];
+        string[] names = [.. positions.Select(i => messages[i].Command).Select(static one => one == "EVALSHA" ? "EVAL" : one)];
 
         // A busy server accepts these commands, and an error within a transaction changes the state of the connection.
         bool canBeRefused = !_isInTransaction && !names.Any(static name => name is "MULTI" or "WATCH" or "UNWATCH");
-        return names is [] ? null
-            : Combine(names, messages, positions) with { Writes = !names.All(Reading.IsMatch), Faults = FaultsOf(canBeRefused) };
+        return names is [] ? null : Combine(names, messages, positions) with
+        {
+            Writes = !names.All(Reading.IsMatch),
+            Removes = names.Any(static name => name is "DEL" or "UNLINK" or "HDEL" or "GETDEL" or "FLUSHDB" or "FLUSHALL"),
+            Faults = FaultsOf(canBeRefused),
+        };
     }
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         foreach (ProtocolMessage command in _protocol.Read(request, []) ?? [])
         {
-            _isInTransaction = command.Text == "MULTI" || (_isInTransaction && command.Text is not ("EXEC" or "DISCARD"));
+            _isInTransaction = command.Command == "MULTI" || (_isInTransaction && command.Command is not ("EXEC" or "DISCARD"));
         }
     }
 

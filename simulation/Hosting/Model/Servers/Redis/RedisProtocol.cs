@@ -33,6 +33,8 @@ internal sealed partial class RedisProtocol : IProtocol
             bool isProbe = name is "EXISTS" or "GET" or "SET" && value.Elements is [_, { Text: null, Length: 16 }, ..];
             messages.Add(new ProtocolMessage(true, reader.Position, MessageText.Line(text) + (reader.IsCut ? " (incomplete)" : null))
             {
+                Command = name,
+                IsCut = reader.IsCut,
                 IsRoutine = isProbe || Housekeeping().IsMatch(text),
             });
         }
