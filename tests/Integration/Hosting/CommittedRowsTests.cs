@@ -1,16 +1,43 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Screens the requests of RowTests in tests/Programs/DatabaseTests.</summary>
+/// <summary>Screens requests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
 public sealed class CommittedRowsTests(PatchingFixture fixture)
 {
+    private static readonly Expected Awkward = new(
+        [
+            "Updated Odd items 1: 4", "Deleted Odd items 2: 2  6", "Deleted parts 2/x: 2>Odd items x", "Inserted parts 3/y: 3>Odd items y",
+            "Inserted notes : same", "Deleted emptied 8: 8", "Deleted moved 1: 1", "Inserted moved 900: 900",
+        ],
+        "The table large is not compared");
+
+    private static readonly Dictionary<string, Expected> Cases = new()
+    {
+        ["RowTests.PostgreSql"] = Awkward,
+        ["RowTests.SqliteFile"] = Awkward,
+        ["RowTests.SqliteMemory"] = Awkward,
+        ["SchemaTests.PostgreSql"] = new(
+            ["Updated widened 1: 6", "Deleted other.truncated : 7", "Inserted parted : 3", "Inserted created 1: 1>widened"],
+            "table dropped"),
+        ["SchemaTests.Sqlite"] = new(
+            ["Deleted search_terms : cast(x'610062' as text)", "Inserted created 1: 1>widened", "Inserted archive : 4"],
+            "virtual table", "attached database scratch", "table dropped", "table widened"),
+        ["SchemaTests.NewDatabase"] = new(["Inserted created : 1"]),
+        ["SchemaTests.Template"] = new(["Unknown  : "], "The rows on db could not be compared"),
+        ["LoginTests.Cleartext"] = new(["Inserted visits : 1"]),
+        ["LoginTests.Md5"] = new(["Inserted visits : 1"]),
+        ["LoginTests.ScramWithTls"] = new(["Inserted visits : 1"]),
+        ["LoginTests.UnknownPassword"] = new(["Unknown  : "], "password authentication failed"),
+    };
+
     [Fact]
-    public void Each_database_shows_the_same_changes_after_every_restoration()
+    public void Each_database_shows_the_same_changes_after_every_restoration_or_names_its_gaps()
     {
         InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
@@ -18,28 +45,36 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
             BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
             RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"))
         {
-            Filters = ["RowTests"],
+            Filters = [.. Cases.Keys],
         };
         IReadOnlyList<TestMethod> tests = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation).Found;
 
-        Assert.Equal(3, tests.Count);
-        Assert.All(tests, test =>
+        Assert.All(Cases.Keys, name =>
         {
+            TestMethod test = tests.Single(one => one.Name.EndsWith(name, StringComparison.Ordinal));
             TestRunResult result = assembly.Run(new TestRun([test], TestRun.QuietSeed) { Requests = new() { Target = 0 } }, cancellation);
 
             Assert.True(result.Requests is { References: [_, ..] }, result.Message);
-            Assert.StartsWith("The table large is not compared", Assert.Single(result.Requests.Notes), StringComparison.Ordinal);
-            Assert.Empty(result.Requests.Remaining);
-            Assert.All(result.Requests.References, static reference => Assert.Equal(
-                [
-                    "Updated Odd items 1: 4", "Deleted Odd items 2: ", "Deleted parts 2/x: ", "Inserted parts 3/y: 3 y",
-                    "Inserted notes : same", "Deleted emptied 8: ", "Deleted moved 1: ", "Inserted moved 900: 900",
-                ],
-                Describe(reference.First)));
-            Assert.Empty(result.Requests.Trials.First(static one => one.Trial.Kind == TrialKind.TransientError).First.Rows);
+            Check(Cases[name], result.Requests);
         });
     }
 
-    private static IEnumerable<string> Describe(RequestOutcome outcome) => outcome.Rows.Select(static row =>
-        $"{row.Kind} {row.Table} {row.Key}: {string.Join(' ', row.Columns.Select(static column => column.New).OfType<string>())}");
+    private static void Check(Expected expected, RequestReport report)
+    {
+        Assert.Equal(expected.Gaps, report.Notes, static (part, reason) => reason.Contains(part, StringComparison.Ordinal));
+        Assert.Empty(report.Remaining);
+        Assert.All(report.References, reference => Assert.Equal(expected.Rows, reference.First.Rows.Select(Describe)));
+        if (expected == Awkward)
+        {
+            Assert.Empty(report.Trials.First(static one => one.Trial.Kind == TrialKind.TransientError).First.Rows);
+        }
+    }
+
+    // Further columns differ between the databases.
+    private static string Describe(RowChange row) =>
+        $"{row.Kind} {row.Table} {row.Key}: {string.Join(' ', row.Columns.Take(3).Select(Describe))}";
+
+    private static string Describe(ColumnChange column) => $"{column.New ?? column.Old}>{column.References}".TrimEnd('>');
+
+    private sealed record Expected(string[] Rows, params string[] Gaps);
 }

@@ -1,9 +1,3 @@
-using System.Data.Common;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.TestHost;
-using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.DependencyInjection;
-using Npgsql;
 using Xunit;
 
 namespace SimGraph.DatabaseTests;
@@ -47,40 +41,11 @@ public sealed class RowTests
         """;
 
     [Fact]
-    public Task PostgreSql() => ChangeAsync(static () => new NpgsqlConnection("Host=db;Username=postgres;Password=secret"));
+    public Task PostgreSql() => SqlRoute.PostAsync(SqlRoute.Postgres, PostgresSchema, Change);
 
     [Fact]
-    public Task SqliteFile() => ChangeAsync(static () => new SqliteConnection("Data Source=/tmp/rows.db;Pooling=false"));
+    public Task SqliteFile() => SqlRoute.PostAsync(SqlRoute.SqliteFile, SqliteSchema, Change);
 
     [Fact]
-    public Task SqliteMemory() => ChangeAsync(static () => new SqliteConnection("Data Source=rows;Mode=Memory;Cache=Shared"));
-
-    private static async Task ChangeAsync(Func<DbConnection> create)
-    {
-        await using DbConnection first = create();
-        await first.OpenAsync();
-        await using DbCommand schema = first.CreateCommand();
-#pragma warning disable CA2100 // Both are constants.
-        schema.CommandText = first is SqliteConnection ? SqliteSchema : PostgresSchema;
-#pragma warning restore CA2100
-        await schema.ExecuteNonQueryAsync();
-        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseTestServer();
-        builder.Services.AddRouting();
-        await using WebApplication app = builder.Build();
-        app.MapPost("/rows", async _ =>
-        {
-            await using DbConnection connection = create();
-            await connection.OpenAsync(CancellationToken.None);
-            await using DbCommand command = connection.CreateCommand();
-            command.CommandText = Change;
-            await command.ExecuteNonQueryAsync(CancellationToken.None);
-        });
-        await app.StartAsync();
-        using HttpClient client = app.GetTestClient();
-
-        using HttpResponseMessage response = await client.PostAsync(new Uri("/rows", UriKind.Relative), content: null);
-
-        Assert.True(response.IsSuccessStatusCode);
-    }
+    public Task SqliteMemory() => SqlRoute.PostAsync("Data Source=rows;Mode=Memory;Cache=Shared", SqliteSchema, Change);
 }

@@ -105,9 +105,10 @@ public sealed class ArchitectureTests
         where import.StartsWith("SimGraph.Hosting.Guest", StringComparison.Ordinal)
         select $"{type.Name} imports {import}");
 
+    // AMQP has no turns, and so no conversation. The guest follows its commands itself.
     [Fact]
-    public void Only_the_list_of_presets_uses_the_code_of_a_server() => Assert.Equal(
-        ["Preset"],
+    public void Only_the_list_of_servers_uses_the_code_of_a_server() => Assert.Equal(
+        ["BrokerCalls", "KnownServer", "WatchedConnection"],
         TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting")
             .Where(static use => use.Used.Folders is ["Model", "Servers", var server, ..] && !use.User.Folders.Contains(server))
             .Select(static use => use.User.Name).Distinct().Order(StringComparer.Ordinal));

@@ -1,127 +1,154 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Rows;
-using SimGraph.Hosting.Model.Servers.MySql;
-using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Rows;
 
 /// <summary>Compares and restores the rows of all databases that a test process uses. Its methods block a thread of that process.</summary>
-internal sealed class CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
+internal sealed class CommittedRows
 {
-    private const int ChangesMax = 5000;
+    private const string LockRemedy = "End each transaction before the next request, also after an error.";
+    private const string AccessRemedy = "Give the test a database that its administrator can read and write directly.";
 
-    private readonly List<object> _known = [];
     private readonly List<IMarkedDatabase> _databases = [];
-    private readonly List<string> _notes = [];
-    private bool _isIncomplete;
+    private readonly RowGaps _gaps = new();
+    private readonly SqliteLibraries _sqlite;
+    private readonly CallWatch _calls;
+    private readonly UsedDatabases _used;
+    private readonly RowBudget _budget;
+    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables;
 
-    public IReadOnlyList<CoverageGap> Gaps =>
-        _notes.ConvertAll(note => new CoverageGap(_isIncomplete ? GapKind.Unreadable : GapKind.NotCompared, note, string.Empty));
+    public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
+    {
+        _calls = calls;
+        _used = new UsedDatabases(process, calls, variablesOf, _gaps);
+        _budget = new RowBudget(_gaps);
+        _sqlite = process.Assemblies.Sqlite;
+        _sqlite.Completed = _used.OnSqliteStatement;
+    }
+
+    public IReadOnlyList<CoverageGap> Gaps => _gaps.All;
 
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
     {
-        process.Assemblies.Sqlite.Writes.Restart(process.Assemblies.Sqlite);
-        calls.OpeningDatabase = MarkNewDatabases;
-        MarkNewDatabases();
+        _sqlite.Writes.Restart(_sqlite);
+        _calls.OpeningDatabase = () => _used.MarkNew(Add);
+        _used.MarkNew(Add);
     }
 
-    /// <summary>Returns the changes since <see cref="Mark"/>.</summary>
+    /// <summary>Returns the changes since <see cref="Mark"/>. If they are unknown, one of the <see cref="Gaps"/> says why.</summary>
     public IReadOnlyList<RowChange> Changes()
     {
-        List<RowChange> changes = [];
-        bool isKnown = !_isIncomplete && _databases.TrueForAll(one => Try(one, "compared", () => changes.AddRange(one.ReadChanges())));
-        if (changes.Count > ChangesMax)
+        foreach (string server in _used.UnmarkedServers())
         {
-            Note($"Requests that change more than {ChangesMax} rows are not compared.");
-            isKnown = false;
+            _lacksDatabase = true;
+            _gaps.Add(
+                GapKind.Unreadable,
+                $"The rows on {server} could not be compared: the database of the application's session was not found.",
+                "Connect directly to a database of the application, and not to a template or a proxy.");
         }
 
-        return isKnown ? changes : [new RowChange(string.Empty, string.Empty) { Kind = RowChangeKind.Unknown }];
+        List<RowChange> changes = [];
+        if (_lacksDatabase || !_databases.TrueForAll(database => TryRead(database, changes)) || !_budget.TryKeep(changes))
+        {
+            return [new RowChange(string.Empty, string.Empty) { Kind = RowChangeKind.Unknown }];
+        }
+
+        _hasCompared = true;
+        return changes;
     }
 
     /// <summary>Undoes the changes since <see cref="Mark"/>. Returns false if that fails, for example because of a leaked lock.</summary>
-    public bool Restore() => _databases.TrueForAll(database => Try(database, "restored", database.Restore));
+    public bool Restore() => Restore(out _);
+
+    /// <summary>
+    /// From now on, restoring drops the tables that a request has created, instead of emptying them. This suits a request that fails, or
+    /// omits their first rows, if they exist. Returns whether it has dropped any.
+    /// </summary>
+    public bool DropCreatedTables()
+    {
+        _dropsCreatedTables = true;
+        _dropsCreatedTables = Restore(out bool hasDropped) && hasDropped;
+        return _dropsCreatedTables;
+    }
 
     /// <summary>Closes the connections, which would prevent the test from dropping its database.</summary>
     public void Close()
     {
-        calls.OpeningDatabase = null;
+        _calls.OpeningDatabase = null;
         _databases.ForEach(static database => database.Close());
         _databases.Clear();
     }
 
-    private void MarkNewDatabases()
-    {
-        // Other threads may change both lists while a database is marked.
-        foreach ((CallProtocol kind, Machine server, int port, string user, string name) in calls.Sessions.ToArray())
-        {
-            if (kind == MySqlConversation.Traits && server.IsOn && IsNew((server, port, user, name)))
-            {
-                var session = new MySqlSession(() => new LoopbackLink(process, server, port), user, variablesOf(server));
-                Add(new MySqlRows(server.Name, session, table => IsNew((server, port, table))));
-            }
-
-            // A session on a template would make CREATE DATABASE fail.
-            if (kind == PostgresConversation.Traits && server.IsOn && name != "template1" && IsNew((server, port, name)))
-            {
-                Add(new PostgresRows(name, user, role => new PostgresSession(new LoopbackLink(process, server, port), role, name)));
-            }
-        }
-
-        List<(nint Handle, int Owner)> connections = process.Assemblies.Sqlite.Connections;
-        while (connections.Find(one => IsNew(SqliteSession.DatabaseOf(process.Assemblies.Sqlite, one.Handle))) is (not 0 and var handle, _))
-        {
-            Add(new SqliteRows(new SqliteSession(process.Assemblies.Sqlite, handle), process.Assemblies.Sqlite.Writes));
-        }
-    }
-
-    private bool IsNew(object identity)
-    {
-        if (_known.Contains(identity))
-        {
-            return false;
-        }
-
-        _known.Add(identity);
-        return true;
-    }
-
-    private void Add(IMarkedDatabase database)
-    {
-        if (Try(database, "compared", () => database.Mark().ForEach(Note)))
-        {
-            _databases.Add(database);
-            return;
-        }
-
-        _isIncomplete = true;
-        database.Close();
-    }
-
-    private bool Try(IMarkedDatabase database, string purpose, Action action)
+    /// <summary>Returns false if the database does not exist.</summary>
+    private bool Add(IMarkedDatabase database)
     {
         try
         {
-            action();
+            if (!database.Mark())
+            {
+                database.Close();
+                return false;
+            }
+
+            _databases.Add(database);
+        }
+        catch (DatabaseException failure)
+        {
+            Report(GapKind.Unreadable, database, "compared", failure);
+            _lacksDatabase = true;
+            database.Close();
+        }
+
+        return true;
+    }
+
+    private bool TryRead(IMarkedDatabase database, List<RowChange> changes)
+    {
+        try
+        {
+            changes.AddRange(database.ReadChanges());
             return true;
         }
-        catch (IOException failure)
+        catch (DatabaseException failure)
         {
-            Note($"The rows of the database {database.Name} could not be {purpose}: {failure.Message}.");
+            Report(_hasCompared || failure.IsLocked ? GapKind.NotCompared : GapKind.Unreadable, database, "compared", failure);
             return false;
         }
     }
 
-    private void Note(string text)
+    private bool Restore(out bool hasDropped)
     {
-        if (!_notes.Contains(text))
+        hasDropped = false;
+        foreach (IMarkedDatabase database in _databases.ToArray())
         {
-            _notes.Add(text);
+            try
+            {
+                database.Restore();
+                hasDropped |= _dropsCreatedTables && database.DropCreatedTables();
+            }
+            catch (DatabaseException failure) when (failure.IsLocked && _hasRestored)
+            {
+                // One trial has leaked a lock. The remaining trials get a new run.
+                return false;
+            }
+            catch (DatabaseException failure)
+            {
+                Report(GapKind.NotTried, database, "restored", failure);
+                return false;
+            }
         }
+
+        _hasRestored = true;
+        return true;
     }
+
+    private void Report(GapKind kind, IMarkedDatabase database, string purpose, DatabaseException failure) => _gaps.Add(
+        kind,
+        $"The rows of the database {database.Name} could not be {purpose}: {failure.Message}.",
+        failure.Remedy ?? (failure.IsLocked ? LockRemedy : AccessRemedy));
 }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Model.Rows;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -8,45 +9,107 @@ using SimGraph.Simulation.Network;
 namespace SimGraph.Hosting.Guest.Rows;
 
 /// <summary>The simulator's own connection to a simulated server. Like a health check, it comes from the server's machine.</summary>
-internal sealed class LoopbackLink(HostedProcess process, Machine server, int port)
+internal sealed class LoopbackLink(HostedProcess process, Machine server, int port) : IServerLink
 {
-    public const string Closed = "its server has closed the connection";
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
+    private readonly byte[] _buffer = new byte[64 * 1024];
+    private byte[] _unsent = [];
+    private ReadOnlyMemory<byte> _unread;
+    private long _answerBytes;
     private IConnection? _connection;
+    private TlsClient? _tls;
+    private DatabaseException? _failure;
 
-    public bool HasConnected => _connection is not null;
-
-    /// <summary>Blocks the calling thread of the process during an exchange, which returns its error or null.</summary>
-    /// <exception cref="IOException">The exchange or the connection has failed.</exception>
-    public void Run(Func<IConnection, CancellationToken, Task<string?>> exchange)
+    public void Send(ReadOnlySpan<byte> bytes)
     {
-        (bool hasEnded, string? error) = (false, null);
-        process.Kernel.Run("rows", async _ =>
+        _unsent = [.. _unsent, .. _tls is null ? bytes : _tls.Encrypt(bytes)];
+        _answerBytes = 0;
+    }
+
+    public byte[] Receive(int count) => UnlessBroken(() =>
+    {
+        _answerBytes += unchecked((uint)count);
+        RowBudget.CheckAnswer(_answerBytes);
+        byte[] bytes = new byte[count];
+        for (Memory<byte> rest = bytes; !rest.IsEmpty;)
         {
-            error = await ExchangeAsync(exchange);
-            hasEnded = true;
-            process.CheckWaits();
-        });
-        process.WaitUntil(() => hasEnded, "the committed rows");
-        if (error is not null)
+            if (_unread.IsEmpty)
+            {
+                _unread = _tls is null ? Exchange() : _tls.Decrypt(Exchange().Span);
+            }
+
+            int length = Math.Min(rest.Length, _unread.Length);
+            _unread[..length].CopyTo(rest);
+            _unread = _unread[length..];
+            rest = rest[length..];
+        }
+
+        return bytes;
+    });
+
+    public void StartTls() => UnlessBroken(() =>
+    {
+        _tls = new TlsClient();
+        for (ReadOnlyMemory<byte> received = default; !_tls.TryHandshake(received.Span); received = Exchange())
         {
-            throw new IOException(error);
+            _unsent = [.. _unsent, .. _tls.TakeOutput()];
+        }
+
+        return _tls;
+    });
+
+    public void Close()
+    {
+        _failure ??= new DatabaseException("the connection is closed");
+        _tls?.Free();
+        _tls = null;
+
+        // The server's program is woken between steps.
+        process.StartTimer(TimeSpan.Zero, () => _connection?.Abort());
+    }
+
+    // After a failure, the rest of an answer would be taken for the next one.
+    private T UnlessBroken<T>(Func<T> work)
+    {
+        try
+        {
+            return _failure is null ? work() : throw _failure;
+        }
+        catch (DatabaseException failure)
+        {
+            _failure = failure;
+            Close();
+            throw;
         }
     }
 
-    // The server's program is woken between steps.
-    public void Close() => process.StartTimer(TimeSpan.Zero, () => _connection?.Abort());
+    /// <summary>Sends the waiting bytes, and blocks the calling thread of the process until some bytes arrive.</summary>
+    private ReadOnlyMemory<byte> Exchange()
+    {
+        int? count = null;
+        process.Kernel.Run("rows", async _ =>
+        {
+            count = await ExchangeAsync();
+            process.CheckWaits();
+        });
+        process.WaitUntil(() => count is not null, "the committed rows");
+        _unsent = [];
+        return count > 0 ? _buffer.AsMemory(0, count.Value) : throw new DatabaseException("its server does not answer")
+        {
+            Remedy = "Let the server listen on 127.0.0.1 too, and keep it and its sessions running during the request.",
+        };
+    }
 
-    private async Task<string?> ExchangeAsync(Func<IConnection, CancellationToken, Task<string?>> exchange)
+    /// <summary>Returns the number of received bytes, or 0 after a failure.</summary>
+    private async Task<int> ExchangeAsync()
     {
         if (!server.IsOn || server.Process is not { } incarnation)
         {
-            return "its server has stopped";
+            return 0;
         }
 
-        using var timeout = new CancellationTokenSource(Patience, process.Platform.Clock);
+        using var timeout = new CancellationTokenSource(Timeout, process.Platform.Clock);
         try
         {
             if (_connection is null)
@@ -57,12 +120,16 @@ internal sealed class LoopbackLink(HostedProcess process, Machine server, int po
                 _connection = await attempt.RunAsync(timeout.Token);
             }
 
-            return await exchange(_connection, timeout.Token);
+            if (_unsent is not [])
+            {
+                await _connection.WriteAsync(_unsent, timeout.Token);
+            }
+
+            return await _connection.ReadAsync(_buffer, timeout.Token);
         }
         catch (Exception failure) when (failure is NetworkException or OperationCanceledException or ObjectDisposedException)
         {
-            _connection?.Abort();
-            return "its server does not answer";
+            return 0;
         }
     }
 }

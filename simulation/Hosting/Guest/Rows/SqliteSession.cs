@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Sqlite;
+using SimGraph.Hosting.Model.Rows;
 
 namespace SimGraph.Hosting.Guest.Rows;
 
@@ -9,19 +10,21 @@ namespace SimGraph.Hosting.Guest.Rows;
 /// Executes the simulator's statements in the process's own SQLite. A file gets a connection of its own. A database in memory can be
 /// reached only through a connection of the program, which is borrowed between its transactions.
 /// </summary>
-internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original)
+internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, object database, nint original)
 {
-    private const int Row = 100, Done = 101;
+    private const int Busy = 5, Locked = 6, Row = 100, Done = 101;
     private const int Unchanged = -1;
-    private const int PatienceMilliseconds = 2000;
+    private const int TimeoutMilliseconds = 2000;
 
-    private readonly object _database = DatabaseOf(sqlite, original);
     private nint _connection;
 
-    public string Name => _database is string path ? Path.GetFileName(path) : ":memory:";
+    /// <summary>The result of <see cref="DatabaseOf"/>.</summary>
+    public object Database => database;
+
+    public string Name => database is string path ? Path.GetFileName(path) : ":memory:";
 
     /// <summary>Changes with each commit. Null after a change of the borrowed connection, because each one counts by itself.</summary>
-    public string? Version => _database is string || _connection == original
+    public string? Version => database is string || _connection == original
         ? string.Join(' ', Query("select total_changes(), data_version from pragma_data_version")[0]) : null;
 
     /// <summary>Returns a value that is equal for the connections to one database: its path, or the address of its cache.</summary>
@@ -38,11 +41,19 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
         return file;
     }
 
+    /// <summary>Lists the further databases of a connection that the calling thread is using. One in memory has an empty path.</summary>
+    public static List<(string Name, string Path)> AttachedTo(SqliteLibraries sqlite, nint connection)
+    {
+        var session = new SqliteSession(sqlite, DatabaseOf(sqlite, connection), connection) { _connection = connection };
+        List<string[]> databases = session.Query("pragma database_list");
+        return databases.FindAll(static row => row[1] is not ("main" or "temp")).ConvertAll(static row => (row[1], row[2]));
+    }
+
     /// <summary>Runs an action in a transaction without triggers and foreign keys, unless the database has ceased to exist.</summary>
     public void InTransaction(bool writes, Action action)
     {
         const int ForeignKeys = 1002, Triggers = 1003;
-        if (!(_database is string path ? Open(path) : Borrow()))
+        if (!(database is string path ? Open(path) : Borrow()))
         {
             return;
         }
@@ -54,7 +65,7 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
             action();
             Query("commit");
         }
-        catch (IOException) when (!IsIdle(_connection))
+        catch (DatabaseException) when (!IsIdle(_connection))
         {
             Query("rollback");
             throw;
@@ -67,7 +78,7 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
     }
 
     /// <summary>Executes one statement.</summary>
-    /// <exception cref="IOException">It has failed.</exception>
+    /// <exception cref="DatabaseException">It has failed.</exception>
     public List<string[]> Query(string sql)
     {
         var prepare = (delegate* unmanaged<nint, byte*, int, nint*, nint, int>)sqlite.Find("sqlite3_prepare_v2");
@@ -79,23 +90,26 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
         }
 
         List<string[]> rows = [];
-        while (statement != 0 && (result = (int)sqlite.Call("sqlite3_step", statement)) == Row)
+        long size = 0;
+        while (statement != 0 && size <= RowBudget.AnswerBytesMax && (result = (int)sqlite.Call("sqlite3_step", statement)) == Row)
         {
             rows.Add(new string[(int)sqlite.Call("sqlite3_column_count", statement)]);
             for (int i = 0; i < rows[^1].Length; i++)
             {
                 rows[^1][i] = Marshal.PtrToStringUTF8(sqlite.Call("sqlite3_column_text", statement, i)) ?? string.Empty;
+                size += rows[^1][i].Length;
             }
         }
 
         string? error = result == Done ? null : Marshal.PtrToStringUTF8(sqlite.Call("sqlite3_errmsg", _connection));
         sqlite.Call("sqlite3_finalize", statement);
-        return error is null ? rows : throw new IOException(error);
+        RowBudget.CheckAnswer(size);
+        return error is null ? rows : throw new DatabaseException(error) { IsLocked = (result & 0xFF) is Busy or Locked };
     }
 
     public void Close()
     {
-        sqlite.Call("sqlite3_close", _database is string ? _connection : 0);
+        sqlite.Call("sqlite3_close", database is string ? _connection : 0);
         _connection = 0;
     }
 
@@ -118,7 +132,7 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
             }
         }
 
-        sqlite.Call("sqlite3_busy_timeout", _connection, PatienceMilliseconds);
+        sqlite.Call("sqlite3_busy_timeout", _connection, TimeoutMilliseconds);
         return true;
     }
 
@@ -129,9 +143,9 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
         // SQLite cannot be called in the condition of a wait, because that runs outside the process.
         for (int waited = 0; !ProgramConnections().TrueForAll(IsIdle); waited += PauseMilliseconds)
         {
-            if (waited >= PatienceMilliseconds)
+            if (waited >= TimeoutMilliseconds)
             {
-                throw new IOException("a transaction stays open");
+                throw new DatabaseException("a transaction stays open") { IsLocked = true };
             }
 
             Caller.Threads.Suspend(TimeSpan.FromMilliseconds(PauseMilliseconds));
@@ -142,7 +156,7 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, nint original
     }
 
     private List<nint> ProgramConnections() =>
-        sqlite.Connections.ConvertAll(static one => one.Handle).FindAll(one => DatabaseOf(sqlite, one).Equals(_database));
+        sqlite.Connections.ConvertAll(static one => one.Handle).FindAll(one => DatabaseOf(sqlite, one).Equals(database));
 
     private bool IsIdle(nint connection) => (int)sqlite.Call("sqlite3_get_autocommit", connection) != 0;
 

@@ -20,8 +20,17 @@ internal static unsafe class SqliteExports
     };
 
     [UnmanagedCallersOnly]
-    private static int Step(nint statement) =>
-        statement != 0 && Sqlite.Stepping is { } step ? step(statement) : (int)Sqlite.Call("sqlite3_step", statement);
+    private static int Step(nint statement)
+    {
+        const int Done = 101;
+        int result = statement != 0 && Sqlite.Stepping is { } step ? step(statement) : (int)Sqlite.Call("sqlite3_step", statement);
+        if (result == Done)
+        {
+            Sqlite.Completed?.Invoke(statement);
+        }
+
+        return result;
+    }
 
     [UnmanagedCallersOnly]
     private static int Close(nint connection) => Forget("sqlite3_close", connection);

@@ -23,6 +23,9 @@ internal sealed class SqliteLibraries
     /// <summary>Receives the program's calls of <c>sqlite3_step</c> in the first library.</summary>
     public Func<nint, int>? Stepping { get; set; }
 
+    /// <summary>Receives each statement that <see cref="Stepping"/> has executed to its end. It may block.</summary>
+    public Action<nint>? Completed { get; set; }
+
     /// <summary>Called before the program closes a connection, with which a database in memory may vanish. It may block.</summary>
     public Action? Closing { get; set; }
 
@@ -72,7 +75,7 @@ internal sealed class SqliteLibraries
     /// <summary>Discards all state of the previous process, which must have ended.</summary>
     public void Reset()
     {
-        (Stepping, Closing, Writes) = (null, null, new());
+        (Stepping, Completed, Closing, Writes) = (null, null, null, new());
         Connections.Clear();
         Heap.FreeAll();
         foreach (LibraryCopy copy in _copies.Values)

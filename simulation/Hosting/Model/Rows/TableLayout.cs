@@ -6,9 +6,11 @@ namespace SimGraph.Hosting.Model.Rows;
 /// <param name="IsReferenced">Whether a foreign key refers to it.</param>
 internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
 {
-    public List<(string Name, bool IsKey, bool IsSerial)> Columns { get; } = [];
+    public List<TableColumn> Columns { get; } = [];
 
     public string ColumnList => string.Join(',', Columns.Select(static column => Quote(column.Name)));
+
+    public bool HasKey => Columns.Exists(static column => column.IsKey);
 
     public static string Quote(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
@@ -17,32 +19,36 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
     /// <summary>Pairs rows by their primary key, or else by all values. Rows that are in both lists are no change.</summary>
     public List<RowChange> Compare(IEnumerable<string?[]> before, IEnumerable<string?[]> after)
     {
-        int[] all = [.. Enumerable.Range(0, Columns.Count)];
-        int[] key = Array.FindAll(all, i => Columns[i].IsKey);
         ILookup<string, string?[]> oldRows = before.ToLookup(IdentityOf), newRows = after.ToLookup(IdentityOf);
         List<RowChange> changes = [];
         foreach (string identity in oldRows.Concat(newRows).Select(static rows => rows.Key).Distinct().Order(StringComparer.Ordinal))
         {
-            (string?[][] olds, string?[][] news) = ([.. oldRows[identity]], [.. newRows[identity]]);
-            changes.AddRange(olds.Skip(news.Length).Select(row => Create(RowChangeKind.Deleted, row, null, all)));
-            changes.AddRange(news.Skip(olds.Length).Select(row => Create(RowChangeKind.Inserted, null, row, all)));
-            if ((olds, news) is ([var old], [var now]) && Array.FindAll(all, i => old[i] != now[i]) is [_, ..] changed)
+            string?[][] olds = [.. oldRows[identity]], news = [.. newRows[identity]];
+            changes.AddRange(olds.Skip(news.Length).Select(row => Create(RowChangeKind.Deleted, row, null)));
+            changes.AddRange(news.Skip(olds.Length).Select(row => Create(RowChangeKind.Inserted, null, row)));
+            if (olds is [var old] && news is [var now] && !Enumerable.SequenceEqual(old, now))
             {
-                changes.Add(Create(RowChangeKind.Updated, old, now, changed));
+                changes.Add(Create(RowChangeKind.Updated, old, now));
             }
         }
 
         return changes;
+    }
 
-        string IdentityOf(string?[] row) => string.Join(',', (key is [] ? all : key).Select(i => Literal(row[i])));
+    private IEnumerable<string?> KeyOf(string?[] row) => row.Where((_, i) => Columns[i].IsKey);
 
-        RowChange Create(RowChangeKind kind, string?[]? old, string?[]? now, int[] columns) =>
-            new(Name, string.Join('/', key.Select(i => (now ?? old)![i])))
-            {
-                Kind = kind,
-                IsReferenced = IsReferenced,
-                Columns = Array.ConvertAll(
-                    columns, i => new ColumnChange(Columns[i].Name, old?[i], now?[i]) { IsSerial = Columns[i].IsSerial }),
-            };
+    // SQLite allows NULL in a primary key, and in any number of rows.
+    private string IdentityOf(string?[] row) => string.Join(',', (HasKey && !KeyOf(row).Contains(null) ? KeyOf(row) : row).Select(Literal));
+
+    private RowChange Create(RowChangeKind kind, string?[]? old, string?[]? now)
+    {
+        IEnumerable<ColumnChange> columns = Columns.Select((column, i) =>
+            new ColumnChange(column.Name, old?[i], now?[i]) { IsSerial = column.IsSerial, References = column.References });
+        return new RowChange(Name, string.Join('/', KeyOf(now ?? old!)))
+        {
+            Kind = kind,
+            IsReferenced = IsReferenced,
+            Columns = [.. columns.Where(column => kind != RowChangeKind.Updated || column.Old != column.New)],
+        };
     }
 }

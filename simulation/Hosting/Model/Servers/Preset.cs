@@ -1,19 +1,16 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Servers.Nats;
-using SimGraph.Hosting.Model.Servers.PostgreSql;
-using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>
 /// Everything that the simulator knows about one server and its official image, for which the installed server stands in. Each preset has
-/// its own folder and an entry in <see cref="All"/>.
+/// its own folder and an entry in <see cref="KnownServer.All"/>.
 /// </summary>
 internal abstract partial class Preset
 {
-    public static IReadOnlyList<Preset> All { get; } = [new PostgreSqlPreset(), new RedisPreset(), new NatsPreset()];
+    public static IReadOnlyList<Preset> All => [.. KnownServer.All.Select(static server => server.Preset).OfType<Preset>()];
 
     /// <summary>The name of the image, which is also the scheme of the server's <see cref="HealthCheck"/>.</summary>
     public abstract string Repository { get; }

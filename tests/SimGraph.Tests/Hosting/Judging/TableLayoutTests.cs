@@ -32,6 +32,23 @@ public sealed class TableLayoutTests
     public void A_deleted_row_has_its_old_values() => Assert.Equal(
         [new("id", "1", null), new("name", "a", null)], Assert.Single(Table("name").Compare([["1", "a"]], [])).Columns);
 
+    [Fact]
+    public void Rows_whose_key_is_null_are_told_apart_by_their_values() =>
+        Assert.Equal(2, Table("name").Compare([[null, "a"], [null, "b"]], [[null, "a"], [null, "c"]]).Count);
+
+    [Theory]
+    [InlineData(5, 0, "or 4 MiB")]
+    [InlineData(3, 21, "more than 64 MiB")]
+    public void Values_beyond_the_budget_are_a_gap(int mebibytes, int kept, string reason)
+    {
+        var gaps = new RowGaps();
+        var budget = new RowBudget(gaps);
+        List<RowChange> changes = Table("name").Compare([], [["1", new string('x', mebibytes << 20)]]);
+
+        Assert.Equal(kept, Enumerable.Range(0, 30).Count(_ => budget.TryKeep(changes)));
+        Assert.Contains(reason, Assert.Single(gaps.All).Reason, StringComparison.Ordinal);
+    }
+
     private static TableLayout Table(string column, bool hasKey = true) =>
-        new("users", "users", IsReferenced: false) { Columns = { ("id", hasKey, false), (column, false, false) } };
+        new("users", "users", IsReferenced: false) { Columns = { new("id", hasKey), new(column) } };
 }

@@ -17,7 +17,7 @@ internal static class MySqlPackets
 
     /// <summary>A capability.</summary>
     public const int WithDatabase = 1 << 3, Compression = (1 << 5) | (1 << 26), Version41 = 1 << 9, SecureConnection = 1 << 15,
-        MultipleStatements = 3 << 16, Plugins = 1 << 19, QueryAttributes = 1 << 27;
+        Tls = 1 << 11, MultipleStatements = 3 << 16, Plugins = 1 << 19, QueryAttributes = 1 << 27;
 
     /// <summary>A bit of the server's status.</summary>
     public const int MoreResults = 8, HasCursor = 64;

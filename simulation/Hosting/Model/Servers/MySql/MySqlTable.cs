@@ -4,13 +4,13 @@ using SimGraph.Hosting.Model.Rows;
 namespace SimGraph.Hosting.Model.Servers.MySql;
 
 /// <summary>A copy of a table at its mark and at present. The hash of a row selects its block.</summary>
-internal sealed class MySqlTable(TableLayout layout)
+internal sealed class MySqlTable(TableLayout layout) : IMarkedTable<MySqlTable>
 {
     private const int BlockCount = 64;
 
     private readonly List<(string Name, string Read, bool IsBinary)> _columns = [];
     private readonly Block[] _present = [.. Enumerable.Repeat(new Block(null, []), BlockCount)];
-    private Block[] _marked = [];
+    private Block[] _marked = [.. Enumerable.Repeat(new Block(null, []), BlockCount)];
 
     public TableLayout Layout => layout;
 
@@ -19,10 +19,10 @@ internal sealed class MySqlTable(TableLayout layout)
 
     private string BlockOfRow => $"crc32({RowText}) % {BlockCount}";
 
-    public void AddColumn(string name, string type, bool isKey, bool isSerial)
+    public void AddColumn(TableColumn column, string type)
     {
-        layout.Columns.Add((name, isKey, isSerial));
-        string sql = TableLayout.Quote(name);
+        layout.Columns.Add(column);
+        string sql = TableLayout.Quote(column.Name);
         bool isBinary = Array.Exists(
             ["binary", "blob", "bit", "geom", "point", "linestring", "polygon", "vector"],
             part => type.Contains(part, StringComparison.Ordinal));
@@ -50,6 +50,18 @@ internal sealed class MySqlTable(TableLayout layout)
 
     public void Mark() => _marked = [.. _present];
 
+    public bool TryContinue(MySqlTable earlier)
+    {
+        _marked = earlier._marked;
+        if (!_columns.SequenceEqual(earlier._columns))
+        {
+            return Array.TrueForAll(_marked, static block => block.Rows is []);
+        }
+
+        earlier._present.CopyTo(_present, 0);
+        return true;
+    }
+
     public List<RowChange> Changes() => layout.Compare(Surplus(_marked, _present), Surplus(_present, _marked));
 
     public string Undo() => string.Concat([
@@ -73,7 +85,7 @@ internal sealed class MySqlTable(TableLayout layout)
         _columns[column].IsBinary ? $"unhex({TableLayout.Literal(value)})" : TableLayout.Literal(value);
 
     // Without a key, the collation must not select another row.
-    private string ConditionOf(string?[] row) => string.Join(" and ", layout.Columns.Exists(static column => column.IsKey)
+    private string ConditionOf(string?[] row) => string.Join(" and ", layout.HasKey
         ? row.Select((value, i) => $"{_columns[i].Name} = {Literal(value, i)}").Where((_, i) => layout.Columns[i].IsKey)
         : row.Select((value, i) => $"hex(convert({_columns[i].Read} using utf8mb4)) <=> hex({TableLayout.Literal(value)})"));
 

@@ -1,7 +1,7 @@
 // VACUUM marks the pages whose rows all transactions can see, and each write removes that mark. It cannot return while the snapshot
 // from before the write is open. So only the unmarked pages can contain a change.
 
-namespace SimGraph.Hosting.Guest.Rows;
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Finds the pages of a table that may have changed, through its visibility map.</summary>
 internal static class PostgresPages

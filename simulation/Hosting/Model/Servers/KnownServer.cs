@@ -1,0 +1,51 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Hosting.Model.Servers.MongoDb;
+using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Hosting.Model.Servers.Nats;
+using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Hosting.Model.Servers.Redis;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Servers;
+
+/// <summary>The parts that the folder of a server provides. Each is optional, and <see cref="All"/> is their only registration.</summary>
+internal sealed class KnownServer
+{
+    public static IReadOnlyList<KnownServer> All { get; } =
+    [
+        new()
+        {
+            Preset = new PostgreSqlPreset(),
+            Decoder = new PostgresProtocol(),
+            CreateConversation = static () => new PostgresConversation(),
+            CreateRows = static (server, login, gaps) => new PostgresRows(server, login, gaps),
+        },
+        new() { Preset = new RedisPreset(), Decoder = new RedisProtocol(), CreateConversation = static () => new RedisConversation() },
+        new() { Preset = new NatsPreset() },
+        new() { Decoder = new AmqpProtocol() },
+        new()
+        {
+            Decoder = new MySqlProtocol(),
+            CreateConversation = static () => new MySqlConversation(),
+            CreateRows = static (server, login, gaps) => new MySqlRows(server, login, gaps),
+        },
+        new() { Decoder = new MongoProtocol(), CreateConversation = static () => new MongoConversation() },
+    ];
+
+    /// <summary>Lets an installed server stand in for its image.</summary>
+    public Preset? Preset { get; private init; }
+
+    /// <summary>Shows its messages in reports.</summary>
+    public IProtocol? Decoder { get; private init; }
+
+    /// <summary>Divides a connection into calls, which get faults.</summary>
+    public Func<Conversation>? CreateConversation { get; private init; }
+
+    /// <summary>Compares and restores the rows that a session of the application can change.</summary>
+    public Func<IDatabaseServer, DatabaseLogin, RowGaps, IMarkedDatabase>? CreateRows { get; private init; }
+
+    public static KnownServer? Of(CallProtocol protocol) =>
+        All.FirstOrDefault(server => server.CreateConversation?.Invoke().Protocol.Name == protocol.Name);
+}

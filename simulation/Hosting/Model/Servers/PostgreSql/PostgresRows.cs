@@ -1,0 +1,197 @@
+// No trigger is added. One session keeps the snapshot of the mark, and another sees the present. Each version of a row carries the
+// transactions that have created and ended it, so the server sends only the versions that have changed since the mark. Small tables are
+// also copied, in case a request truncates them.
+
+using System.Globalization;
+using SimGraph.Hosting.Model.Rows;
+
+namespace SimGraph.Hosting.Model.Servers.PostgreSql;
+
+/// <summary>The committed rows of a PostgreSQL database.</summary>
+internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, RowGaps gaps) : IMarkedDatabase
+{
+    // The server reads each table once for the mark.
+    private const int TableMebibytesMax = 16;
+    private const int AttemptsMax = 3;
+    private const string NoSuchDatabase = "3D000", AcceptsNoConnections = "55000";
+    private const string Begin = "begin isolation level repeatable read; select txid_current_snapshot();";
+
+    private readonly MarkedTables<PostgresTable> _tables = new(gaps);
+    private PostgresSession? _past, _present;
+    private string? _markAge, _comparedSnapshot, _catalogVersion;
+
+    public string Name => login.Database;
+
+    private PostgresSession Present => _present!;
+
+    public bool Adopt(DatabaseLogin other) => other.Database == Name;
+
+    public bool Mark()
+    {
+        if (!TryConnect())
+        {
+            return false;
+        }
+
+        _comparedSnapshot = Present.Query($"{Begin} savepoint mark")[0][0]!;
+        long oldestTransaction = long.Parse(_comparedSnapshot.Split(':')[0], CultureInfo.InvariantCulture);
+        _markAge = $"age('{unchecked((uint)oldestTransaction)}'::xid)";
+        _catalogVersion = Present.Query(PostgresCatalog.Version)[0][0];
+        PostgresCatalog.Read(Present, gaps).ForEach(MarkTable);
+        if (!_tables.Compared.Exists(static table => table.IsInSnapshot))
+        {
+            Present.Query("rollback");
+            return true;
+        }
+
+        // The return to the savepoint releases the locks on the tables, but keeps the snapshot.
+        Present.Query("rollback to mark");
+        _past = Present;
+        _present = new PostgresLogin(server, login).Open();
+        List<PostgresTable> paged = _tables.Compared.FindAll(static table => table.Bytes >= PostgresPages.TableBytesMin);
+        if (paged is not [] && PostgresPages.TryPrepare(Present, paged.Select(static table => table.Layout.Sql)))
+        {
+            paged.ForEach(static table => table.Pages = "true");
+        }
+
+        return true;
+    }
+
+    public List<RowChange> ReadChanges()
+    {
+        CompareAnd(static () => string.Empty);
+        return server.Compute(() => _tables.Compared
+            .GroupBy(static table => (table.Layout.Name, table.Layout.ColumnList)).SelectMany(PostgresTable.Compare).ToList());
+    }
+
+    public void Restore()
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                CompareAnd(Undo);
+                return;
+            }
+            catch (DatabaseException failure) when (attempt < AttemptsMax && failure.Code == PostgresSession.ConcurrentUpdate)
+            {
+                // Background work has changed a row after the comparison.
+            }
+        }
+    }
+
+    public bool DropCreatedTables()
+    {
+        string[] created = _tables.Created;
+        Array.ForEach(created, table => Present.Query($"drop table if exists {table} cascade"));
+        return created is not [];
+    }
+
+    public void Close()
+    {
+        _past?.Close();
+        _present?.Close();
+    }
+
+    private bool TryConnect()
+    {
+        // A session on this template would make CREATE DATABASE fail.
+        if (Name == "template1")
+        {
+            return false;
+        }
+
+        try
+        {
+            _present = new PostgresLogin(server, login).Open();
+        }
+        catch (DatabaseException failure) when (failure.Code is NoSuchDatabase or AcceptsNoConnections)
+        {
+            return false;
+        }
+
+        // A standby only repeats the changes of its primary.
+        return Present.Query("select pg_is_in_recovery()") is [["f"]];
+    }
+
+    private void MarkTable(PostgresTable table)
+    {
+        if (table.Bytes > TableMebibytesMax << 20)
+        {
+            _tables.OmitLarge(table, $"{TableMebibytesMax} MiB");
+            return;
+        }
+
+        if (table.Bytes > 0)
+        {
+            table.Copy = table.Bytes + table.ToastBytes < PostgresPages.TableBytesMin ? Present.Query(table.Select()) : null;
+        }
+
+        table.IsInSnapshot = table.Copy is not [];
+        _tables.Add(table);
+    }
+
+    private string Undo()
+    {
+        string statements = server.Compute(() => string.Concat(_tables.Compared.Select(static table => table.Undo())));
+        return statements is [] ? statements : $"set local session_replication_role = replica; {statements}";
+    }
+
+    /// <summary>Updates the changes of all tables, and executes further statements in the same transaction.</summary>
+    private void CompareAnd(Func<string> statements)
+    {
+        try
+        {
+            string? snapshot = Present.Query(Begin)[0][0];
+            if (snapshot != _comparedSnapshot)
+            {
+                FollowCatalog();
+                Compare();
+                _comparedSnapshot = snapshot;
+            }
+
+            Present.Query($"{statements()} commit");
+        }
+        catch (DatabaseException failure) when (failure.Code is not null)
+        {
+            Present.Query("rollback");
+            _past?.Query("rollback to mark");
+            throw;
+        }
+    }
+
+    private void FollowCatalog()
+    {
+        string?[] state = Present.Query($"{PostgresCatalog.Version}, exists(select from pg_largeobject_metadata)")[0];
+        if (state[0] != _catalogVersion)
+        {
+            _tables.Follow(PostgresCatalog.Read(Present, gaps));
+            _catalogVersion = state[0];
+        }
+
+        if (state[1] == "t")
+        {
+            gaps.AddTable("pg_largeobject", "large objects belong to the system catalog");
+        }
+    }
+
+    private void Compare()
+    {
+        List<PostgresTable> tables = _tables.Compared;
+        foreach (PostgresTable table in tables.Where(static table => table.Pages is not null))
+        {
+            table.Pages = PostgresPages.ConditionOf(Present, table.Id);
+        }
+
+        // The column xmax may also name a lock, an aborted transaction or a group of transactions. Such a version is in both snapshots.
+        string isRecent = $"age(xmin) <= {_markAge}";
+        string mayHaveEnded = $"xmax <> '0' and (age(xmax) <= {_markAge} or mxid_age(xmax) > 0)";
+        string selectPast = string.Concat(
+            tables.Where(static table => table.IsInSnapshot).Select(table => table.Select($"{isRecent} or {mayHaveEnded}")));
+        List<string?[]> past = _past?.Query($"{selectPast} rollback to mark") ?? [];
+        tables.ForEach(table => table.Before = table.IsInSnapshot ? table.OwnRows(past) : table.Copy!);
+
+        List<string?[]> present = Present.Query(string.Concat(tables.Select(table => table.SelectPresent(isRecent))));
+        tables.ForEach(table => table.After = table.OwnRows(present));
+    }
+}
