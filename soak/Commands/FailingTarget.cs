@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Soak.Scenarios;
@@ -11,7 +12,7 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
     public static FailingTarget Of(ScenarioChoice scenarios, string target, string profile, CancellationToken cancellation) =>
         ulong.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed)
             ? OfSeed(scenarios.Wanted, profile, seed)
-            : OfArtifact(scenarios, HostedPrograms.LoadRecording(target, scenarios), cancellation);
+            : OfArtifact(scenarios, HostedPrograms.LoadRecording(target, scenarios, cancellation), cancellation);
 
     private static FailingTarget OfSeed(IScenario wanted, string profile, ulong seed)
     {
@@ -30,7 +31,7 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
                     + "found");
         }
 
-        return artifact.Plan is { } plan
+        return RecordedPartners.Restore(artifact, scenario, cancellation).Plan is { } plan
             ? new FailingTarget(
                 scenario, FailingCase.Of(artifact.Seed, ReadPlan(plan, scenario)) with { Fixed = artifact.Fixed }, artifact.Profile)
             : OfSeed(scenario, artifact.Profile, artifact.Seed);

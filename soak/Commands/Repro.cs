@@ -20,6 +20,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
     private RunCapture _capture = null!;
     private RunCommands _commands = null!;
+    private FixQuestion? _question;
 
     public int OfSeed(ulong seed, string profile)
     {
@@ -57,6 +58,18 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             terminal.Out.WriteLine($"Recorded builds: {builds}");
         }
 
+        _question = options.StopsEarly || options.Break ? null : FixQuestion.For(scenario, artifact, _commands.Repeat, terminal);
+        _question?.WriteChanges();
+        if (_question is { SkipsReplay: true } && !options.AsksForRun)
+        {
+            return _question.Answer(replay: null);
+        }
+
+        return ShowReplay(RecordedPartners.Restore(artifact, scenario, terminal.Interrupted));
+    }
+
+    private int ShowReplay(RunArtifact artifact)
+    {
         ReplayReport? report = null;
         ScenarioOutcome Replayed(ScenarioRequest view)
         {
@@ -67,7 +80,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         ScenarioRequest request = View();
         ScenarioOutcome outcome = Show(Replayed, request);
         ReplayReport first = report!;
-        if (first.ChangedAssemblies.Count > 0)
+        if (_question is null && first.ChangedAssemblies.Count > 0)
         {
             terminal.Out.WriteLine($"The code is not the recorded run's; changed: {string.Join(", ", first.ChangedAssemblies)}.");
         }
@@ -77,20 +90,21 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             return early;
         }
 
-        if (!options.StopsEarly)
+        if (_question is null && !options.StopsEarly)
         {
             WriteReplayVerdict(first);
         }
 
-        if (options.Twice && !WriteComparison(
+        // A hosted program also reads files that its build does not cover, so only a second replay can show nondeterminism.
+        bool isUnexplained = first.ChangedAssemblies.Count == 0 && !options.StopsEarly && !(first.HashCameBack && first.ViolationCameBack);
+        bool runsTwice = options.Twice || (isUnexplained && _question is not null);
+        if (runsTwice && !WriteComparison(
             outcome.Result, Replayed(request).Result, request with { Seed = artifact.Seed, Profile = artifact.Profile }))
         {
             return ExitCodes.Nondeterminism;
         }
 
-        bool sameBuild = first.ChangedAssemblies.Count == 0;
-        return sameBuild && !options.StopsEarly && !(first.HashCameBack && first.ViolationCameBack) ? ExitCodes.Nondeterminism
-            : ExitCode(outcome);
+        return _question?.Answer(first) ?? (isUnexplained ? ExitCodes.Nondeterminism : ExitCode(outcome));
     }
 
     public int OfCoyote(string path, string profile)
@@ -241,8 +255,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
         else
         {
+            string passed = _question is null ? "All held." : "This one run passes.";
             terminal.Out.WriteLine(
-                result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : "All held.");
+                result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : passed);
         }
 
         if (options.IsVerbose && failure is not null)

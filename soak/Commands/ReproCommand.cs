@@ -13,7 +13,12 @@ internal static class ReproCommand
 {
     public const string Name = "repro";
 
-    private const string Description = "Replays one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md).";
+    private const string Description =
+        """
+        Replays one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md).
+        For a recording of `test` or `host`, it builds the projects, searches again if the code has changed, and ends with "Fixed"
+        (exit code 0), "Still fails" (the code of the failure, usually 2) or "Cannot tell" (7).
+        """;
 
     public static Example[] Examples { get; } =
     [
@@ -25,6 +30,7 @@ internal static class ReproCommand
         new("simgraph repro 42 --no-events --history 42.txt", "the history of its clients, for `simgraph check`"),
         new("simgraph repro 101 --scenario stops/AuditLog", "repeat stop plans or Coyote schedules that `soak` has explored"),
         new("simgraph repro artifacts/cluster-swarm-42.simgraph", "replay a recording"),
+        new("simgraph repro artifacts/post-orders-overlap.simgraph", "after an edit: is this finding fixed?"),
         new(
             "simgraph repro properties/Coyote/bin/Debug/net10.0/coyote-traces/wal-failed-flush.trace",
             "replay a schedule that the rewritten tests found"),
@@ -44,6 +50,8 @@ internal static class ReproCommand
         view.AddAllTo(command);
         Option<bool> verbose = ReportArguments.VerboseOption();
         command.Options.Add(verbose);
+        var noBuild = new Option<bool>("--no-build") { Description = "Run the projects of a recording as they were last built." };
+        command.Options.Add(noBuild);
         command.SetAction(async (parsed, _) =>
         {
             ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
@@ -71,8 +79,8 @@ internal static class ReproCommand
                 return new Repro(what.Of(parsed).Wanted, options, terminal).OfCoyote(wanted, profileName);
             }
 
-            ScenarioChoice choice = what.Of(parsed);
-            RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice);
+            ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
+            RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice, terminal.Interrupted);
             Check(parsed, what.Scenario, artifact.Scenario);
             Check(parsed, profile, artifact.Profile);
             bool eventsSuffice = options is { Events: true, StopsEarly: false, Break: false };

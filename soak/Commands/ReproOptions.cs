@@ -10,6 +10,8 @@ internal sealed record ReproOptions
 
     public bool Events { get; init; } = true;
 
+    public bool AreEventsRequested { get; init; }
+
     public string? Output { get; init; }
 
     public string? History { get; init; }
@@ -23,6 +25,9 @@ internal sealed record ReproOptions
     public bool IsVerbose { get; init; }
 
     public bool StopsEarly => Until != long.MaxValue && !Break;
+
+    /// <summary>Whether the user wants more of the run than its verdict.</summary>
+    public bool AsksForRun => Twice || IsVerbose || AreEventsRequested || (Output ?? History ?? Picture ?? Trace) is not null;
 
     public void Validate()
     {

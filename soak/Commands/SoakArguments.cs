@@ -56,7 +56,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
 
     private readonly Option<string[]> _compose = new("--compose")
     {
-        Description = "Explore the system of this Compose file, AppHost or folder, as `host` does. Repeat it for each override file.",
+        Description = "Explore the system of this Compose file, AppHost or folder, as `host` does. Repeat it for each override file. "
+            + "With --tests: start its services for the tests.",
         HelpName = "FILE",
         DefaultValueFactory = static _ => [],
     };
@@ -72,6 +73,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     {
         Description = "With --tests: first let each request meet faults, as `test --faults` does.",
     };
+
+    private readonly Option<string?> _baseline = ResultArguments.FileOption("--baseline", "With --tests: accept what this file lists.");
 
     private readonly Option<string[]> _scenario = new("--scenario")
     {
@@ -128,14 +131,15 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
-        _planted, _build, _method, _tests, _faults, .. _hosted.SystemOptions,
+        _planted, _build, _method, _tests, _faults, _baseline, .. _hosted.SystemOptions,
     ];
 
     public bool NeedsHosting(ParseResult parsed) => IsHosted(parsed) || parsed.GetRequiredValue(_tests) is not [];
 
-    /// <summary>Returns null if neither Compose files nor machines are given.</summary>
+    /// <summary>Returns null if neither Compose files nor machines are given, or if they only serve tests.</summary>
     public HostedScenario? HostedOf(ParseResult parsed) =>
-        IsHosted(parsed) ? _hosted.Of(parsed, print: null, warm: null, listsAllNotes: true, ComposeFilesOf(parsed)) : null;
+        IsHosted(parsed) && parsed.GetRequiredValue(_tests) is []
+            ? _hosted.Of(parsed, print: null, warm: null, listsAllNotes: true, ComposeFilesOf(parsed)) : null;
 
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
@@ -188,6 +192,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             HostOptions = _hosted.WordsOf(parsed),
             Tests = tests,
             InjectsFaults = parsed.GetValue(_faults),
+            Baseline = ResultFiles.OpenBaseline(parsed.GetValue(_baseline), updates: false),
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
@@ -225,7 +230,12 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             throw new UsageException("--faults needs --tests; scenarios and Compose files always have faults");
         }
 
-        Option[] others = [_assembly, _compose, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];
+        if (paths is [] && parsed.GetValue(_baseline) is not null)
+        {
+            throw new UsageException("--baseline needs --tests; with --change, the known failures of a scenario do not count");
+        }
+
+        Option[] others = [_assembly, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];
         string? error = paths is [] ? null
             : paths.FirstOrDefault(static path => !Path.Exists(path)) is { } missing ? $"--tests: there is no file or folder '{missing}'"
             : isFleet ? "--postgres does not support --tests; use --shard"

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Data.Common;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
@@ -12,6 +13,7 @@ using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;
 
@@ -108,12 +110,13 @@ internal static class SoakCommand
 
         await using var session = new SoakSession(scenarios, state, options, terminal);
         bool isComplete = true;
+        var tests = new SuiteReport([], [], TimeSpan.Zero);
         try
         {
             state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
             if (options.Tests is not [])
             {
-                await new TestAssemblySchedule(session, state, options, terminal).RunAsync();
+                tests = await new TestAssemblySchedule(session, state, options, terminal).RunAsync();
             }
             else if (fleet is null)
             {
@@ -132,7 +135,14 @@ internal static class SoakCommand
 
         return new SoakReport(state.History, scenarios, options, isComplete)
         {
-            Exercised = [.. ExerciseText.Sentences(state.Counters), .. SessionWarnings.Sentences(state.Counters)],
+            Routes = tests.Sweep?.Coverage ?? [],
+            Exercised =
+            [
+                .. ExerciseText.Sentences(state.Counters),
+                .. SessionWarnings.Sentences(state.Counters),
+                .. tests.BaselineNotes,
+                .. SweepText.Lines(tests).Append(SweepText.Incomplete(tests)).OfType<string>(),
+            ],
         };
     }
 

@@ -59,6 +59,7 @@ internal sealed class ViewArguments
             Twice = parsed.GetValue(_twice),
             Until = parsed.GetValue(_until) ?? long.MaxValue,
             Break = parsed.GetValue(_break),
+            AreEventsRequested = eventsRequested,
             Events = eventsRequested || (printsEvents && !writesView && !parsed.GetValue(_noEvents)),
             Output = parsed.GetValue(_output),
             History = parsed.GetValue(_history),

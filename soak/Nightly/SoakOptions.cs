@@ -1,4 +1,5 @@
 using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly;
 
@@ -38,7 +39,7 @@ internal sealed record SoakOptions
     /// <summary>The assembly with the scenarios; null for those of this program.</summary>
     public required string? Assembly { get; init; }
 
-    /// <summary>The Compose files of the system to explore instead of scenarios, relative to the current folder.</summary>
+    /// <summary>The Compose files of the system to explore, or of the services of the tests, relative to the current folder.</summary>
     public IReadOnlyList<string> ComposeFiles { get; init; } = [];
 
     /// <summary>The options of <c>simgraph host</c> that list the machines, or that apply to the Compose files.</summary>
@@ -49,6 +50,9 @@ internal sealed record SoakOptions
 
     /// <summary>Whether the requests of <see cref="Tests"/> meet faults.</summary>
     public bool InjectsFaults { get; init; }
+
+    /// <summary>The findings of <see cref="Tests"/> that are no failures.</summary>
+    public Baseline Baseline { get; init; } = new();
 
     /// <summary>The system of the Compose files or machines; null if there are none.</summary>
     public ComposeSystem? Compose { get; init; }

@@ -14,6 +14,9 @@ internal static class ReproduceCommand
 {
     private const string Project = "soak";
 
+    /// <summary>The seeds also limit the search for a margin.</summary>
+    private const int SeedsForInterruptions = 200;
+
     /// <summary>An installed tool has this file in its program folder.</summary>
     private const string ToolSettings = "DotnetToolSettings.xml";
 
@@ -53,12 +56,20 @@ internal static class ReproduceCommand
             var relative => relative,
         });
 
-        // Only a recording lists faults, so this is the shortest campaign that includes the run.
-        string selection = run.Faults.Count > 0 ? $"--faults --from {Math.Max(1, run.Seed)} --seeds 1"
-            : $"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}";
+        IEnumerable<string> tests = FindingContext.Of(run).NeedsOtherTests ? [] : run.NeededTests();
         return $"{Invocation()} test {Argument(project)} " + string.Concat(compose.Select(static file => $"--compose {Argument(file)} "))
-            + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} ")) + selection;
+            + string.Concat(tests.Select(static test => $"--filter {Quote(test)} ")) + SelectionOf(run);
     }
+
+    // Only a recording lists faults and interruptions, so such a run gets a short campaign that includes it.
+    private static string SelectionOf(TestRun run) => run switch
+    {
+        { Requests.Target: not null } => "--faults",
+        { Faults: not [] } => $"--faults --from {Math.Max(1, run.Seed)} --seeds 1",
+        { NeedsRecording: true } => $"--from {Math.Max(1, run.Seed)} --seeds {SeedsForInterruptions}",
+        { IsParallel: true } => $"--parallel --seed {run.Seed}",
+        _ => $"--seed {run.Seed}",
+    };
 
     /// <summary>The run settings at the end of a command for tests.</summary>
     public static string SettingsSuffix(string[] all) => all is [] ? string.Empty : $" -- {string.Join(' ', all.Select(Quote))}";

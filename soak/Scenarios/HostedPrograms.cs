@@ -1,5 +1,6 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Aspire;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Scenarios;
@@ -7,6 +8,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Scenarios;
 
@@ -16,9 +18,9 @@ internal static class HostedPrograms
     /// <summary>What the progress and the summary leave of the 20 lines of a pass.</summary>
     private const int NoteLinesMax = 3;
 
-    /// <summary>Loads a recording. One of hosted programs gets the paths of this clone.</summary>
-    /// <exception cref="UsageException">Its plan cannot be read.</exception>
-    public static RunArtifact LoadRecording(string path, ScenarioChoice scenarios)
+    /// <summary>Loads a recording. One of hosted programs gets the paths of this clone, whose tests are built.</summary>
+    /// <exception cref="UsageException">Its plan cannot be read, or its tests do not build.</exception>
+    public static RunArtifact LoadRecording(string path, ScenarioChoice scenarios, CancellationToken cancellation)
     {
         RunArtifact artifact = RunArtifact.Load(path);
         if (scenarios.Has(artifact.Scenario) || !IsHosted(artifact))
@@ -34,17 +36,24 @@ internal static class HostedPrograms
         ShippedScenario.CheckRecording(artifact);
         try
         {
+            if (!scenarios.SkipsBuild && PlanText.Read(artifact.Plan!, typeof(HostedPlan)) is HostedPlan { Test: not null } plan)
+            {
+                plan = RecordedBuild.Run(plan, Environment.CurrentDirectory, Console.Error.WriteLine, cancellation);
+                artifact = artifact with { Plan = PlanText.Write(plan) };
+            }
+
             return RecordedPlans.Complete(artifact, Environment.CurrentDirectory);
         }
         catch (FormatException exception)
         {
+            cancellation.ThrowIfCancellationRequested();
             throw new UsageException(exception.Message);
         }
     }
 
     /// <summary>The scenario of a recorded run; null if the run did not use hosted programs.</summary>
     /// <exception cref="UsageException">The programs no longer exist, or cannot run here.</exception>
-    public static IScenario? Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation)
+    public static IScenario? Of(RunArtifact artifact, Action<string>? print, bool skipsBuild, CancellationToken cancellation)
     {
         if (!IsHosted(artifact))
         {
@@ -54,6 +63,7 @@ internal static class HostedPrograms
         try
         {
             HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
+            recorded.Programs.SkipsBuild = skipsBuild;
             bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
             bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
             return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: findsRaces) : recorded, cancellation);

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
@@ -69,8 +68,9 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
         () =>
         {
-            RunSettings settings = setup.SettingsOf(built.First(suite => suite.Assembly == path));
-            return new TestAssembly(path, runtime, cancellation, settings, setup.Compose) { Filters = setup.Filters }.In(setup.Region);
+            BuiltTests tests = built.First(suite => suite.Assembly == path);
+            return new TestAssembly(path, runtime, cancellation, setup.SettingsOf(tests), setup.Compose) { Filters = setup.Filters }
+                .In(setup.Region).From(tests);
         },
         cancellation);
 

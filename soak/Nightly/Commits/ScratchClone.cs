@@ -89,8 +89,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
 
         try
         {
-            return TestAssemblySchedule.RunInClone(failure, turn, options.Tests.Select(path => Path.Join(_folder, path)), cancellation)
-                .Violations;
+            return TestAssemblySchedule.RunInClone(failure, turn, options, _folder!, cancellation).Violations;
         }
         catch (UsageException exception)
         {

@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
@@ -12,35 +14,40 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     /// <summary>A killed session loses at most this much. Each campaign begins with a quiet run of all tests, so it must be long.</summary>
     private static readonly TimeSpan CampaignMax = TimeSpan.FromMinutes(10);
 
+    /// <summary>The seeds that check whether flaky tests are fixed get half of a session, and at most this much.</summary>
+    private static readonly TimeSpan ChecksMax = TimeSpan.FromHours(1);
+
     /// <summary>Runs the seeds of a turn with the tests of another commit.</summary>
     /// <param name="failure">The failure to look for.</param>
     /// <param name="turn">The seeds.</param>
-    /// <param name="paths">The values of <c>--tests</c>, in a clone.</param>
+    /// <param name="options">The options of the session.</param>
+    /// <param name="folder">The folder of a clone that corresponds to the current one.</param>
     /// <param name="cancellation">Cancels the build and the runs.</param>
     /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
-    public static TurnResult RunInClone(SoakFailure failure, Turn turn, IEnumerable<string> paths, CancellationToken cancellation)
+    public static TurnResult RunInClone(SoakFailure failure, Turn turn, SoakOptions options, string folder, CancellationToken cancellation)
     {
         // A commit from before the test was added is good, but one whose project does not build proves nothing.
-        var suites = BuiltSuites.Of(paths.Where(Path.Exists), Terminal.Of(TextWriter.Null, TextWriter.Null, false, cancellation));
-        return Repeat(suites, failure, turn, cancellation) ?? (suites.Skipped is [var skipped, ..]
-            ? throw new UsageException($"{skipped.Name}: {skipped.Reason}") : TurnResult.Empty);
-    }
-
-    /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
-    public async Task RunAsync()
-    {
-        var suites = BuiltSuites.Of(options.Tests, terminal);
-        TimeSpan before = state.Elapsed;
-        var clock = Stopwatch.StartNew();
-        foreach (SoakFailure failure in state.History.Failures().Where(static one => !one.Occurred))
+        IEnumerable<string> paths = options.Tests.Select(path => Path.Join(folder, path)).Where(Path.Exists);
+        var setup = new SuiteSetup { Compose = [.. options.ComposeFiles.Select(file => Path.Join(folder, file))] };
+        var suites = BuiltSuites.Of(paths, Terminal.Of(TextWriter.Null, TextWriter.Null, false, cancellation), setup);
+        if (AssemblyOf(failure, suites) is not { } path)
         {
-            Turn turn = failure.ToTurn() with { Seeds = 1, IsRepetition = true };
-            if (Repeat(suites, failure, turn, terminal.Interrupted) is { } result)
-            {
-                session.Store(state.Turns, turn, result);
-            }
+            return suites.Skipped is [var skipped, ..] ? throw new UsageException($"{skipped.Name}: {skipped.Reason}") : TurnResult.Empty;
         }
 
+        using TestAssembly assembly = suites.Open(path, cancellation);
+        return BuiltSuites.Checked(() => RepetitionOf(failure, assembly, options).Repeat(turn, cancellation), cancellation);
+    }
+
+    /// <summary>Returns the reports of the first campaign of each assembly, which have the sweeps.</summary>
+    /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
+    public async Task<SuiteReport> RunAsync()
+    {
+        var suites = BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
+        TimeSpan before = state.Elapsed;
+        var clock = Stopwatch.StartNew();
+        RepeatKnown(suites);
+        var first = new SuiteReport([], [], TimeSpan.Zero);
         var waiting = new Queue<BuiltSuites>(suites.Split());
         for (int unexplored = waiting.Count; waiting.Count > 0 && (unexplored > 0 || before + clock.Elapsed < options.Time); unexplored--)
         {
@@ -49,7 +56,12 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
 
             // A sweep has the same runs every time, so a session needs one, and must not cut it into campaigns.
             bool sweeps = options.InjectsFaults && unexplored > 0;
-            if (Explore(next, new TimeSpan(Math.Clamp(share, 1, sweeps ? long.MaxValue : CampaignMax.Ticks)), sweeps) || sweeps)
+            var time = new TimeSpan(Math.Clamp(share, 1, sweeps ? long.MaxValue : CampaignMax.Ticks));
+            SuiteReport report = Explore(next, time, sweeps);
+            first = unexplored > 0 ? first.Plus(report) : first;
+
+            // A campaign ends early if no run is left that could show anything.
+            if (report.Elapsed >= time || sweeps)
             {
                 waiting.Enqueue(next);
             }
@@ -59,40 +71,75 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         }
 
         state.End();
+        return SuiteBaseline.Apply(options.Baseline, first);
     }
 
-    // Returns null if the failure belongs to none of the assemblies.
-    private static TurnResult? Repeat(BuiltSuites suites, SoakFailure failure, Turn turn, CancellationToken cancellation)
+    private static string? AssemblyOf(SoakFailure failure, BuiltSuites suites) => StoredTestRun.Of(failure) is null ? null
+        : suites.Assemblies.FirstOrDefault(one => StoredTestRun.ScenarioOf(one) == failure.Scenario);
+
+    private static TestRepetition RepetitionOf(SoakFailure failure, TestAssembly assembly, SoakOptions options) =>
+        new(failure, StoredTestRun.Of(failure)!, assembly) { Baseline = options.Baseline, Jobs = options.Jobs };
+
+    private void RepeatKnown(BuiltSuites suites)
     {
-        if (StoredTestRun.Of(failure) is not { } run
-            || suites.Assemblies.FirstOrDefault(one => StoredTestRun.ScenarioOf(one) == failure.Scenario) is not { } path)
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(terminal.Interrupted);
+        limit.CancelAfter(new TimeSpan(Math.Min(options.Time.Ticks / 2, ChecksMax.Ticks)));
+        ILookup<string?, SoakFailure> known =
+            state.History.Failures().Where(static one => !one.Occurred).ToLookup(failure => AssemblyOf(failure, suites));
+        foreach (string path in suites.Assemblies.Where(known.Contains))
         {
-            return null;
+            using TestAssembly assembly = suites.Open(path, terminal.Interrupted);
+            foreach (SoakFailure failure in known[path])
+            {
+                Repeat(failure, assembly, suites, limit.Token);
+            }
+        }
+    }
+
+    private void Repeat(SoakFailure failure, TestAssembly assembly, BuiltSuites suites, CancellationToken limit)
+    {
+        Turn turn = failure.ToTurn() with { Seeds = 1, IsRepetition = true };
+        TestRepetition repetition = RepetitionOf(failure, assembly, options);
+        TurnResult result = BuiltSuites.Checked(() => repetition.Repeat(turn, terminal.Interrupted), terminal.Interrupted);
+        try
+        {
+            if (result.Violations is [] && repetition.Answer is null && !failure.IsFixed)
+            {
+                limit.ThrowIfCancellationRequested();
+                result = BuiltSuites.Checked(() => repetition.Check(limit, run => suites.CommandOf(assembly.Path, run)), limit);
+            }
+        }
+        catch (OperationCanceledException) when (!terminal.Interrupted.IsCancellationRequested)
+        {
+            // Without an answer, the clean runs of the sessions add up.
         }
 
-        using TestAssembly assembly = suites.Open(path, cancellation);
-        return BuiltSuites.Checked(() => run.Repeat(failure, turn, assembly, cancellation), cancellation);
+        session.Store(state.Turns, turn, result);
+        if (!failure.IsFixed && repetition.Answer is { NeedsMoreRuns: false } answer)
+        {
+            state.Add(failure, new StoredAnswer(answer.State == FixState.Fixed, SafeText.Of(answer.ToString())));
+        }
     }
 
-    // Returns false if the campaign has ended early, because no run is left that could show anything.
-    private bool Explore(BuiltSuites suite, TimeSpan time, bool sweeps)
+    private SuiteReport Explore(BuiltSuites suite, TimeSpan time, bool sweeps)
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
         ulong seed = state.History.NextSeed(scenario, profile: null, options.FirstSeed, options.LastSeed);
         var early = new EarlyRecordings(options.Folder);
         var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0, Found = early.Save };
         campaign = sweeps ? campaign with { InjectsFaults = true, Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
-        SuiteReport report = suite.Explore(campaign, progress: null, terminal.Interrupted);
+        SuiteReport report =
+            suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, terminal.Interrupted);
 
         // The findings of an interrupted campaign may lack their final rank.
         terminal.Interrupted.ThrowIfCancellationRequested();
+        report = SuiteBaseline.Apply(options.Baseline, report);
         report = sweeps ? TestPages.Write(report, options.Folder, terminal.Out) : report;
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns);
         early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
             + $"errors: {report.Findings.Count(static one => one.FailsCommand)}");
-        SweepText.Lines(report).ForEach(terminal.Out.WriteLine);
-        return report.Elapsed >= time;
+        return report;
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
@@ -35,6 +36,9 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     /// <summary>The sentences about requests, faults and warnings.</summary>
     public IReadOnlyList<string> Exercised { get; init; } = [];
 
+    /// <summary>The routes that the session has swept.</summary>
+    public IReadOnlyList<RouteCoverage> Routes { get; init; } = [];
+
     public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
 
     public IEnumerable<string> Summary =>
@@ -60,6 +64,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     {
         string since = failure.Status switch
         {
+            _ when failure is { Occurred: false, Answer: { } answer } => $"{answer.Text} ",
             FailureStatus.Fixed => $"{Quantity.Count(failure.CleanRuns)} clean runs since: fixed with a confidence of 95 %. ",
             FailureStatus.Unseen =>
                 $"{Quantity.Count(failure.CleanRuns)} clean runs since; fixed after {Quantity.Count(failure.CleanRunsNeeded)}. ",

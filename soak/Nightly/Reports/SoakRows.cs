@@ -1,9 +1,11 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
-/// <summary>A row for each scenario and profile, and one for the validity of the session.</summary>
+/// <summary>A row for each scenario and profile, for each route that is not fully checked, and for the validity of the session.</summary>
 internal static class SoakRows
 {
     public static ResultRow[] Of(SoakReport report) =>
@@ -16,6 +18,7 @@ internal static class SoakRows
                     .Select(failure => new ResultRow.Failure(failure.Name, SoakReport.TitleOf(failure), report.DetailsOf(failure))),
             ],
         }),
+        .. report.Routes.Where(static route => route.State != RouteState.Checked).Select(TestOutcome.RowOf),
         new ResultRow(Finding.Simulation, "session", "valid", TimeSpan.Zero)
         {
             Failures = report.Shortcoming is { } reason ? [new("session", reason, string.Join('\n', report.Summary))] : [],

@@ -8,6 +8,9 @@ namespace SimGraph.Soak.Nightly.State;
 /// <param name="ancestry">Of their commits.</param>
 internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (SessionInfo Session, long Runs)> runs, Ancestry ancestry)
 {
+    /// <summary>Returns the answers of all sessions about a failure.</summary>
+    public required Func<SoakFailure, IEnumerable<(SessionInfo Session, StoredAnswer Answer)>> AnswersOf { get; init; }
+
     /// <summary>Combines the occurrences of one failure, which are in the order of time.</summary>
     public SoakFailure Of(IEnumerable<(SessionInfo Session, SoakFailure Failure)> occurrences)
     {
@@ -56,11 +59,14 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
             && ancestry.Contains(revision, session.Revision)
             && !Array.Exists(failed, one => one != session.Revision && ancestry.Contains(one, session.Revision));
 
+        StoredAnswer? answer = AnswersOf(occurrences[^1].Failure).Where(one => IsAfter(one.Session))
+            .OrderBy(static one => one.Session.Started).LastOrDefault().Answer;
         return occurrences.Select(static one => one.Failure).Reverse().GroupBy(static failure => failure.Subject)
             .Select(group => occurrences[^1].Failure with
             {
                 FirstRevision = first.Revision,
                 FirstSeen = first.Started,
+                Answer = answer,
                 Counted = group.Key,
                 FailedRuns = group.Sum(static failure => failure.FailedRuns),
                 RunsUntilLast = runs[group.Key].Where(one => IsDuring(one.Session)).Sum(static one => one.Runs),

@@ -16,6 +16,7 @@ internal static class SessionWarnings
         report.Races.Select(static seen => OfRace(seen.Race.Subject, seen.Runs));
 
     public static IEnumerable<KeyValuePair<string, long>> Of(SuiteReport report) => report.Findings
+        .Where(static finding => !finding.IsAccepted)
         .Where(static finding => finding is { Result.Verdict: TestVerdict.DataRace } or { Rank: FindingRank.Warning, Margin: not null })
         .Select(static finding => finding.Margin is { } margin
             ? new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {finding.Test}", finding.Failures)

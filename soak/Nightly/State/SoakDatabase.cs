@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>A connection to a SQLite file or a PostgreSQL database with the tables of soak sessions. Not thread-safe.</summary>
 internal sealed class SoakDatabase : IDisposable
 {
-    private const long FileVersion = 5;
+    private const long FileVersion = 6;
 
     private const string Tables =
         """
@@ -31,6 +31,9 @@ internal sealed class SoakDatabase : IDisposable
         CREATE TABLE IF NOT EXISTS diagnosis (
             session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
             events TEXT NOT NULL, picture TEXT NOT NULL, origin TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
+        CREATE TABLE IF NOT EXISTS answer (
+            session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
+            fixed BIGINT NOT NULL, message TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
         CREATE TABLE IF NOT EXISTS canary (session TEXT PRIMARY KEY, found BIGINT NOT NULL, description TEXT NOT NULL);
         CREATE TABLE IF NOT EXISTS change_session (session TEXT PRIMARY KEY);
         CREATE TABLE IF NOT EXISTS unfinished (session TEXT PRIMARY KEY, options TEXT NOT NULL, seconds FLOAT NOT NULL);
@@ -61,7 +64,7 @@ internal sealed class SoakDatabase : IDisposable
             long version = (long)database.Query("PRAGMA user_version")[0][0];
             bool isEmpty = version == 0 && database.Query("SELECT 1 FROM sqlite_master").Count == 0;
             bool hasTurns = database.Query("SELECT 1 FROM sqlite_master WHERE name = 'turn'").Count > 0;
-            if (isEmpty || (hasTurns && version is 1 or 2 or 3 or 4))
+            if (isEmpty || (hasTurns && version is >= 1 and < FileVersion))
             {
                 string upgrade = version == 1 ? Upgrade + MarkChanges : version < 4 ? MarkChanges : string.Empty;
                 database.Execute($"BEGIN IMMEDIATE; {Tables} {upgrade} PRAGMA user_version = {FileVersion}; COMMIT");

@@ -17,7 +17,7 @@ internal enum FailureStatus
     /// <summary>It did not occur in this session, but there were too few runs to call it fixed.</summary>
     Unseen,
 
-    /// <summary>It has not occurred for so many runs that it is fixed with a confidence of 95 %.</summary>
+    /// <summary>A check has found it fixed, or so many runs have passed that it is fixed with a confidence of 95 %.</summary>
     Fixed,
 }
 
@@ -75,7 +75,10 @@ internal sealed record SoakFailure
     /// </summary>
     public long CleanRunsNeeded => (long)Math.Ceiling(3.0 * Math.Max(1, RunsUntilLast) / Math.Max(1, FailedRuns));
 
-    public bool IsFixed => CleanRuns >= CleanRunsNeeded;
+    /// <summary>The latest answer since its last occurrence. It outweighs any number of clean runs, which may not reach it.</summary>
+    public StoredAnswer? Answer { get; init; }
+
+    public bool IsFixed => Answer?.IsFixed ?? CleanRuns >= CleanRunsNeeded;
 
     /// <summary>Whether a run of this session showed it.</summary>
     public bool Occurred => Status is FailureStatus.New or FailureStatus.Known;

@@ -96,6 +96,9 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             FROM turn t JOIN session s ON s.id = t.session LEFT JOIN variant v ON v.session = t.session AND v.number = t.number
             WHERE t.explores = 1 GROUP BY 1, 2, 3, 4
             """);
+        ILookup<(string, ViolationClass, string), object[]> answers = database
+            .Query("SELECT scenario, class, name, session, fixed, message FROM answer")
+            .ToLookup(static row => ((string)row[0], (ViolationClass)(long)row[1], (string)row[2]));
 
         // Last, because other workers of a fleet can add sessions between these queries.
         Dictionary<string, SessionInfo> sessions = database
@@ -106,7 +109,11 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             sessions.GetValueOrDefault(session) ?? new SessionInfo(session, DateTimeOffset.MaxValue, string.Empty, IsChange: false),
             runs.ToLookup(
                 static row => new Subject((string)row[0], (string)row[1], (string)row[2]), row => (sessions[(string)row[3]], (long)row[4])),
-            Ancestry);
+            Ancestry)
+        {
+            AnswersOf = failure =>
+                answers[failure.Signature].Select(row => (sessions[(string)row[3]], new StoredAnswer((long)row[4] == 1, (string)row[5]))),
+        };
         return
         [
             .. failures.Select(row => (Session: sessions[(string)row[8]], Failure: OccurrenceOf(row, sessions[(string)row[8]])))

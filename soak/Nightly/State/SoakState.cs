@@ -53,7 +53,8 @@ internal sealed class SoakState(SoakDatabase database, string session)
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
         using DbTransaction transaction = database.BeginTransaction();
         int sessions = Copy("session");
-        Array.ForEach(["turn", "variant", "failure", "sweep", "probe", "diagnosis", "canary", "change_session"], table => Copy(table));
+        string[] tables = ["turn", "variant", "failure", "sweep", "probe", "diagnosis", "answer", "canary", "change_session"];
+        Array.ForEach(tables, table => Copy(table));
         transaction.Commit();
         return sessions;
     }
@@ -95,6 +96,9 @@ internal sealed class SoakState(SoakDatabase database, string session)
 
     public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
         "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
+
+    public void Add(SoakFailure failure, StoredAnswer answer) =>
+        database.TryInsert("answer", session, failure.Scenario, (long)failure.Class, failure.Name, answer.IsFixed ? 1L : 0L, answer.Text);
 
     public void Add(CanaryResult canary) => database.TryInsert("canary", session, canary.IsFound ? 1L : 0L, canary.Description);
 

@@ -28,6 +28,9 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     private readonly Lock _gate = new();
     private readonly Dictionary<string, string> _assemblies = new(built ?? new Dictionary<string, string>(), StringComparer.Ordinal);
 
+    /// <summary>Whether projects run as they were last built.</summary>
+    public bool SkipsBuild { get; set; }
+
     /// <summary>The assembly of each path that has been resolved, and the folder of each image by its digest.</summary>
     public IReadOnlyDictionary<string, string> Built
     {
@@ -103,6 +106,11 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         }
 
         string extension = Path.GetExtension(path);
+        if (SkipsBuild && ProjectBuild.IsProject(path))
+        {
+            return Find(ProjectBuild.Run(path, cancellation, skipsBuild: true), cancellation);
+        }
+
         if (ProjectBuild.IsProject(path) || extension == ".cs")
         {
             progress($"Building {path}");

@@ -45,6 +45,9 @@ internal static partial class ProgramIdentity
         return new BuildIdentity([.. modules]);
     }
 
+    /// <summary>Whether a module belongs to a program, and not to the simulator, a server or a variable.</summary>
+    public static bool IsOfProgram(string module) => module.Contains('/', StringComparison.Ordinal);
+
     /// <summary>Names the main assembly of each machine in a build, with the beginning of its version.</summary>
     public static IEnumerable<string> Describe(BuildIdentity build, IEnumerable<string> machines) =>
         from command in machines.Select(HostedCommandText.Parse)

@@ -14,12 +14,13 @@ internal static partial class ProjectBuild
 
     /// <summary>Builds a program as it is shipped, and returns the path of its assembly.</summary>
     /// <exception cref="FormatException">The project does not build.</exception>
-    public static string Run(string project, CancellationToken cancellation)
+    public static string Run(string project, CancellationToken cancellation, bool skipsBuild = false)
     {
-        (ProjectFacts? facts, string? errors) = Invoke(project, new BuildOptions(), cancellation);
+        var options = new BuildOptions { SkipsBuild = skipsBuild };
+        (ProjectFacts? facts, string? errors) = Invoke(project, options, cancellation);
         if (facts is { NeedsFramework: true, Runnable: [var newest, ..] })
         {
-            (facts, errors) = Invoke(project, new BuildOptions { Framework = newest }, cancellation);
+            (facts, errors) = Invoke(project, options with { Framework = newest }, cancellation);
         }
 
         return errors is null && facts?.Assembly is { } assembly ? assembly

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites.Trials;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -133,6 +134,8 @@ internal sealed class SuiteCampaign(
 
         progress?.Invoke(source.Progress with { IsExplaining = true });
         Within(_options.Deadline?.Review, Refine, cancellation);
+        IReadOnlyList<RouteCoverage> coverage = source.Sweeps.Totals().Coverage;
+        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage));
         review.Record(findings);
         KnownDifferences.AddTo(findings, assembly.Path);
         findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Images;
@@ -46,6 +47,16 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         Plan = plan with { Calendar = ((HostedPlan)_scenario.Plan(new() { Seed = 0, Profile = Profiles.Performance })).Calendar };
     }
 
+    /// <summary>Opens the tests of a recording, with its services and settings.</summary>
+    public TestAssembly(HostedScenario recorded, CancellationToken cancellation)
+    {
+        Plan = (HostedPlan)TestPlan.CaseOf(recorded.Plans[0], new TestRun([], TestRun.QuietSeed)).Plan;
+        Path = TestPlan.AssemblyOf(Plan)!;
+        _settings = new RunSettings(null, []);
+        _scenario = new HostedScenario(Plan) { Programs = recorded.Programs, Print = static _ => { }, Warm = WarmPool.Unchecked() };
+        _scenario.Prepare(cancellation);
+    }
+
     public string Path { get; }
 
     public IPlannedScenario Scenario => _scenario;
@@ -60,6 +71,13 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     {
         RunCalendar own = Plan.Calendar;
         Plan = Plan with { Calendar = own.In(options.TimeZone ?? own.TimeZone, options.Culture ?? own.Culture) };
+        return this;
+    }
+
+    /// <summary>Lets recordings say how the assembly was built.</summary>
+    public TestAssembly From(BuiltTests built)
+    {
+        Plan = Plan with { Source = RecordedBuild.SourceOf(built, Plan) };
         return this;
     }
 

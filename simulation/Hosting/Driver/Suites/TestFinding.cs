@@ -1,6 +1,8 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
@@ -66,6 +68,12 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>For a test that always fails: the differences between the simulator and a real machine that it meets.</summary>
     public IReadOnlyList<string> Differences { get; init; } = [];
 
+    /// <summary>Null until its campaign has ended.</summary>
+    public FindingContext? Context { get; init; }
+
+    /// <summary>Its key in <see cref="FindingContext.Others"/>.</summary>
+    public string Key => SafeText.Of($"{Rank} {Result.Signature}");
+
     /// <summary>The name of the test that it is about.</summary>
     public string Test => Result.Test ?? (Run.Tests is [.., { } last] ? last.Name : Finding.AnySubject);
 
@@ -80,4 +88,21 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
     public (FindingRank, bool, bool, TimeSpan) Order =>
         (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
+
+    /// <summary>Adds its <see cref="Context"/>.</summary>
+    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage)
+    {
+        var own = FindingContext.Of(Run);
+        bool IsNeighbor(TestFinding other) => own.Routes is [] ? other.Test == Test : other.Routes.Intersect(own.Routes).Any();
+        IEnumerable<TestFinding> others = all.Where(other => IsNeighbor(other) && other.Key != Key).DistinctBy(static other => other.Key);
+        IEnumerable<CoverageGap> gaps = coverage.Where(route => route.Route == Run.Requests?.Route).SelectMany(static route => route.Gaps);
+        FindingContext context = own with
+        {
+            Failures = Failures,
+            Runs = Runs,
+            Others = others.ToDictionary(static other => other.Key, static other => other.Failures),
+            Gaps = [.. gaps.Select(static gap => SafeText.Of(gap.Reason))],
+        };
+        return this with { Context = context };
+    }
 }

@@ -96,6 +96,16 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonInclude]
     internal TestRun? Test { get; init; }
 
+    /// <summary>Where the assembly of <see cref="Test"/> comes from; null in older recordings. Listings omit it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal TestSource? Source { get; init; }
+
+    /// <summary>Only the recording of a finding of tests has it. Listings omit it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal FindingContext? Context { get; init; }
+
     /// <summary>In a recording, the digests of the images that tests have started, by their names. Listings omit it.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

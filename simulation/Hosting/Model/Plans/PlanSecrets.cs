@@ -44,6 +44,12 @@ internal sealed partial class PlanSecrets
     public HostedPlan Conceal(HostedPlan plan)
     {
         plan = PlanSetting.Replace(plan, one => IsSecret(one) ? $"${{secret {VariableOf(one)} {CheckOf(one.Value)}}}" : one.Value);
+        if (plan.Test is { Requests: { } requests } run)
+        {
+            requests = requests with { Partners = [.. requests.Partners.Select(static partner => partner.WithoutContent())] };
+            plan = plan with { Test = run with { Requests = requests } };
+        }
+
         return plan with { System = plan.System with { Notes = [.. plan.System.Notes.Select(note => Secrets.Hide(Values.Hide(note)))] } };
     }
 

@@ -7,8 +7,16 @@ namespace SimGraph.Hosting.Model.Requests;
 /// <param name="Body">The body in Base64.</param>
 internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<string> Headers, string Body)
 {
+    private const string NoAddress = "http://localhost/not-recorded";
+
     /// <summary>See <see cref="ObservedRequest.Route"/>.</summary>
     public string Route { get; init; } = string.Empty;
+
+    /// <summary>For a partner. A recording keeps this in place of the content.</summary>
+    public RequestOrigin? Origin { get; init; }
+
+    /// <summary>Removes the address, the headers and the body, any of which may have a secret in any encoding.</summary>
+    public RequestMessage WithoutContent() => Origin is null ? this : this with { Url = NoAddress, Headers = [], Body = string.Empty };
 
     /// <summary>
     /// Returns the address with the path values of another request, as far as their routes begin alike. A request of another test has

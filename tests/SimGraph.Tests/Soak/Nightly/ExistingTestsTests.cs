@@ -27,6 +27,27 @@ public sealed class ExistingTestsTests
         Assert.Equal(("Cart.Races (lost)", "repeat Races"), (failures[0].Name, failures[0].ToCommand([])));
     }
 
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 3)]
+    public void The_answer_of_a_check_outweighs_the_number_of_clean_runs(bool isFixed, int cleanNights)
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SuiteReport failing = TestOutputsTests.Report(Race);
+        SoakFailure failure = Session(database, failing).Failures().Single();
+        for (int night = 0; night < cleanNights; night++)
+        {
+            Session(database, failing with { Findings = [] });
+        }
+
+        var state = SoakState.BeginOrResume(database, "commit", "options");
+        state.Add(failure, new StoredAnswer(isFixed, "evidence"));
+        state.End();
+
+        Assert.Equal(isFixed ? FailureStatus.Fixed : FailureStatus.Unseen, state.History.Failures().Single().Status);
+        Assert.Equal(isFixed ? FailureStatus.New : FailureStatus.Known, Session(database, failing).Failures().Single().Status);
+    }
+
     [Fact]
     public void The_next_campaign_begins_after_the_seeds_of_all_tests()
     {
@@ -42,8 +63,8 @@ public sealed class ExistingTestsTests
     {
         using var database = SoakDatabase.OpenFile(":memory:");
         SoakFailure failure = Session(database, TestOutputsTests.Report(Race)).Failures().Single();
-        TurnResult result = StoredTestRun.Of(failure)!.Repeat(
-            failure, failure.ToTurn() with { Seeds = 5 }, FailsWithSeedNine(method, signature), CancellationToken.None);
+        TurnResult result = new TestRepetition(failure, StoredTestRun.Of(failure)!, FailsWithSeedNine(method, signature))
+            .Repeat(failure.ToTurn() with { Seeds = 5 }, CancellationToken.None);
         Assert.Equal((runs, violations), ((int)result.Runs, result.Violations.Count));
     }
 

@@ -1,0 +1,182 @@
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Driver.Fixes;
+
+/// <summary>
+/// Decides whether a finding of tests is fixed. An edit moves the calls and switch points to which a recorded run is tied, so this
+/// sweeps the request or explores the tests again.
+/// </summary>
+/// <param name="known">The finding.</param>
+/// <param name="assembly">The current build of its tests.</param>
+/// <param name="options">The jobs and the accepted tables.</param>
+internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, SuiteOptions options)
+{
+    private const int SeedsMax = 20_000;
+
+    // An older recording has no rate, and gets about a thousand seeds.
+    private const int AssumedRunsPerFailure = 50;
+
+    private readonly FindingContext _before = known.Context;
+
+    /// <exception cref="FormatException">The tests cannot be listed.</exception>
+    public FixAnswer Run(CancellationToken cancellation)
+    {
+        ILookup<string, TestMethod> listed = SuiteCampaign.List(assembly, cancellation).ToLookup(static test => test.Name);
+        if (known.Tests.FirstOrDefault(name => !listed.Contains(name)) is { } gone)
+        {
+            return FixAnswer.CannotTell($"the test {gone} no longer exists.");
+        }
+
+        TestMethod[] tests = [.. known.Tests.Select(name => listed[name].First())];
+        return known.IsSwept ? SweepRequest(cancellation) : RepeatRun(tests, cancellation) ?? ExploreTests(cancellation);
+    }
+
+    private static FixAnswer StillFails(string reason, TestFinding found) =>
+        FixAnswer.StillFails(reason, TestResults.ClassOf(found.Result.Verdict)) with { Found = found };
+
+    // Keeping tests apart, or fixing their order, is a repair too.
+    private static bool CanOccur(TestRun run) => run.IsParallel
+        ? run.Tests.Select(static test => test.ParallelGroup).OfType<string>().Distinct().Count() == run.Tests.Count
+        : !run.Tests.Any(static test => test.IsOrdered);
+
+    private SuiteReport Explore(SuiteOptions campaign, CancellationToken cancellation)
+    {
+        campaign = campaign with { Selects = test => _before.NeedsOtherTests || known.Tests.Contains(test.Name), Confirmations = 0 };
+        SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System).Run(cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return report;
+    }
+
+    private FixAnswer SweepRequest(CancellationToken cancellation)
+    {
+        SuiteReport report = Explore(options with { InjectsFaults = true, OnlySweeps = true, Seeds = 0 }, cancellation);
+        IReadOnlyList<RouteCoverage> coverage = report.Sweep!.Coverage;
+        IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
+        TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
+        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report) ?? JudgeCoverage(routes, coverage);
+        return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
+    }
+
+    private FixAnswer? RepeatRun(TestMethod[] tests, CancellationToken cancellation)
+    {
+        TestRun? run = known.Run is null ? null : known.Run with { Tests = tests, IsDescribed = true };
+        if (run is null || !CanOccur(run))
+        {
+            return null;
+        }
+
+        string name = Path.GetFileNameWithoutExtension(assembly.Path);
+        var found = new TestFinding(FindingRank.Error, name, run, assembly.Run(run, cancellation));
+        return found.Result.IsFailure && known.Is(found) ? StillFails("the recorded run fails as before.", found) : null;
+    }
+
+    private FixAnswer ExploreTests(CancellationToken cancellation)
+    {
+        CleanSeeds seeds = _before.Failures > 0 ? new(_before.Failures, _before.Runs, SeedsMax) : new(1, AssumedRunsPerFailure, SeedsMax);
+        bool needsFaults = known.Run is { Faults: not [] };
+        var longestStall = new FailPolicy { Margin = known.Run?.Interruptions?.Max(static one => (TimeSpan?)one.Stall) };
+        SuiteOptions campaign = options with { Seeds = seeds.Count, InjectsFaults = needsFaults, FailOn = longestStall };
+        SuiteReport report = Explore(campaign, cancellation);
+        TestFinding[] findings = [.. report.Findings];
+        FixAnswer? answer = JudgeFindings(findings) ?? JudgeTests(report);
+        if (answer is null && needsFaults && report.Tests.All(static test => test.Faults.Tried == 0))
+        {
+            answer = FixAnswer.CannotTell("no fault was injected between the services of the test.");
+        }
+
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
+        answer ??= runs == 1 ? FixAnswer.Fixed("the test passes, and uses nothing that a seed can vary.")
+            : seeds.AnswerAfter($"none of {runs} runs shows it");
+        return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
+    }
+
+    private FixAnswer? JudgeFindings(TestFinding[] findings)
+    {
+        if (Array.Find(findings, known.Is) is { } same)
+        {
+            string? rank = same.Rank == FindingRank.Warning ? ", as a warning" : null;
+            return StillFails($"a new search has found it again{rank}.", same);
+        }
+
+        TestFinding[] suspects = Array.FindAll(findings, MayBeAnotherForm);
+        if (Array.Find(suspects, found => found.Rank == FindingRank.Error && _before.Others?.ContainsKey(found.Key) == false) is { } error)
+        {
+            return StillFails($"a new error has taken its place: {error.Result.Signature}.", error);
+        }
+
+        return suspects is [var other, ..]
+            ? FixAnswer.CannotTell($"another finding may have the same cause: {other.Result.Signature}.") with { Found = other } : null;
+    }
+
+    private bool MayBeAnotherForm(TestFinding found)
+    {
+        if (found.Rank is not (FindingRank.Error or FindingRank.Warning) || found.Result.IsHarmless)
+        {
+            return false;
+        }
+
+        // A race between two requests and a defect under a fault do not turn into each other.
+        if (_before.IsOverlap is { } wasOverlap && found.Context!.IsOverlap != wasOverlap)
+        {
+            return false;
+        }
+
+        if (_before.Others is null || !_before.Others.TryGetValue(found.Key, out int failuresBefore))
+        {
+            return true;
+        }
+
+        // An error that was there before can take over the trials of this one, or end the test before this one occurs.
+        return found.Rank == FindingRank.Error && (!known.IsSwept || found.Failures > failuresBefore);
+    }
+
+    private FixAnswer? JudgeTests(SuiteReport report)
+    {
+        foreach (string name in known.Tests)
+        {
+            TestVerdict? verdict = report.Tests.FirstOrDefault(test => test.Test.Name == name)?.Quiet;
+            if (verdict is not (TestVerdict.Passed or TestVerdict.Leak or TestVerdict.UnobservedException))
+            {
+                string problem = verdict == TestVerdict.Skipped ? "is skipped" : "does not pass even without faults and interruptions";
+                TestFinding? found = report.Findings.FirstOrDefault(one => one.Test == name);
+                return FixAnswer.CannotTell($"the test {name} {problem}.") with { Found = found };
+            }
+        }
+
+        return null;
+    }
+
+    private FixAnswer JudgeCoverage(IReadOnlyList<string> routes, IReadOnlyList<RouteCoverage> coverage)
+    {
+        RouteCoverage[] states = [.. routes.Select(name => coverage.FirstOrDefault(one => one.Route == name) ?? new RouteCoverage(name))];
+        if (states is [])
+        {
+            return FixAnswer.CannotTell("its route is not known.");
+        }
+
+        if (Array.Find(states, static route => !route.IsReached) is { } unreached)
+        {
+            return FixAnswer.CannotTell($"its test no longer reaches {unreached.Route}.");
+        }
+
+        if (states[0].Gaps.FirstOrDefault(MayHideIt) is { } gap)
+        {
+            return FixAnswer.CannotTell($"{routes[0]} is only partly checked. {gap.Reason} {gap.Remedy}");
+        }
+
+        if (Array.Find(states, static route => route.Trials == 0) is { } untried)
+        {
+            return FixAnswer.CannotTell($"no fault was injected into {untried.Route}.");
+        }
+
+        return FixAnswer.Fixed($"{routes[0]} was tried again at every call, and none of {states[0].Trials} trials shows it.");
+    }
+
+    private bool MayHideIt(CoverageGap gap) =>
+        gap.Kind is GapKind.Unreadable or GapKind.Unfinished || !_before.Gaps.Contains(SafeText.Of(gap.Reason));
+}

@@ -1,0 +1,44 @@
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>What the search that made a finding has seen around it. A later check needs this to decide whether it is fixed.</summary>
+internal sealed record FindingContext
+{
+    /// <summary>In how many of its <see cref="Runs"/> it has occurred; 0 if that is unknown.</summary>
+    public int Failures { get; init; }
+
+    public int Runs { get; init; }
+
+    /// <summary>For a request: its route, and then that of its partner.</summary>
+    public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>Whether it needs two requests at once; null if that is unknown.</summary>
+    public bool? IsOverlap { get; init; }
+
+    /// <summary>Whether its request may need tests that the finding does not name.</summary>
+    public bool NeedsOtherTests { get; init; }
+
+    /// <summary>The other findings of its test or routes, by rank and signature, with their failures; null if they are unknown.</summary>
+    public IReadOnlyDictionary<string, int>? Others { get; init; }
+
+    /// <summary>The reasons of the gaps of its route. It was found in spite of them, so they cannot hide it.</summary>
+    public IReadOnlyList<string> Gaps { get; init; } = [];
+
+    /// <summary>Returns the part that the run alone shows.</summary>
+    public static FindingContext Of(TestRun run)
+    {
+        if (run.Requests is not { Trial: { } trial } plan)
+        {
+            return new FindingContext();
+        }
+
+        RequestMessage? partner = plan.Partners.ElementAtOrDefault(trial.Partner ?? -1);
+        return new FindingContext
+        {
+            Routes = partner is null ? [plan.Route] : [plan.Route, partner.Route],
+            IsOverlap = trial.Kind == TrialKind.Overlap,
+            NeedsOtherTests = run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null },
+        };
+    }
+}

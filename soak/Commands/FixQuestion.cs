@@ -1,0 +1,120 @@
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Fixes;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
+using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>Answers "is it fixed?" for the recorded failure of tests or of a hosted system, and prints the answer.</summary>
+internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact, string command, Terminal terminal)
+{
+    private readonly IReadOnlyList<string> _changes = ((IScenario)scenario).Build.DifferencesFrom(artifact.Build);
+    private readonly HostedPlan _plan = scenario.Plans[0];
+    private readonly Violation _recorded = artifact.Violation!;
+
+    /// <summary>Whether the answer does not need the replay, which says little about changed tests.</summary>
+    public bool SkipsReplay => _plan.Test is not null && HasCodeChanged;
+
+    private bool HasCodeChanged => _changes.Any(ProgramIdentity.IsOfProgram);
+
+    /// <summary>Returns null for a recording that is only replayed.</summary>
+    public static FixQuestion? For(IScenario scenario, RunArtifact artifact, string command, Terminal terminal) =>
+        scenario is HostedScenario { Arguments: null } hosted
+        && artifact.Violation is { Class: not (ViolationClass.Harness or ViolationClass.Nondeterminism) }
+            ? new FixQuestion(hosted, artifact, command, terminal) : null;
+
+    public void WriteChanges()
+    {
+        if (HasCodeChanged)
+        {
+            terminal.Out.WriteLine($"The code has changed: {FindingText.List([.. _changes.Where(ProgramIdentity.IsOfProgram)])}.");
+        }
+        else if (_changes.Count > 0)
+        {
+            terminal.Out.WriteLine($"The code is unchanged, but not what runs it: {FindingText.List(_changes)}.");
+        }
+    }
+
+    /// <summary>Returns the exit code.</summary>
+    /// <param name="replay">Null if the recording has not been replayed.</param>
+    public int Answer(ReplayReport? replay)
+    {
+        FixAnswer answer = Judge(replay) ?? BuiltSuites.Checked(Search, terminal.Interrupted);
+        if (answer.State == FixState.Fixed && !HasCodeChanged)
+        {
+            // A file that the build does not compile, such as a schema, can be the repair. Another simulator or server cannot.
+            answer = _changes.Count == 0
+                ? FixAnswer.Fixed($"{answer.Reason} The code is unchanged, so a file or a variable that it reads must have changed.")
+                : FixAnswer.CannotTell($"{answer.Reason} But the code is unchanged, so the difference may lie in what runs it.");
+        }
+
+        terminal.Out.WriteLine(SafeText.Of(answer.ToString()));
+        return answer.ExitCode;
+    }
+
+    private FixAnswer? Judge(ReplayReport? replay)
+    {
+        if (SkipsReplay || replay is not { Diverged: false, Outcome.Result.Violation: { } violation })
+        {
+            return null;
+        }
+
+        if (ViolationSignature.AreSame(violation, _recorded) || replay is { ViolationCameBack: true, Artifact.Violation.Detail: null })
+        {
+            string steps = replay.HashCameBack ? "and every step is as recorded" : "with other steps";
+            return FixAnswer.StillFails($"{violation.Name} came back, {steps}.", violation.Class);
+        }
+
+        return _plan.Test is null && violation.Class != ViolationClass.Harness
+            ? FixAnswer.StillFails($"the recorded run now fails with {ViolationSignature.Of(violation)}.", violation.Class) : null;
+    }
+
+    private FixAnswer Search() => _plan.Test is null ? SearchSystem() : SearchTests();
+
+    private FixAnswer SearchSystem()
+    {
+        var check = new SystemFixCheck(scenario, artifact);
+        Announce($"Searching again, with {Quantity.Count(check.Seeds, "seed")}.");
+        (FixAnswer answer, ShownFailure? failure) = check.Run(new RunCommands(command), terminal.Interrupted);
+        if (failure is not null)
+        {
+            ReportView.Write(failure, terminal);
+        }
+
+        return answer;
+    }
+
+    private FixAnswer SearchTests()
+    {
+        var known = KnownFailure.Of(_plan, _recorded);
+        Announce($"Trying {FindingText.List(known.IsSwept ? known.Context.Routes : known.Tests)} again.");
+        var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = _plan.Test!.Requests?.AcceptedTables ?? [] };
+        using var assembly = new TestAssembly(scenario, terminal.Interrupted);
+        FixAnswer answer = new TestFixCheck(known, assembly, options).Run(terminal.Interrupted);
+        if (answer.Found is { } found)
+        {
+            SuiteView.WriteFinding(found with { Command = command }, terminal);
+        }
+
+        terminal.Out.WriteLine();
+        foreach (TestFinding other in answer.Others.Where(static other => !other.IsMinor))
+        {
+            terminal.Out.WriteLine($"Another {TestText.Line(FindingText.Describe(other).Heading)}");
+        }
+
+        return answer;
+    }
+
+    private void Announce(string text)
+    {
+        terminal.Out.WriteLine(TestText.Line(text));
+        terminal.Out.Flush();
+    }
+}
