@@ -17,10 +17,7 @@ public sealed class AmqpTests
     [Fact]
     public void Messages_are_paired_with_their_confirms_also_on_a_reused_channel()
     {
-        Conversation talk = new Conversation().Client(Preface + Method((AmqpMethod)0xA000B, "PLAIN\0guest\0hunter2") + Confirming)
-            .Client(Message("paid", "1") + Message("paid", "2")).Server(Method(ChannelOpenOk) + Method(Ack, Number(2, 8) + "\u0001"))
-            .Client(Confirming + Message("password", "hunter2")).Server(Method(ChannelOpenOk) + Method(Nack, Number(1, 8) + "\0"))
-            .Client(Consumer(acknowledges: true)).Server(Method(ConsumeOk, Short("c")) + Delivery());
+        Conversation talk = Confirms();
 
         Assert.Equal(
             [
@@ -65,6 +62,27 @@ public sealed class AmqpTests
         Assert.Equal(("requeue #1", acknowledges), (answer.Text, answer.Settled.Contains(delivery)));
         Assert.Equal(acknowledges, AmqpCalls.Describe(delivery, true)!.Faults.Contains(CallFault.Redelivery));
     }
+
+    [Fact]
+    public void Exchanges_are_bound_and_a_missing_one_refuses_its_message() => Assert.Equal(
+        [
+            "bind exchange a b c => ok", "unbind exchange a b c => ok", "declare queue mail => 0 messages", "get mail => empty",
+            "publish shop/paid/ \"1\" => close 404 NOT_FOUND",
+        ],
+        Topology().Answers);
+
+    internal static Conversation Topology() => new Conversation().Client(Preface + Confirming).Server(Method(ChannelOpenOk))
+        .Client(Method((AmqpMethod)0x28001E, $"\0\0{Short("a")}{Short("b")}{Short("c")}\0")).Server(Method((AmqpMethod)0x28001F))
+        .Client(Method((AmqpMethod)0x280028, $"\0\0{Short("a")}{Short("b")}{Short("c")}\0")).Server(Method((AmqpMethod)0x280033))
+        .Client(Method(QueueDeclare, $"\0\0{Short("mail")}\u0002")).Server(Method(QueueDeclareOk, Short("mail") + Number(0, 8)))
+        .Client(Method(Get, "\0\0\0\0")).Server(Method(GetEmpty, "\0"))
+        .Client(Message("paid/", "1")).Server(Method(ChannelClose, Number(404, 2) + Short("NOT_FOUND") + Number((int)Publish, 4)));
+
+    internal static Conversation Confirms() =>
+        new Conversation().Client(Preface + Method((AmqpMethod)0xA000B, "PLAIN\0guest\0hunter2") + Confirming)
+            .Client(Message("paid", "1") + Message("paid", "2")).Server(Method(ChannelOpenOk) + Method(Ack, Number(2, 8) + "\u0001"))
+            .Client(Confirming + Message("password", "hunter2")).Server(Method(ChannelOpenOk) + Method(Nack, Number(1, 8) + "\0"))
+            .Client(Consumer(acknowledges: true)).Server(Method(ConsumeOk, Short("c")) + Delivery());
 
     private static string Short(string text) => (char)text.Length + text;
 

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using System.Text;
 using SimGraph.Hosting.Model.Servers;
 using Xunit;
@@ -15,12 +16,7 @@ public sealed class MongoTests
     [Fact]
     public void Commands_show_their_documents_without_credentials()
     {
-        string error = Document($"\u00030\0{Document($"\u0010code\0{Int(11000)}{Text("errmsg", "duplicate key")}")}");
-
-        Conversation talk = new Conversation().Client(Message(1, 0, Text("saslStart", "") + Text("payload", "hunter2")))
-            .Server(Message(9, 1, Text("payload", "hunter2"))).Client(Insert).Server(Message(9, 2, $"\u0004writeErrors\0{error}"))
-            .Client(Message(3, 0, Text("find", "users")))
-            .Server(Message(9, 3, $"\u0003cursor\0{Document($"\u0004firstBatch\0{Document($"\u00030\0{User}")}")}"));
+        Conversation talk = Commands();
 
         Assert.Equal(
             [
@@ -39,6 +35,51 @@ public sealed class MongoTests
         Assert.True(ServerProtocols.ConversationOf(request)!.Describe(request, []) is { Name: "insert users", Writes: true });
     }
 
+    [Fact]
+    public void Compressed_and_streamed_messages_are_decoded()
+    {
+        Conversation talk = Streams();
+
+        Assert.Equal(["getMore a {collection: \"a\"} => {n: 1}", "getMore a {collection: \"a\"} => {n: 2}"], talk.Answers);
+        Assert.Equal(("delete a", false), (talk.Messages[0].Text, talk.Messages[0].ExpectsAnswer));
+    }
+
+    [Theory]
+    [InlineData(12, "02000000 6100 000000000000000000000000", "(14 bytes)")]
+    [InlineData(15, "0F000000 02000000 6100 0500000000", "(11 bytes)")]
+    [InlineData(17, "0000000000000080", "9223372036854775808")]
+    [InlineData(19, "0000000000000000 000000000000007C", "NaN")]
+    [InlineData(19, "0000000000000000 00000000000000F8", "-Infinity")]
+    public void A_rare_value_is_followed_by_the_next_field(int type, string value, string text) => Assert.Equal(
+        [$"find a {{x: {text}, y: \"b\"}}"],
+        new Conversation().Client(Message(1, 0, $"{Text("find", "a")}{(char)type}x\0{Hex(value)}{Text("y", "b")}")).Lines);
+
+    internal static Conversation Commands()
+    {
+        string error = Document($"\u00030\0{Document($"\u0010code\0{Int(11000)}{Text("errmsg", "duplicate key")}")}");
+
+        return new Conversation().Client(Message(1, 0, Text("saslStart", "") + Text("payload", "hunter2")))
+            .Server(Message(9, 1, Text("payload", "hunter2"))).Client(Insert).Server(Message(9, 2, $"\u0004writeErrors\0{error}"))
+            .Client(Message(3, 0, Text("find", "users")))
+            .Server(Message(9, 3, $"\u0003cursor\0{Document($"\u0004firstBatch\0{Document($"\u00030\0{User}")}")}"));
+    }
+
+    internal static Conversation Streams() => new Conversation().Client(Message(1, 0, Text("delete", "a"), flags: 2))
+        .Client(Compress(Message(2, 0, $"\u0010getMore\0{Int(1)}{Text("collection", "a")}")))
+        .Server(Compress(Message(8, 2, $"\u0010n\0{Int(1)}", flags: 2))).Server(Message(9, 8, $"\u0010n\0{Int(2)}"));
+
+    private static string Compress(string message)
+    {
+        using var bytes = new MemoryStream();
+        using (var zlib = new ZLibStream(bytes, CompressionLevel.Optimal))
+        {
+            zlib.Write(Encoding.Latin1.GetBytes(message[16..]));
+        }
+
+        string compressed = Encoding.Latin1.GetString(bytes.ToArray());
+        return Sized($"{message[4..12]}{Int(2012)}{message[12..16]}{Int(message.Length - 16)}\u0002{compressed}");
+    }
+
     private static string Int(int value) => Encoding.Latin1.GetString(BitConverter.GetBytes(value));
 
     private static string Sized(string body) => Int(body.Length + 4) + body;
@@ -47,6 +88,6 @@ public sealed class MongoTests
 
     private static string Text(string name, string value) => $"\u0002{name}\0{Int(value.Length + 1)}{value}\0";
 
-    private static string Message(int id, int asked, string fields, string sequence = "") =>
-        Sized($"{Int(id)}{Int(asked)}{Int(2013)}{Int(0)}\0{Document(fields)}{sequence}");
+    private static string Message(int id, int asked, string fields, string sequence = "", int flags = 0) =>
+        Sized($"{Int(id)}{Int(asked)}{Int(2013)}{Int(flags)}\0{Document(fields)}{sequence}");
 }

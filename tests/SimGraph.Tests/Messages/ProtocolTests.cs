@@ -1,5 +1,3 @@
-using System.Text;
-using FsCheck.Xunit;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
@@ -13,7 +11,7 @@ public sealed class ProtocolTests
     private const string Secret = "xyzzy42";
     private const string Preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
-    private static Conversation Http => new Conversation()
+    internal static Conversation Http => new Conversation()
         .Client($"HEAD /a HTTP/1.1\r\nAuthorization: Basic {Secret}\r\n\r\nGET /value?api_key={Secret}&n=1 HTTP/1.1\r\nHost: x\r\n\r\n")
         .Server("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n")
         .Server($"HTTP/1.1 200 OK\r\nSet-Cookie: a={Secret}\r\nTransfer-Encoding: chunked\r\n\r\n1;x\r\n4\r\n1\r\n2\r\n0\r\n\r\n")
@@ -28,7 +26,7 @@ public sealed class ProtocolTests
         .Server(Secret);
 
     // The first two blocks of headers are the example C.4 of RFC 7541.
-    private static Conversation Http2 => new Conversation()
+    internal static Conversation Http2 => new Conversation()
         .Client(Preface + Frame(4, 0, 0, string.Empty) + Frame(1, 5, 1, Hex("8286 8441 8cf1 e3c2 e5f2 3a6b a0ab 90f4 ff")))
         .Client(Frame(1, 1, 3, Hex("8286 85be 5886")) + Frame(9, 4, 3, Hex("a8eb 1064 9cbf")))
         .Server(Frame(1, 5, 3, Hex("8d")) + Frame(1, 4, 1, Hex("88")) + Frame(0, 9, 1, "\u00024\0\0"))
@@ -39,7 +37,7 @@ public sealed class ProtocolTests
         .Client(Frame(1, 4, 7, Header(":path", "/shop.Users/Login") + Hex("c0")) + Frame(0, 1, 7, Hex("00 00000009 0a07") + Secret))
         .Server(Frame(1, 5, 7, Hex("88 bf") + Header("grpc-status", "14") + Header("grpc-message", "try%20later")));
 
-    private static Conversation Postgres => new Conversation()
+    internal static Conversation Postgres => new Conversation()
         .Client(Hex("00000008 04d2162f")).Server("N")
         .Client(Hex("00000010 00030000") + "user\0a\0\0").Server(Pg('R', Number(3, 4)))
         .Client(Pg('p', $"{Secret}\0")).Server(Pg('R', Number(0, 4)) + Pg('Z', "I"))
@@ -52,7 +50,7 @@ public sealed class ProtocolTests
         .Client(Pg('E', "\0\0\0\0\0") + Pg('S', string.Empty)).Server(Pg('C', "INSERT 0 1\0") + Pg('Z', "I"))
         .Client(Pg('Q', "COMMIT AND CHAIN\0")[..11]);
 
-    private static Conversation Redis => new Conversation()
+    internal static Conversation Redis => new Conversation()
         .Client(Resp("HELLO", "3", "AUTH", "me", Secret) + Resp("AUTH", Secret)).Server("%1\r\n+proto\r\n:3\r\n+OK\r\n")
         .Client(Resp("subscribe", "a", "b") + Resp("MGET", "x", "y"))
         .Server(">3\r\n$9\r\nsubscribe\r\n$1\r\na\r\n:1\r\n>3\r\n$9\r\nsubscribe\r\n$1\r\nb\r\n:2\r\n")
@@ -142,32 +140,6 @@ public sealed class ProtocolTests
                         [.. events.Take((int)send.Number - 1), send with { Payload = send.Payload[..length] }], ServerProtocols.All));
                 Assert.DoesNotContain(messages, message => (message.Text + message.Detail).Contains(Secret[..3], StringComparison.Ordinal));
             }
-        }
-    }
-
-    // Each three bytes of the script replace a byte of a valid conversation, because random bytes alone are never recognized.
-    [Property(MaxTest = 300)]
-    public void Damaged_and_random_bytes_give_short_printable_messages(byte[] script, byte[] tail, byte cut)
-    {
-        foreach (Conversation sample in All)
-        {
-            foreach (byte[] change in script.Chunk(3).Where(change => change.Length == 3).Take(1 + (cut % 8)))
-            {
-                int index = 1 + (2 * (change[0] % (sample.Events.Count / 2)));
-                char[] payload = [.. sample.Events[index].Payload!];
-                payload[change[1] % payload.Length] = (char)change[2];
-                sample.Events[index] = sample.Events[index] with { Payload = new string(payload) };
-            }
-
-            sample.Events.RemoveAll(record => record.Number > (cut / 4) + 1);
-            string noise = Encoding.Latin1.GetString(tail);
-            IReadOnlyList<TraceMessage> messages = sample.Client(noise).Server(noise).Messages;
-            Assert.All(messages, message =>
-            {
-                Assert.InRange(message.Text.Length, 0, 220);
-                Assert.DoesNotContain(message.Text + message.Detail.Replace('\n', ' '), char.IsControl);
-                Assert.InRange(message.Request, -1, messages.Count - 1);
-            });
         }
     }
 

@@ -143,7 +143,7 @@ internal sealed class MessageReader
             _messages.Add(new TraceMessage(sent, from, to, connection.Number, message.Text)
             {
                 Protocol = protocol?.Name ?? "TCP",
-                ExpectsAnswer = protocol is { ExpectsAnswers: true } && message is { IsFromClient: true, IsAnswer: false },
+                ExpectsAnswer = protocol is { ExpectsAnswers: true } && message is { IsFromClient: true, IsAnswer: false, IsOneWay: false },
                 IsSql = protocol is { IsSql: true },
                 Delivered = _deliveries.GetValueOrDefault(sent),
                 IsAnswer = message.IsAnswer,

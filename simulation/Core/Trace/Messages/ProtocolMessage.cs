@@ -15,6 +15,9 @@ internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
 
     public bool IsRoutine { get; init; }
 
+    /// <summary>Whether this request gets no answer, although those of its protocol usually do.</summary>
+    public bool IsOneWay { get; init; }
+
     /// <summary>Whether its end has not been sent.</summary>
     public bool IsCut { get; init; }
 

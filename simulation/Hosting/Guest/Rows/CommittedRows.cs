@@ -66,8 +66,8 @@ internal sealed class CommittedRows
     public bool Restore() => Restore(out _);
 
     /// <summary>
-    /// From now on, restoring drops the tables that a request has created, instead of emptying them. This suits a request that fails, or
-    /// omits their first rows, if they exist. Returns whether it has dropped any.
+    /// From now on, restoring drops the tables that a request has created, instead of emptying them. This suits a request that fails
+    /// if they exist. Returns whether it has dropped any.
     /// </summary>
     public bool DropCreatedTables()
     {

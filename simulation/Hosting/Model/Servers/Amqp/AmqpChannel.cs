@@ -12,6 +12,7 @@ internal sealed class AmqpChannel
     private readonly List<AmqpCommand> _requests = [], _published = [], _delivered = [];
     private bool _confirms, _hasTransactions;
     private long _publishedCount;
+    private string _declaredQueue = string.Empty;
 
     /// <summary>The next channel with the same number.</summary>
     public AmqpChannel Successor => field ??= new AmqpChannel();
@@ -32,6 +33,9 @@ internal sealed class AmqpChannel
                     + (command.Content.IsPersistent ? null : " (transient)");
             case AmqpMethod.Ack or AmqpMethod.Nack or AmqpMethod.Reject:
                 return Acknowledge(command, _delivered);
+            case AmqpMethod.Recover or AmqpMethod.RecoverAsync:
+                command.Settled = Take(_delivered, 0, _delivered.Count);
+                return "requeue all";
             case AmqpMethod.TxCommit or AmqpMethod.TxRollback:
                 command.Settled = Take(_published, 0, _published.Count);
                 Keep(_requests, command, waits: true);
@@ -44,7 +48,7 @@ internal sealed class AmqpChannel
     public string? OnServer(AmqpCommand command)
     {
         var reader = new ByteReader(command.Arguments);
-        AmqpCommand? request = Answer(command, command.Method == AmqpMethod.GetEmpty ? AmqpMethod.Get : command.Method - 1);
+        AmqpCommand? request = Answer(command, RequestOf(command.Method));
         switch (command.Method)
         {
             case AmqpMethod.Ack or AmqpMethod.Nack:
@@ -67,11 +71,13 @@ internal sealed class AmqpChannel
                 return $"return {reader.Number(2)} {Text(ref reader)}: {Route(ref reader)}";
             case AmqpMethod.ConnectionClose or AmqpMethod.ChannelClose when reader.Number(2) is >= FirstErrorCode and var code:
                 string reason = Text(ref reader);
-                Answer(command, unchecked((AmqpMethod)reader.Number(4)));
+                Refuse(command, unchecked((AmqpMethod)reader.Number(4)));
                 command.IsError = true;
                 return $"close {code} {reason}";
             case AmqpMethod.ConnectionBlocked:
                 return $"blocked: {Text(ref reader)}";
+            case AmqpMethod.ConnectionUnblocked:
+                return "unblocked";
             case AmqpMethod.Cancel:
                 return "cancel the consumer";
             default:
@@ -81,7 +87,18 @@ internal sealed class AmqpChannel
 
     private static string Text(ref ByteReader reader) => MessageText.Decode(reader.Take(reader.Number(1)));
 
-    private static string Route(ref ByteReader reader) => $"{Text(ref reader)}/{Text(ref reader)}".Trim('/');
+    private static string Route(ref ByteReader reader)
+    {
+        string exchange = Text(ref reader), key = Text(ref reader);
+        return exchange is [] || key is [] ? exchange + key : $"{exchange}/{key}";
+    }
+
+    private static AmqpMethod RequestOf(AmqpMethod answer) => answer switch
+    {
+        AmqpMethod.GetEmpty => AmqpMethod.Get,
+        AmqpMethod.ExchangeUnbindOk => AmqpMethod.ExchangeUnbind,
+        _ => answer - 1,
+    };
 
     private static void Keep(List<AmqpCommand> waiting, AmqpCommand command, bool waits)
     {
@@ -113,6 +130,16 @@ internal sealed class AmqpChannel
     private AmqpCommand? Answer(AmqpCommand answer, AmqpMethod asked) =>
         _requests is [var first, ..] && first.Method == asked ? (answer.Settled = Take(_requests, 0, 1))[0] : null;
 
+    // The broker names the method that has failed, but not which of several messages.
+    private void Refuse(AmqpCommand close, AmqpMethod failed)
+    {
+        Answer(close, failed);
+        if (failed == AmqpMethod.Publish && _published is [_])
+        {
+            close.Settled = Take(_published, 0, 1);
+        }
+    }
+
     private string Deliver(AmqpCommand command, AmqpCommand? consumer, ref ByteReader reader)
     {
         (command.Tag, bool isRepeated, string route) = (reader.Number(8), reader.Number(1) != 0, Route(ref reader));
@@ -129,6 +156,8 @@ internal sealed class AmqpChannel
         {
             AmqpMethod.ExchangeDeclare => ("declare exchange", 2, 16),
             AmqpMethod.ExchangeDelete => ("delete exchange", 1, 2),
+            AmqpMethod.ExchangeBind => ("bind exchange", 3, 1),
+            AmqpMethod.ExchangeUnbind => ("unbind exchange", 3, 1),
             AmqpMethod.QueueDeclare => ("declare queue", 1, 16),
             AmqpMethod.QueueBind => ("bind", 3, 1),
             AmqpMethod.QueueUnbind => ("unbind", 3, 0),
@@ -148,6 +177,16 @@ internal sealed class AmqpChannel
         while (names.Count < nameCount)
         {
             names.Add(Text(ref reader));
+        }
+
+        // An empty name means the queue that the channel has declared last.
+        if (command.Method == AmqpMethod.QueueDeclare)
+        {
+            _declaredQueue = names[0];
+        }
+        else if (command.Method > AmqpMethod.QueueDeclare && names[0] is [])
+        {
+            names[0] = _declaredQueue;
         }
 
         long bits = reader.Number(1);

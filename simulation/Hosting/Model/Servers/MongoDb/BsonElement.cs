@@ -10,6 +10,9 @@ internal sealed record BsonElement(string Name, string Text)
     private const int Double = 1, String = 2, Document = 3, Array = 4, Binary = 5, Undefined = 6, ObjectId = 7, Boolean = 8, Date = 9,
         Null = 10, Pattern = 11, Code = 13, Symbol = 14, Int32 = 16, Timestamp = 17, Int64 = 18, Decimal = 19, MaxKey = 127, MinKey = 255;
 
+    private const int Pointer = 12, CodeWithScope = 15;
+    private const int ObjectIdBytes = 12;
+
     public List<BsonElement> Children { get; init; } = [];
 
     public BsonElement? this[string name] => Children.Find(child => child.Name == name);
@@ -46,7 +49,7 @@ internal sealed record BsonElement(string Name, string Text)
         Double => Invariant($"{BitConverter.Int64BitsToDouble(body.LittleEndian(8))}"),
         String or Code or Symbol => $"\"{MessageText.Line(MessageText.Decode(body.Take(body.LittleEndian(4)).TrimEnd((byte)0)))}\"",
         Binary => ShowBinary(body.Take(body.LittleEndian(4) + 1)),
-        ObjectId => Convert.ToHexStringLower(body.Take(12)),
+        ObjectId => Convert.ToHexStringLower(body.Take(ObjectIdBytes)),
         Boolean => body.Number(1) == 0 ? "false" : "true",
         Date => ShowDate(body.LittleEndian(8)),
         Null or Undefined => "null",
@@ -54,10 +57,15 @@ internal sealed record BsonElement(string Name, string Text)
         MaxKey => nameof(MaxKey),
         Pattern => $"/{MessageText.Decode(body.Until(0))}/{MessageText.Decode(body.Until(0))}",
         Int32 => Invariant($"{unchecked((int)body.LittleEndian(4))}"),
-        Int64 or Timestamp => Invariant($"{body.LittleEndian(8)}"),
+        Timestamp => Invariant($"{unchecked((ulong)body.LittleEndian(8))}"),
+        Int64 => Invariant($"{body.LittleEndian(8)}"),
         Decimal => ShowDecimal(body.LittleEndian(8), body.LittleEndian(8)),
-        _ => $"({MessageText.Count(body.Take(body.Rest.Length).Length, "byte")})",
+        Pointer => ShowSize(body.Take(body.LittleEndian(4) + ObjectIdBytes)),
+        CodeWithScope => ShowSize(body.Take(body.LittleEndian(4) - sizeof(int))),
+        _ => ShowSize(body.Take(body.Rest.Length)),
     };
+
+    private static string ShowSize(ReadOnlySpan<byte> value) => $"({MessageText.Count(value.Length, "byte")})";
 
     private static string ShowBinary(ReadOnlySpan<byte> value) => value is [(3 or 4) and var subtype, .. { Length: 16 } uuid]
         ? new Guid(uuid, bigEndian: subtype == 4).ToString() : $"({MessageText.Count(Math.Max(0, value.Length - 1), "byte")})";
@@ -69,6 +77,15 @@ internal sealed record BsonElement(string Name, string Text)
     private static string ShowDecimal(long low, long high)
     {
         const int Bias = 6176, HighDigitBits = 49, DigitsMax = 34;
+        const int KindShift = 58, Infinity = 0b11110, NotANumber = 0b11111;
+        switch ((high >> KindShift) & NotANumber)
+        {
+            case NotANumber:
+                return "NaN";
+            case Infinity:
+                return high < 0 ? "-Infinity" : "Infinity";
+        }
+
         int scale = Bias - (int)((high >> HighDigitBits) & 0x3FFF);
         string digits = Invariant($"{new UInt128((ulong)(high & ((1L << HighDigitBits) - 1)), unchecked((ulong)low))}");
         return (high < 0 ? "-" : null) + scale switch

@@ -5,17 +5,13 @@ namespace SimGraph.Hosting.Model.Servers.MongoDb;
 /// <summary>The protocol of MongoDB: OP_MSG, and the older messages with which a connection begins.</summary>
 internal sealed class MongoProtocol : IProtocol
 {
-    private const int Reply = 1, Query = 2004, Compressed = 2012, Message = 2013;
-    private const int HeaderBytes = 16;
-
     public string Name => "MongoDB";
 
     public bool ExpectsAnswers => true;
 
     public IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server)
     {
-        if (client.Length < HeaderBytes || BitConverter.ToInt32(client[8..]) != 0
-            || BitConverter.ToInt32(client[12..]) is not (Query or Message or Compressed))
+        if (!MongoMessage.IsRequest(client))
         {
             return null;
         }
@@ -24,64 +20,24 @@ internal sealed class MongoProtocol : IProtocol
         Dictionary<long, int> positions = [];
         for (var reader = new ByteReader(client); reader.HasMore;)
         {
-            (long id, _, BsonElement? command) = ReadMessage(ref reader);
-            positions[id] = messages.Count;
-            ProtocolMessage request = RequestOf(command, reader.Position);
+            var command = MongoMessage.Read(ref reader);
+            positions.TryAdd(command.Id, messages.Count);
+            ProtocolMessage request = RequestOf(command.Document, reader.Position) with { IsOneWay = command.HasMoreToCome };
             messages.Add(reader.IsCut ? request with { Text = $"{request.Text} (incomplete)", IsCut = true } : request);
         }
 
-        for (var reader = new ByteReader(server); ReadMessage(ref reader) is var (_, asked, reply) && !reader.IsCut;)
+        // A stream of answers belongs to one request. Its later parts refer to the server's own numbers.
+        int? streamed = null;
+        for (var reader = new ByteReader(server); MongoMessage.Read(ref reader) is var reply && !reader.IsCut;)
         {
-            // A server sends its state to a monitor again and again, without further requests.
-            messages.Add(positions.Remove(asked, out int position)
-                ? AnswerOf(reply, messages[position], reader.Position) with { IsAnswer = true, Request = position }
+            int? asked = streamed ?? (positions.Remove(reply.Asked, out int found) ? found : null);
+            messages.Add(asked is { } position
+                ? AnswerOf(reply.Document, messages[position], reader.Position) with { IsAnswer = true, Request = position }
                 : new ProtocolMessage(false, reader.Position, "further answer") { IsRoutine = true });
+            streamed = reply.HasMoreToCome ? asked : null;
         }
 
         return messages;
-    }
-
-    private static (long Id, long Asked, BsonElement? Document) ReadMessage(ref ByteReader reader)
-    {
-        var body = new ByteReader(reader.Take(reader.LittleEndian(sizeof(int)) - sizeof(int)));
-        (long id, long asked, long operation, _) = (body.LittleEndian(4), body.LittleEndian(4), body.LittleEndian(4), body.Number(4));
-        switch (operation)
-        {
-            case Query:
-                body.Until(0);
-                body.Take(8);
-                return (id, asked, BsonElement.ReadDocument(ref body));
-            case Reply:
-                body.Take(16);
-                return (id, asked, BsonElement.ReadDocument(ref body));
-            default:
-                return (id, asked, operation == Message ? ReadSections(ref body) : null);
-        }
-    }
-
-    private static BsonElement ReadSections(ref ByteReader body)
-    {
-        const int ChecksumBytes = 4;
-        List<BsonElement> fields = [];
-        while (body.Rest.Length > ChecksumBytes)
-        {
-            if (body.Number(1) == 0)
-            {
-                fields.InsertRange(0, BsonElement.ReadDocument(ref body).Children);
-                continue;
-            }
-
-            var sequence = new ByteReader(body.Take(body.LittleEndian(sizeof(int)) - sizeof(int)));
-            (string name, List<BsonElement> documents) = (MessageText.Decode(sequence.Until(0)), []);
-            while (sequence.HasMore)
-            {
-                documents.Add(BsonElement.ReadDocument(ref sequence));
-            }
-
-            fields.Add(BsonElement.Of(name, documents, isArray: true));
-        }
-
-        return BsonElement.Of(string.Empty, fields, isArray: false);
     }
 
     private static ProtocolMessage RequestOf(BsonElement? command, int end)

@@ -23,19 +23,28 @@ internal sealed class MySqlDecoder
     public List<(int Position, MySqlStatement Statement)> Read(ref ByteReader client, ref ByteReader server, List<ProtocolMessage> messages)
     {
         List<(int, MySqlStatement)> executed = [];
+        bool continuesFile = false;
         while (client.Rest is [_, _, _, var sequence, ..] && (Login is null || (Capabilities & Compression) == 0))
         {
             var body = new ByteReader(client.Packet());
-            if (sequence != 0 && Login is not null)
+            bool isData = sequence != 0 || continuesFile;
+
+            // The numbers of a file's packets start again at 0. An empty packet ends it.
+            continuesFile = sequence == byte.MaxValue && body.HasMore;
+            if (Login is null ? client.IsCut : isData)
             {
                 messages.Add(new ProtocolMessage(true, client.Position, "more data") { IsRoutine = true });
                 continue;
             }
 
             long command = Login is null ? ChangeUser : body.Number(1);
-            Login ??= ReadLogin(ref body);
+            if (command == ChangeUser && !client.IsCut)
+            {
+                Login = ReadLogin(ref body);
+            }
+
             (string text, MySqlStatement? statement) = ReadCommand(command, ref body);
-            bool isRoutine = command is not (Query or Execute or Fetch) || statement!.IsRoutine;
+            bool isRoutine = command is not (Query or Execute or BulkExecute or Fetch) || statement!.IsRoutine;
             executed.AddRange(isRoutine ? [] : [(messages.Count, statement!)]);
             (string line, string detail) = (MessageText.Line(text), MessageText.Lines(text));
             messages.Add(new ProtocolMessage(true, client.Position, line + (client.IsCut ? " (incomplete)" : null))
@@ -53,11 +62,17 @@ internal sealed class MySqlDecoder
 
     private (string, string) ReadLogin(ref ByteReader body)
     {
-        Capabilities &= body.LittleEndian(sizeof(int));
-        body.Take(LoginHeadBytes - sizeof(int));
+        // A change of the user has no head, and always names a database.
+        if (Login is null)
+        {
+            Capabilities &= body.LittleEndian(sizeof(int));
+            body.Take(LoginHeadBytes - sizeof(int));
+        }
+
+        bool hasDatabase = Login is not null || (Capabilities & WithDatabase) != 0;
         string user = MessageText.Decode(body.Until(0));
         body.Field();
-        return (user, (Capabilities & WithDatabase) != 0 ? MessageText.Decode(body.Until(0)) : string.Empty);
+        return (user, hasDatabase ? MessageText.Decode(body.Until(0)) : string.Empty);
     }
 
     private (string Text, MySqlStatement? Statement) ReadCommand(long command, ref ByteReader body)
@@ -80,6 +95,12 @@ internal sealed class MySqlDecoder
                 body.Take(5);
                 return (statement.Bind(ref body, hasAttributes && body.HasMore ? body.Length() : statement.ParameterCount, hasAttributes),
                     statement);
+            case BulkExecute:
+                statement = Find(body.LittleEndian(4));
+                return (statement.Sql, statement);
+            case ResetStatement:
+                Find(body.LittleEndian(4)).LongParameters.Clear();
+                return ("reset a statement", null);
             case Fetch:
                 return ("FETCH", Find(body.LittleEndian(4)));
             case LongData:
@@ -133,10 +154,13 @@ internal sealed class MySqlDecoder
             messages.Add(new ProtocolMessage(false, server.Position, "authentication step") { IsRoutine = true });
         }
 
-        if (command == Prepare && server.Rest is [_, _, _, _, Ok, ..])
+        if (server.Rest is [_, _, _, _, not Error, ..] && TryReadOtherThanResult(command, statement, ref server))
         {
-            ReadPrepared(statement!, ref server);
-            Add(new ProtocolMessage(false, server.Position, "OK"));
+            if (!server.IsCut)
+            {
+                Add(new ProtocolMessage(false, server.Position, "OK"));
+            }
+
             return;
         }
 
@@ -157,15 +181,56 @@ internal sealed class MySqlDecoder
             messages.Add(answer with { IsAnswer = true, Request = request, IsRoutine = messages[request].IsRoutine && !answer.IsError });
     }
 
+    private bool TryReadOtherThanResult(long command, MySqlStatement? statement, ref ByteReader server)
+    {
+        switch (command)
+        {
+            case Prepare:
+                ReadPrepared(statement!, ref server);
+                return true;
+            case Statistics:
+                server.Packet();
+                return true;
+            case ListFields:
+                MySqlResult.Read(ref server, [], hasOnlyRows: true);
+                return true;
+            default:
+                return false;
+        }
+    }
+
     private void ReadPrepared(MySqlStatement statement, ref ByteReader server)
     {
+        const int ReservedAndWarningsBytes = 3;
         var head = new ByteReader(server.Packet());
+        if (server.IsCut)
+        {
+            return;
+        }
+
         head.Take(1);
-        (long number, long columns, long parameters) = (head.LittleEndian(4), head.LittleEndian(2), head.LittleEndian(2));
-        Remember(number, statement);
-        MySqlResult.ReadColumns(ref server, parameters);
-        MySqlResult.ReadSeparator(ref server);
-        statement.Columns = MySqlResult.ReadColumns(ref server, columns);
-        MySqlResult.ReadSeparator(ref server);
+        Remember(head.LittleEndian(4), statement);
+        long columns = head.LittleEndian(2);
+        statement.ParameterCount = (int)head.LittleEndian(2);
+        head.Take(ReservedAndWarningsBytes);
+
+        // A further zero means that the client has asked for no descriptions.
+        if (head.Rest is not [0])
+        {
+            ReadDescriptions(ref server, statement.ParameterCount);
+            statement.Columns = ReadDescriptions(ref server, columns);
+        }
+    }
+
+    // The separator may not have arrived yet, so only the capability shows whether the answer is complete.
+    private List<(string Name, int Type)> ReadDescriptions(ref ByteReader server, long count)
+    {
+        List<(string Name, int Type)> columns = MySqlResult.ReadColumns(ref server, count);
+        if (count > 0 && MySqlResult.ReadSeparator(ref server).IsEmpty && (Capabilities & NoSeparators) == 0)
+        {
+            server.Packet();
+        }
+
+        return columns;
     }
 }

@@ -13,11 +13,11 @@ internal static class MySqlPackets
 
     /// <summary>The first byte of a command.</summary>
     public const byte Quit = 1, UseDatabase = 2, Query = 3, Ping = 14, ChangeUser = 17, Prepare = 22, Execute = 23, LongData = 24,
-        CloseStatement = 25, Fetch = 28, ResetConnection = 31;
+        CloseStatement = 25, ResetStatement = 26, Fetch = 28, ResetConnection = 31, ListFields = 4, Statistics = 9, BulkExecute = 0xFA;
 
     /// <summary>A capability.</summary>
     public const int WithDatabase = 1 << 3, Compression = (1 << 5) | (1 << 26), Version41 = 1 << 9, SecureConnection = 1 << 15,
-        Tls = 1 << 11, MultipleStatements = 3 << 16, Plugins = 1 << 19, QueryAttributes = 1 << 27;
+        Tls = 1 << 11, MultipleStatements = 3 << 16, Plugins = 1 << 19, NoSeparators = 1 << 24, QueryAttributes = 1 << 27;
 
     /// <summary>A bit of the server's status.</summary>
     public const int MoreResults = 8, HasCursor = 64;

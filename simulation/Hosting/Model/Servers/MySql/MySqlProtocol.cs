@@ -15,6 +15,11 @@ internal sealed class MySqlProtocol : IProtocol
     {
         var requests = new ByteReader(client);
         var answers = new ByteReader(server);
+        if (client.IsEmpty && server is [_, _, 0, 0, MySqlPackets.Error, ..])
+        {
+            var refusal = MySqlResult.Read(ref answers, []);
+            return [refusal.ToMessage(answers.Position, verb: string.Empty, isBinary: false, hasSecrets: false)];
+        }
 
         // The plaintext of a connection with TLS has no greeting.
         var greeting = MySqlGreeting.Read(ref answers);

@@ -32,7 +32,8 @@ internal sealed partial class MySqlStatement
     /// <summary>The parameters whose values have been sent ahead of the execution.</summary>
     public HashSet<long> LongParameters { get; } = [];
 
-    public int ParameterCount { get; private set; }
+    /// <summary>The number of question marks, until the server has counted them.</summary>
+    public int ParameterCount { get; set; }
 
     /// <summary>Reads the values of parameters or attributes, and returns the text with them.</summary>
     public string Bind(ref ByteReader body, long count, bool hasNames)
