@@ -98,7 +98,8 @@ internal sealed record CallSupport(SupportLevel Level, string Names, string Note
             "getitimer setitimer timer_create timer_settime timer_gettime timer_getoverrun timer_delete",
             "Timers of CPU time never fire, and overruns are not counted."),
         new(Partial, "getrlimit setrlimit prlimit64", "Only for the caller, and only the limit on descriptors is enforced."),
-        new(Partial, "prctl", "Names and the signal at a parent's end. Filters, subreapers and unknown options fail with `EINVAL`."),
+        new(Partial, "prctl", "Names, subreapers and the signal at a parent's end. Filters and unknown options fail with `EINVAL`."),
+        new(Partial, "chroot", "Only to `/`, for the root user of an image. Other folders fail with `EPERM`."),
         new(
             Real,
             "rt_sigprocmask rt_sigreturn sigaltstack brk mprotect munmap madvise mremap arch_prctl",
@@ -140,7 +141,7 @@ internal sealed record CallSupport(SupportLevel Level, string Names, string Note
             "File systems may lack them.", ErrorNumber.NotSupported),
         new(
             Fails,
-            "chroot unshare setns sethostname setdomainname settimeofday clock_settime adjtimex clock_adjtime mount umount2 "
+            "unshare setns sethostname setdomainname settimeofday clock_settime adjtimex clock_adjtime mount umount2 "
                 + "pivot_root open_tree move_mount fsopen fsconfig fsmount fspick mount_setattr open_by_handle_at swapon swapoff reboot "
                 + "kexec_load kexec_file_load init_module finit_module delete_module acct syslog vhangup iopl ioperm bpf ptrace "
                 + "personality",

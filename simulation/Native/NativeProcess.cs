@@ -22,6 +22,8 @@ internal sealed class NativeProcess
     /// <summary>The low byte of the wait status of a stopped process.</summary>
     public const int StoppedStatus = 0x7F;
 
+    private const int NameLengthMax = 15;
+
     private readonly TaskCompletionSource<int> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _status;
 
@@ -31,6 +33,8 @@ internal sealed class NativeProcess
         (Group, Session) = (parent?.Group ?? id, parent?.Session ?? id);
         (Umask, Executable) = (parent?.Umask ?? 0b000_010_010, parent?.Executable ?? string.Empty);
         Credentials = parent?.Credentials ?? Credentials.Default;
+        Name = parent?.Name ?? string.Empty;
+        StartedAt = program.Now;
         Signals = new ProcessSignals(this, parent?.Signals);
         Limits = parent is null ? [] : new(parent.Limits);
     }
@@ -40,8 +44,19 @@ internal sealed class NativeProcess
     /// <summary>The simulated process id.</summary>
     public int Id { get; }
 
-    /// <summary>Null if the simulator has started the process, or if its parent has ended.</summary>
+    /// <summary>Null if the simulator has started the process, or if it is an orphan that no ancestor has adopted.</summary>
     public NativeProcess? Parent { get; private set; }
+
+    public int ParentId => Parent?.Id ?? 1;
+
+    /// <summary>Whether it adopts the orphans among its descendants, as an init process does.</summary>
+    public bool IsSubreaper { get; set; }
+
+    /// <summary>The start of the name by which its program or script was executed, unless it has chosen another.</summary>
+    public string Name { get; set => field = value[..Math.Min(value.Length, NameLengthMax)]; }
+
+    /// <summary>The <see cref="NativeProgram.Now"/> of its creation.</summary>
+    public long StartedAt { get; }
 
     public int Group { get; set; }
 
@@ -149,8 +164,12 @@ internal sealed class NativeProcess
         await Descriptors.CloseAllAsync(isExec: false);
         foreach (NativeProcess child in Program.Processes.FindAll(child => child.Parent == this))
         {
-            child.Parent = null;
+            child.Parent = FindSubreaper();
             child.Signals.Send(new SignalInfo(child.SignalAtEndOfParent, Sender: Id));
+            if (child.Ended.IsCompleted)
+            {
+                child.Parent?.Signals.Send(child.Describe(child._status));
+            }
         }
 
         Report = _status;
@@ -163,6 +182,8 @@ internal sealed class NativeProcess
 
     /// <summary>Completes <see cref="Ended"/> because the machine has stopped.</summary>
     public void Abandon() => _ended.TrySetResult(128 + Native.Signals.Kill);
+
+    private NativeProcess? FindSubreaper() => Parent is null or { IsSubreaper: true, IsAlive: true } ? Parent : Parent.FindSubreaper();
 
     private void SetStopped(bool isStopped, int status)
     {

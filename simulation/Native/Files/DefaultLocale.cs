@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Native.Files;
 
 /// <summary>
 /// Images, their scripts and database dumps name the locale en_US.utf8, which many machines lack. There, it is a link to C.UTF-8. The C
-/// library prefers an installed locale, also one in its archive.
+/// library prefers an installed locale, also one in its archive, and a mount of a compiled one replaces the link.
 /// </summary>
 internal static class DefaultLocale
 {

@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
@@ -13,4 +14,7 @@ internal sealed record LowerNode(NodeStatus Status, string? Link = null, Func<Op
 
     /// <summary>Identifies a real file; null for everything else.</summary>
     public (long Device, long Inode)? Real { get; init; }
+
+    public static LowerNode LinkTo(string target, NodeStatus status) =>
+        new(status with { Mode = NodeStatus.Link | NodeStatus.AllPermissions, Length = Encoding.UTF8.GetByteCount(target) }, target);
 }

@@ -13,7 +13,8 @@ internal sealed class NativeFiles
     /// <summary>AT_FDCWD and the flags of the calls whose names end with "at".</summary>
     public const int WorkingFolder = -100, NoFollow = 0x100, EmptyPath = 0x1000;
 
-    private const long FirstStreamNumber = 1L << 42;
+    // Tools such as ss read the number of a socket into 32 bits.
+    private const long FirstStreamNumber = 1L << 30;
 
     private readonly NativeProgram _program;
     private readonly ConditionalWeakTable<OpenFile, StrongBox<long>> _streamNumbers = [];
@@ -113,10 +114,13 @@ internal sealed class NativeFiles
             _ => new NodeStatus(
                 file is HostedSocket and not UnixSocket { IsPipe: true } ? NodeStatus.Socket | NodeStatus.AllPermissions
                     : NodeStatus.Pipe | OwnerPermissions,
-                _streamNumbers.GetValue(file, _ => new(FirstStreamNumber + _streams++)).Value,
+                NumberOf(file),
                 Length: 0),
         };
     }
+
+    /// <summary>Identifies an open file. For a pipe or a socket, it is the inode number.</summary>
+    public long NumberOf(OpenFile file) => _streamNumbers.GetValue(file, _ => new(FirstStreamNumber + _streams++)).Value;
 
     private static Target Resolve(NativeProcess process, string folder, string path, bool followsLast)
     {

@@ -108,7 +108,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     }
 
     /// <summary>The names in a folder, some of which <see cref="Find"/> may hide.</summary>
-    public override IEnumerable<string> Names(string place) => SystemFiles.Names(Self, place)
+    public override IEnumerable<string> Names(string place) => SystemFiles.Names(program, place)
         .Where(name => Image is null || IsGenerated(DiskPath.Join(place, name))).Concat(memory.Names(place))
         .Concat(place == DefaultLocale.Folder && Image is null ? [DefaultLocale.Name] : [])
         .Concat(Find(place) is { IsFolder: true, Real: not null } ? StoredNames(place) : []);

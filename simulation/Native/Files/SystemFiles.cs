@@ -1,11 +1,10 @@
 using System.Collections.Frozen;
-using System.Globalization;
+using System.Runtime.Intrinsics.X86;
 using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Processes;
-using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Native.Files;
 
@@ -32,7 +31,8 @@ internal static class SystemFiles
         ["etc/hosts"] = static self => $"127.0.0.1\tlocalhost\n{AddressOf(self)}\t{self.Program.Machine.Name}\n",
         ["etc/nsswitch.conf"] = static _ => "passwd: files\ngroup: files\nhosts: files dns\nservices: files\nprotocols: files\n",
         ["etc/resolv.conf"] = static _ => "nameserver 127.0.0.11\noptions ndots:0\n",
-        ["proc/cpuinfo"] = static _ => "processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\n\n",
+        ["proc/cpuinfo"] = static _ =>
+            $"processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nflags\t\t: {ProcessorFlags()}\n\n",
         ["proc/loadavg"] = static _ => "0.00 0.00 0.00 1/1 1\n",
         ["proc/meminfo"] = static _ =>
             $"MemTotal: {MemoryKibibytes} kB\nMemFree: {MemoryKibibytes / 2} kB\nMemAvailable: {MemoryKibibytes / 2} kB\n"
@@ -40,13 +40,10 @@ internal static class SystemFiles
         ["proc/stat"] = static self => "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n"
             + $"btime {(self.Program.WallTime - self.Program.Now) / TimeCalls.Second}\n",
         ["proc/uptime"] = static self => $"{self.Program.Now / TimeCalls.Second}.00 0.00\n",
-        ["proc/self/cgroup"] = static _ => "0::/\n",
-        ["proc/self/mountinfo"] = static _ => "1 1 0:1 / / rw - ext4 /dev/root rw\n",
-        ["proc/self/mounts"] = static _ => "/dev/root / ext4 rw 0 0\n",
-        ["proc/self/maps"] = MemoryMaps.DescribeStack,
-        ["proc/self/stat"] = static self => $"{self.Id} ({NameOf(self)}) R{Zeros(16)} 1 0 0 16777216 4096{Zeros(28)}\n",
-        ["proc/self/statm"] = static _ => "4096 4096 0 0 0 0 0\n",
-        ["proc/self/status"] = static self => $"Name:\t{NameOf(self)}\nPid:\t{self.Id}\nVmSize:\t16384 kB\nVmRSS:\t16384 kB\n",
+        ["proc/net/tcp"] = static self => SocketTables.Describe<TcpSocket>(self.Program, isV6: false),
+        ["proc/net/tcp6"] = static self => SocketTables.Describe<TcpSocket>(self.Program, isV6: true),
+        ["proc/net/udp"] = static self => SocketTables.Describe<UdpSocket>(self.Program, isV6: false),
+        ["proc/net/udp6"] = static self => SocketTables.Describe<UdpSocket>(self.Program, isV6: true),
         ["proc/sys/kernel/hostname"] = static self => $"{self.Program.Machine.Name}\n",
         ["proc/sys/net/core/somaxconn"] = static _ => "4096\n",
         ["proc/sys/vm/overcommit_memory"] = static _ => "1\n",
@@ -63,16 +60,18 @@ internal static class SystemFiles
         ["dev/stderr"] = static _ => $"/{Descriptors}/2",
         ["etc/mtab"] = static _ => "/proc/self/mounts",
         ["proc/mounts"] = static _ => "self/mounts",
-        ["proc/self/cwd"] = static self => self.WorkingFolder,
-        ["proc/self/exe"] = static self => self.Executable,
+        ["proc/self"] = static self => $"{self.Id}",
         ["proc/thread-self"] = static _ => "self",
         ["var/lock"] = static _ => "/run/lock",
         ["var/run"] = static _ => "/run",
+
+        // Scripts write to the output of a container through its first process.
+        ["proc/1"] = static self => $"{self.Program.Processes.FirstOrDefault(self).Id}",
     };
 
     private static readonly string[] Places =
     [
-        .. Texts.Keys, .. Links.Keys, .. DeviceFile.Places, $"{Descriptors}/", $"{MemoryFiles.Folder}/", "run/lock/", "run/postgresql/",
+        .. Texts.Keys, .. Links.Keys.Except(["proc/1"]), .. DeviceFile.Places, $"{MemoryFiles.Folder}/", "run/lock/", "run/postgresql/",
     ];
 
     /// <summary>Whether the real file system is hidden at this place.</summary>
@@ -99,55 +98,36 @@ internal static class SystemFiles
         if (Texts.TryGetValue(place, out Func<NativeProcess, string>? text))
         {
             long length = IsKernels(place) ? 0 : Encoding.UTF8.GetByteCount(text(self));
-            NodeStatus status = folder with { Mode = NodeStatus.Regular | ReadOnly, Length = length };
-            return new LowerNode(status, Open: () => new TextFile(place, status, Encoding.UTF8.GetBytes(text(self))));
+            return TextFile.NodeOf(place, folder, length, () => text(self));
         }
 
-        return Links.TryGetValue(place, out Func<NativeProcess, string>? link) ? LinkTo(link(self), folder)
-            : place == $"proc/{self.Id}" ? LinkTo("self", folder)
-            : DeviceFile.Places.Contains(place) ? new LowerNode(DeviceFile.StatusOf(place), Open: () => new DeviceFile(place, self.Program))
-            : DiskPath.DirectoryOf(place) == Descriptors ? FindDescriptor(self, DiskPath.NameOf(place), folder)
-            : Array.Exists(Places, known => known.StartsWith($"{place}/", StringComparison.Ordinal)) ? new LowerNode(folder)
-            : null;
+        if (Links.TryGetValue(place, out Func<NativeProcess, string>? link))
+        {
+            return LowerNode.LinkTo(link(self), folder);
+        }
+
+        if (DeviceFile.Places.Contains(place))
+        {
+            return new LowerNode(DeviceFile.StatusOf(place), Open: () => new DeviceFile(place, self.Program));
+        }
+
+        bool isFolder = Array.Exists(Places, known => known.StartsWith($"{place}/", StringComparison.Ordinal));
+        return isFolder ? new LowerNode(folder) : ProcessFiles.Find(self.Program, place);
     }
 
-    public static IEnumerable<string> Names(NativeProcess? self, string place)
+    public static IEnumerable<string> Names(NativeProgram program, string place)
     {
         string prefix = place.Length == 0 ? place : $"{place}/";
-        return place == Descriptors ? self!.Descriptors.Numbers().Select(static number => number.ToString(CultureInfo.InvariantCulture))
-            : Places.Where(known => known.Length > prefix.Length && known.StartsWith(prefix, StringComparison.Ordinal))
-                .Select(known => known[prefix.Length..].Split('/')[0]);
+        return Places.Where(known => known.Length > prefix.Length && known.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(known => known[prefix.Length..].Split('/')[0]).Concat(ProcessFiles.Names(program, place));
     }
 
-    // A file with a name is opened again. Anything else is shared with the new descriptor.
-    private static LowerNode? FindDescriptor(NativeProcess self, string name, NodeStatus link)
+    // Only the flags that scripts require and that nearly all processors have, so that runs agree between machines.
+    private static string ProcessorFlags()
     {
-        if (!int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
-            || self.Descriptors.Get<OpenFile>(number) is not { } file)
-        {
-            return null;
-        }
-
-        string? place = file switch
-        {
-            HostedFile open => MachineFiles.CurrentPathOf(self.Program.Machine, open),
-            PlainFile plain and not MemoryFile => plain.Place,
-            _ => null,
-        };
-        return place is not null ? LinkTo(MachineFiles.Decode($"/{place}"), link)
-            : new LowerNode(NativeFiles.Of(self.Program).StatusOf(file), Open: () =>
-            {
-                file.References++;
-                return file;
-            });
+        const string SecondLevel = "fpu cx8 cmov mmx fxsr sse sse2 syscall lm pni ssse3 cx16 sse4_1 sse4_2 popcnt lahf_lm";
+        return SecondLevel + (Avx.IsSupported ? " xsave avx" : null) + (Avx2.IsSupported ? " fma movbe f16c abm bmi1 avx2 bmi2" : null);
     }
-
-    private static LowerNode LinkTo(string target, NodeStatus status) =>
-        new(status with { Mode = NodeStatus.Link | NodeStatus.AllPermissions, Length = Encoding.UTF8.GetByteCount(target) }, target);
-
-    private static string NameOf(NativeProcess self) => Path.GetFileName(self.Executable);
-
-    private static string Zeros(int count) => string.Concat(Enumerable.Repeat(" 0", count));
 
     private static string AddressOf(NativeProcess self) => MachineAddresses.Of(self.Program.Machine) is var address
         ? $"{address >> 24}.{(byte)(address >> 16)}.{(byte)(address >> 8)}.{(byte)address}" : string.Empty;

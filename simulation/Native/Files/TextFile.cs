@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting.Native.Files;
@@ -6,6 +7,12 @@ namespace SimGraph.Hosting.Native.Files;
 internal sealed class TextFile(string place, NodeStatus status, byte[] content) : PlainFile(place)
 {
     public override NodeStatus Status => status;
+
+    public static LowerNode NodeOf(string place, NodeStatus status, long length, Func<string> generate)
+    {
+        status = status with { Mode = NodeStatus.Regular | SystemFiles.ReadOnly, Length = length };
+        return new LowerNode(status, Open: () => new TextFile(place, status, Encoding.UTF8.GetBytes(generate())));
+    }
 
     public override int Read(long offset, Span<byte> buffer)
     {

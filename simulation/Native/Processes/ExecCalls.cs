@@ -65,6 +65,7 @@ internal static class ExecCalls
     private static long Load(NativeThread thread, string path, long arguments, long variables)
     {
         SharedPages pages = thread.Process.Program.Tracer.Pages;
+        string name = Path.GetFileName(path);
         for (int interpreters = 0; interpreters <= InterpretersMax; interpreters++)
         {
             if (ExecutableFile.Find(thread.Process, path, out int error) is not { } file)
@@ -74,8 +75,14 @@ internal static class ExecCalls
 
             if (ExecutableFile.IsProgram(file.Head))
             {
-                return thread.Process.Program.Command.Image is null ? Replace(thread, file, file, arguments, variables)
+                long result = thread.Process.Program.Command.Image is null ? Replace(thread, file, file, arguments, variables)
                     : ReplaceInImage(thread, file, path, arguments, variables);
+                if (result == 0)
+                {
+                    thread.Process.Name = name;
+                }
+
+                return result;
             }
 
             if (InterpreterOf(file.Head) is not [var interpreter, ..] line)

@@ -12,7 +12,7 @@ internal static class IdentityCalls
     {
         table.Add("getpid", static call => call.Process.Id);
         table.Add("gettid", static call => call.Thread.Id);
-        table.Add("getppid", static call => call.Process.Parent?.Id ?? 1);
+        table.Add("getppid", static call => call.Process.ParentId);
         table.Add("getpgrp", static call => call.Process.Group);
         table.Add("getpgid", static call => Find(call)?.Group ?? -ProcessErrors.NoSuchProcess);
         table.Add("getsid", static call => Find(call)?.Session ?? -ProcessErrors.NoSuchProcess);
@@ -47,7 +47,7 @@ internal static class IdentityCalls
     private static long Control(SystemCall call, int option, long argument)
     {
         const int SetParentSignal = 1, GetParentSignal = 2, GetDumpable = 3, SetDumpable = 4, SetName = 15, GetName = 16;
-        const int SetTimerSlack = 29, SetNoNewPrivileges = 38, DisableHugePages = 41;
+        const int SetTimerSlack = 29, SetSubreaper = 36, GetSubreaper = 37, SetNoNewPrivileges = 38, DisableHugePages = 41;
         NativeThread thread = call.Thread;
         switch (option)
         {
@@ -57,11 +57,22 @@ internal static class IdentityCalls
             case GetParentSignal:
                 thread.Write(argument, call.Process.SignalAtEndOfParent);
                 return 0;
+            case SetSubreaper:
+                call.Process.IsSubreaper = argument != 0;
+                return 0;
+            case GetSubreaper:
+                thread.Write(argument, call.Process.IsSubreaper ? 1 : 0);
+                return 0;
             case SetName:
                 thread.Name = thread.ReadText(argument);
+                if (thread.Id == call.Process.Id)
+                {
+                    call.Process.Name = thread.Name;
+                }
+
                 return 0;
             case GetName:
-                byte[] name = Encoding.UTF8.GetBytes((thread.Name ?? Path.GetFileName(call.Process.Executable)).PadRight(NameBytes, '\0'));
+                byte[] name = Encoding.UTF8.GetBytes((thread.Name ?? call.Process.Name).PadRight(NameBytes, '\0'));
                 thread.Write(argument, [.. name.AsSpan(0, NameBytes - 1), 0]);
                 return 0;
             case GetDumpable:

@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Native.Files;
 using static SimGraph.Hosting.Native.Credentials;
 
 namespace SimGraph.Hosting.Native.Processes;
@@ -18,6 +20,7 @@ internal static class UserCalls
         table.Add("setgroups", static call => SetGroups(call, count: (int)call.A, address: call.B));
         table.Add("capget", static call => GetCapabilities(call, header: call.A, sets: call.B));
         table.Add("capset", static call => SetCapabilities(call, sets: call.B));
+        table.Add("chroot", static call => ChangeRoot(call, path: call.A));
     }
 
     /// <summary>Answers the options of <c>prctl</c> that concern capabilities. Others fail as on a kernel that lacks them.</summary>
@@ -73,6 +76,23 @@ internal static class UserCalls
         }
 
         static int Or(int wanted, int old) => wanted == Unchanged ? old : wanted;
+    }
+
+    // Entry scripts change their user with `chroot --userspec=USER /`.
+    private static long ChangeRoot(SystemCall call, long path)
+    {
+        Target target = NativeFiles.At(call, NativeFiles.WorkingFolder, path);
+        if (target.Error != 0)
+        {
+            return -target.Error;
+        }
+
+        return NativeFiles.Of(call.Program).StatusOf(target) switch
+        {
+            null => -ErrorNumber.NoSuchFile,
+            { Type: not NodeStatus.Folder } => -ErrorNumber.NotDirectory,
+            _ => call.Process.Credentials.IsPrivileged && target.Place.Length == 0 ? 0 : -ErrorNumber.NotPermitted,
+        };
     }
 
     private static long Write(NativeThread thread, Ids ids, long real, long effective, long saved)

@@ -78,6 +78,14 @@ public sealed class ImageRootTests : IDisposable
             Run(image, Script).Lines);
     }
 
+    [Fact]
+    public async Task Root_changes_its_user_with_chroot_and_writes_to_process_1()
+    {
+        TinyImage image = await TinyImage.OfAsync(_folder.Path, "sh id chroot");
+        const string Script = "exec 2> /dev/null; chroot --userspec=app / id -u > /proc/1/fd/1; chroot --userspec=app / chroot / id";
+        Assert.Equal(["70", "ended with 125"], Run(image, Script).Lines);
+    }
+
     private static (RunResult Result, List<string> Lines) Run(TinyImage image, string script, string user = "") => NativeProcessTests
         .RunCommand(new NativeCommand("sh", ["-c", script], ["PATH=/none:/bin"], "/") { Image = image.Index, User = user }, seed: 1);
 }
