@@ -3,6 +3,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Soak.Processes;
 
@@ -35,8 +36,7 @@ internal static class ChildProcess
         process.StandardInput.Close();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        ending.CancelAfter(command.Timeout);
+        using var ending = new WorkTimeout(command.Timeout, process.Id, cancellation);
         bool timedOut = false;
         try
         {

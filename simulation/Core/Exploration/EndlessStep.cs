@@ -7,14 +7,13 @@ namespace SimGraph.Simulation.Exploration;
 /// </summary>
 internal static class EndlessStep
 {
-    /// <summary>A run that is still going this long (in real time) after it should have stopped is assumed to loop within a step.</summary>
+    /// <summary>The <see cref="WorkLimit"/> within which an aborted run stops, unless it loops within a step.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
 
     public static Violation Violation { get; } = new(
         ViolationClass.Liveness,
         "liveness.endless-step",
-        $"the run did not stop within {Grace.TotalSeconds:0} s of real time after it was aborted: a step loops without an await, or the "
-            + "machine is starved",
+        $"the run has computed or blocked for {Grace.TotalSeconds:0} s since it was aborted: a step loops or waits without an await",
         0,
         TimeSpan.Zero);
 }

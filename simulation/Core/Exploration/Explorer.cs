@@ -141,7 +141,7 @@ public sealed class Explorer
             {
                 if (_queue.Take() is { } run)
                 {
-                    (run.Thread, run.Abort, run.BegunAt) = (Thread.CurrentThread, abort, _clock.Elapsed);
+                    (run.Thread, run.Abort, run.Limit) = (Thread.CurrentThread, abort, new WorkLimit(_options.RunTimeMax));
                     _running.Add(run);
                     _lastSeed = Math.Max(_lastSeed, run.Case.Seed);
                     return run;
@@ -201,16 +201,16 @@ public sealed class Explorer
     {
         lock (_gate)
         {
-            TimeSpan now = _clock.Elapsed;
             _closed |= cancellation.IsCancellationRequested || threads.HasFailed || IsTimeUp(cpu, _options.Grace);
             foreach (CampaignRun run in _running.ToArray())
             {
-                if (run.AbortedAt is null && (_closed || now - run.BegunAt >= _options.RunTimeMax))
+                bool isLate = run.Limit!.IsReached();
+                if (!run.Abort!.IsCancellationRequested && (_closed || isLate))
                 {
-                    (run.AbortedAt, run.IsTooLong) = (now, !_closed);
-                    run.Abort!.Cancel();
+                    (run.Limit, run.IsTooLong) = (new WorkLimit(EndlessStep.Grace), !_closed);
+                    run.Abort.Cancel();
                 }
-                else if (now - run.AbortedAt >= EndlessStep.Grace)
+                else if (isLate)
                 {
                     threads.Abandon(run.Thread!);
                     Complete(run, new RunDigest(run.Case) { Violation = EndlessStep.Violation });

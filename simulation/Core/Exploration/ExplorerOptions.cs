@@ -36,7 +36,7 @@ public sealed record ExplorerOptions
     /// <summary>The folder for the artifacts of failed runs; null to save none.</summary>
     public string? ArtifactFolder { get; init; }
 
-    /// <summary>How long one run may take in real time. Default 10 minutes.</summary>
+    /// <summary>How long one run may take in real time, without the delays of a busy machine. Default 10 minutes.</summary>
     public TimeSpan RunTimeMax { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>How long in-flight runs may continue after the time or CPU time limit. Default 10 seconds.</summary>

@@ -12,7 +12,7 @@ internal static class BlockingWait
     private const int TimedOut = 258;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(1);
 
-    // A contended lock is always held by another thread, which may be slow on a busy machine.
+    // A contended lock is always held by another thread, which may have much to do.
     private static readonly TimeSpan LockWaitTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>Implements <see cref="SynchronizationContext.Wait"/> for a run.</summary>
@@ -23,7 +23,7 @@ internal static class BlockingWait
     public static int Run(World world, Func<int, int> wait, int limit)
     {
         var clock = Stopwatch.StartNew();
-        int result = wait(Shorter(limit, WaitTimeout));
+        int result = Wait(wait, limit, WaitTimeout);
         if (result != TimedOut || limit == 0)
         {
             // The wait succeeded, or was only a poll.
@@ -33,7 +33,7 @@ internal static class BlockingWait
         var call = OutsideCall.Find();
         if (IsLock(call))
         {
-            result = wait(Shorter(limit, LockWaitTimeout));
+            result = Wait(wait, limit, LockWaitTimeout);
             if (result != TimedOut)
             {
                 return result;
@@ -49,6 +49,20 @@ internal static class BlockingWait
     private static bool IsLock(OutsideCall call) =>
         call.Type is "Monitor" or "Lock" && call.Method.Contains("Enter", StringComparison.Ordinal);
 
-    private static int Shorter(int limit, TimeSpan timeout) =>
-        limit < 0 ? (int)timeout.TotalMilliseconds : Math.Min(limit, (int)timeout.TotalMilliseconds);
+    private static int Wait(Func<int, int> wait, int limit, TimeSpan timeout)
+    {
+        if (limit >= 0 && limit <= timeout.TotalMilliseconds)
+        {
+            return wait(limit);
+        }
+
+        var work = new WorkLimit(timeout);
+        int result;
+        do
+        {
+            result = wait((int)work.Interval.TotalMilliseconds);
+        }
+        while (result == TimedOut && !work.Sample());
+        return result;
+    }
 }

@@ -74,12 +74,12 @@ internal sealed class EscapeListener : EventListener
         var listener = new EscapeListener();
 
         // A pool worker checks whether its events are enabled only when it starts dispatching.
-        long end = Environment.TickCount64 + (long)PoolAnswerMax.TotalMilliseconds;
-        while (!listener._receivesPoolEvents && Environment.TickCount64 < end)
+        var limit = new WorkLimit(PoolAnswerMax);
+        while (!listener._receivesPoolEvents && !limit.IsReached())
         {
             long before = ThreadPool.CompletedWorkItemCount;
             ThreadPool.UnsafeQueueUserWorkItem(static _ => { }, null);
-            SpinWait.SpinUntil(() => ThreadPool.CompletedWorkItemCount > before, PoolAnswerMax);
+            SpinWait.SpinUntil(() => ThreadPool.CompletedWorkItemCount > before, limit.Interval);
         }
 
         return listener;

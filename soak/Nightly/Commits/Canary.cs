@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
@@ -62,10 +61,11 @@ internal sealed class Canary(PlantedDefect defect, string patch, SoakOptions opt
     private async Task<string?> FindAsync(string scenario, ScratchClone clone, IsolatedRuns unchanged, CancellationToken cancellation)
     {
         TimeSpan time = options.Time < TimeMax ? options.Time : TimeMax;
-        var clock = Stopwatch.StartNew();
+        using var timeout = new WorkTimeout(time, process: null, CancellationToken.None);
 
         // Batches of seeds, not of time: on a slow machine a defect is found later, but by the same run.
-        for (var turn = new Turn(scenario, Profiles.Swarm, 1) { Seeds = FirstSeeds }; turn.FromSeed == 1 || clock.Elapsed < time;)
+        var turn = new Turn(scenario, Profiles.Swarm, 1) { Seeds = FirstSeeds };
+        while (turn.FromSeed == 1 || !timeout.Token.IsCancellationRequested)
         {
             foreach (RunSummaryViolation found in (await clone.RunAsync(turn, cancellation))?.Violations ?? [])
             {

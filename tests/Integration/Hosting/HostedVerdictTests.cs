@@ -249,6 +249,17 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.Equal((stuck, isOverrun), (limits.StuckReason?[..(stuck?.Length ?? 0)], limits.Overrun is not null));
     }
 
+    [Fact]
+    public void A_starved_step_is_not_blocked()
+    {
+        var limits = new RunLimits(TimeSpan.FromSeconds(1), TimeSpan.Zero) { IsStarved = static () => true };
+        for (int i = 0; i < 1000; i++)
+        {
+            limits.Sample(steps: 0, TimeSpan.Zero, waitsForParent: false);
+            Assert.Null(limits.StuckReason);
+        }
+    }
+
     private static HostedPlan Plan(params string[] machines) => new()
     {
         Machines = [.. machines.Select(static machine => machine.Replace("=", $"={Services} ", StringComparison.Ordinal))],

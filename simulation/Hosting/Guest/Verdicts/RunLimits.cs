@@ -18,7 +18,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     private const int TotalFactor = 10;
     private static readonly TimeSpan TotalMin = TimeSpan.FromMinutes(10);
 
-    // A process that uses less CPU time between two samples is blocked, and does not merely share its processor.
+    // A process that uses less CPU time between two samples is blocked, or starved.
     private static readonly TimeSpan IdleCpuMax = TimeSpan.FromMilliseconds(1);
 
     private TimeSpan _start = start;
@@ -40,6 +40,9 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     public string? Overrun => (IsShort ? Total / ShortFactor > limit : Total > TotalMin && Total / TotalFactor > limit)
         ? $"still makes progress, but has not ended after {Seconds(Total)} of CPU time"
         : null;
+
+    /// <summary>Whether a thread only waits for a processor. It may allocate, so it is asked only before a verdict.</summary>
+    public Func<bool> IsStarved { get; init; } = static () => false;
 
     private TimeSpan Total => _cpu - _start;
 
@@ -63,6 +66,10 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
         else if (cpu - _cpu < IdleCpuMax)
         {
             _blocked += SampleInterval;
+            if (_blocked / BlockedFactor > limit && IsStarved())
+            {
+                _blocked /= 2;
+            }
         }
 
         _cpu = cpu;

@@ -27,7 +27,7 @@ internal static partial class RunWatchdog
     public static Run Watch(
         World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit, bool isShort)
     {
-        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()) { IsShort = isShort });
+        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()) { IsShort = isShort, IsStarved = IsStarved });
         if (Interlocked.Exchange(ref s_run, run) is null)
         {
             new Thread(Serve) { IsBackground = true }.UnsafeStart();
@@ -50,6 +50,8 @@ internal static partial class RunWatchdog
         while (Volatile.Read(ref s_run)!.Sample());
     }
 
+    private static bool IsStarved() => new ProcessTree(ProcessId()).CountBusyThreads() > 0;
+
     private static TimeSpan CpuTime()
     {
         Span<long> time = stackalloc long[2];
@@ -59,6 +61,9 @@ internal static partial class RunWatchdog
 
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     private static partial int GetTime(int clock, Span<long> time);
+
+    [LibraryImport("libc", EntryPoint = "getpid")]
+    private static partial int ProcessId();
 
     [LibraryImport("libc", EntryPoint = "poll")]
     private static partial int Poll(ref long descriptors, nuint count, int milliseconds);
