@@ -5,6 +5,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Aspire;
 
@@ -54,9 +55,8 @@ internal static partial class AppHost
 
         progress?.Invoke($"Building {project}");
         string assembly = ProjectBuild.Run(project, cancellation);
-        DirectoryInfo scratch = Directory.CreateTempSubdirectory("simgraph-aspire-");
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(TimeSpan.FromSeconds(TimeoutSeconds));
+        using var scratch = ScratchFolder.Create();
+        using var timeout = new WorkTimeout(TimeSpan.FromSeconds(TimeoutSeconds), process: null, cancellation);
         try
         {
             return Run(project, assembly, scratch.FullName, timeout.Token);
@@ -66,10 +66,6 @@ internal static partial class AppHost
             throw new FormatException(
                 $"the AppHost {name} has not completed its application model within {TimeoutSeconds} s; "
                 + "nothing is started while it is read, so its code must not wait for a resource");
-        }
-        finally
-        {
-            CacheFiles.Try(() => scratch.Delete(recursive: true));
         }
     }
 

@@ -2,6 +2,7 @@
 // programs' settings, except for the few that would make a run depend on more than its seed.
 
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Driver.Launching;
@@ -70,9 +71,10 @@ internal static class RunConfiguration
                 ["configProperties"] = new JsonObject(properties),
             },
         };
-        string path = Path.Join(Directory.CreateTempSubdirectory("simgraph-host-").FullName, "run.runtimeconfig.json");
+        var folder = ScratchFolder.Create();
+        string path = Path.Join(folder.FullName, "run.runtimeconfig.json");
         File.WriteAllText(path, configuration.ToJsonString());
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(Path.GetDirectoryName(path)!, recursive: true);
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
         return path;
     }
 

@@ -38,16 +38,11 @@ internal static partial class CachedFolder
             return;
         }
 
-        string temporary = Directory.CreateDirectory(CacheFiles.Temporary(folder)).FullName;
-        try
+        using (var temporary = ScratchFolder.Beside(folder))
         {
-            fill(temporary);
-            FolderManifest.Write(temporary);
-            Publish(temporary, folder);
-        }
-        finally
-        {
-            CacheFiles.Try(() => Directory.Delete(temporary, recursive: true));
+            fill(temporary.FullName);
+            FolderManifest.Write(temporary.FullName);
+            Publish(temporary.FullName, folder);
         }
 
         RemoveOld(Path.GetDirectoryName(folder)!, bytesMax);
