@@ -13,12 +13,13 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
     private const string PullVariable = "SIMGRAPH_PULL";
     private const string Skopeo = "skopeo";
     private const string ArchiveFile = "image.tar";
+    private const string NameFile = "name.txt";
 
     private static readonly string[] Names = ["docker", "podman", Skopeo];
 
     /// <summary>Returns the path of an archive in the cache; null if no tool has the image.</summary>
     /// <param name="image">The name as it was written.</param>
-    /// <param name="mayDownload">False to accept only an image that docker or podman already has.</param>
+    /// <param name="mayDownload">False to accept only an image that a tool has already obtained.</param>
     /// <param name="failures">Receives the error of each tool.</param>
     public string? Obtain(string image, bool mayDownload, List<string> failures)
     {
@@ -27,10 +28,11 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
             return null;
         }
 
-        // A local image of any tool comes before a download.
+        // A local image of an engine comes before a download. A tag may have moved since skopeo has copied it, so that copy comes last.
         string[] tools = [.. Names.Select(Locate).OfType<string>()];
-        return tools.Select(tool => Attempt(tool, () => IsEngine(tool) ? Save(tool, image) : Copied(name)))
+        return tools.Where(IsEngine).Select(tool => Attempt(tool, () => Save(tool, image)))
             .Concat(tools.Where(_ => mayDownload).Select(tool => Attempt(tool, () => Download(tool, name))))
+            .Concat(tools.Where(static tool => !IsEngine(tool)).Select(tool => Attempt(tool, () => LatestCopy(name))))
             .FirstOrDefault(static archive => archive is not null);
 
         string? Attempt(string tool, Func<string?> obtain)
@@ -61,15 +63,27 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
 
     private string? Download(string tool, ImageName name)
     {
-        progress($"Downloading {name.Qualified} with {Path.GetFileName(tool)}");
-        if (IsEngine(tool))
+        if (!IsEngine(tool))
         {
-            Run(tool, "pull", "--platform", StoredImage.OwnPlatform, name.Qualified);
-            return Save(tool, name.Qualified);
+            return Copy(tool, name);
         }
 
-        return Store(name.Qualified, file => Run(
-            tool, "--override-os", "linux", "--override-arch", "amd64", "copy", $"docker://{name.Qualified}", $"docker-archive:{file}"));
+        progress($"Downloading {name.Qualified} with {Path.GetFileName(tool)}");
+        Run(tool, "pull", "--platform", StoredImage.OwnPlatform, name.Qualified);
+        return Save(tool, name.Qualified);
+    }
+
+    // The key of a tag includes its current manifest, so a tag that has moved is copied again.
+    private string Copy(string skopeo, ImageName name)
+    {
+        string source = $"docker://{name.Qualified}";
+        string manifest = name.Digest is null ? Run(skopeo, "inspect", "--raw", source) : string.Empty;
+        return Store(name.Qualified + manifest, file =>
+        {
+            progress($"Downloading {name.Qualified} with {Skopeo}");
+            Run(skopeo, "--override-os", "linux", "--override-arch", "amd64", "copy", source, $"docker-archive:{file}");
+            File.WriteAllText(Path.Join(Path.GetDirectoryName(file), NameFile), name.Qualified);
+        });
     }
 
     // The key is the engine's ID of the image, so a rebuilt image is saved again.
@@ -83,8 +97,21 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
         });
     }
 
-    private string? Copied(ImageName name) =>
-        CachedFolder.TryUse(FolderOf(name.Qualified)) ? Path.Join(FolderOf(name.Qualified), ArchiveFile) : null;
+    private string? LatestCopy(ImageName name)
+    {
+        // Older versions have stored a copy under its name alone.
+        string byName = FolderOf(name.Qualified), parent = Path.GetDirectoryName(byName)!;
+        bool HasName(string file) => File.Exists(file) && File.ReadAllText(file) == name.Qualified;
+        string[] folders = Directory.Exists(parent) ? Directory.GetDirectories(parent) : [];
+        IEnumerable<string> copies = folders.Where(folder => folder == byName || HasName(Path.Join(folder, NameFile)));
+        if (copies.OrderByDescending(Directory.GetLastWriteTimeUtc).FirstOrDefault(CachedFolder.TryUse) is not { } latest)
+        {
+            return null;
+        }
+
+        progress($"Using the last copy of {name.Qualified}, without a check of its registry");
+        return Path.Join(latest, ArchiveFile);
+    }
 
     private string FolderOf(string key) => Path.Join(CacheFiles.FolderOfUser(variables), "image-archives", ContentCache.KeyOf([], key));
 
@@ -94,11 +121,14 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
         return Path.Join(FolderOf(key), ArchiveFile);
     }
 
-    private void Run(string tool, params string[] arguments)
+    private string Run(string tool, params string[] arguments)
     {
-        if (ToolProcess.Run(tool, arguments, "/", cancellation) is (not 0 and var code, _, var error))
+        (int code, string output, string error) = ToolProcess.Run(tool, arguments, "/", cancellation);
+        if (code != 0)
         {
             throw new IOException(error.Trim().Split('\n')[^1] is [_, ..] last ? last : $"exit code {code}");
         }
+
+        return output;
     }
 }

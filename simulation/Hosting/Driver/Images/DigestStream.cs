@@ -56,11 +56,13 @@ internal sealed partial class DigestStream(Stream source, CancellationToken canc
             throw new InvalidDataException($"the headers of an entry are larger than {ImageLimits.DocumentBytes >> 20} MiB");
         }
 
-        int count = source.Read(buffer);
+        // The tar reader asks for all records of a PAX header at once.
+        int count = HeadersEnd is null ? source.Read(buffer) : source.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
         _hash.AppendData(buffer[..count]);
-        if (count == 0 && HeadersEnd is not null)
+        if (HeadersEnd is not null)
         {
-            buffer.Clear();
+            PaxRecords.MaskLineFeeds(buffer[..count]);
+            buffer[count..].Clear();
             count = buffer.Length;
         }
 

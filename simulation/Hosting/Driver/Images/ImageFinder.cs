@@ -54,7 +54,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
             return folder;
         }
 
-        List<string> findings = [];
+        List<string> findings = root.ForbidsDownload ? ["its pull_policy forbids a download"] : [];
         StoredImage? Search(IEnumerable<string?> archives, bool isNamed)
         {
             StoredImage[] all = Array.FindAll(ListReadable(archives.OfType<string>(), findings), static image => image.CanRun);
@@ -67,7 +67,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
         }
 
         StoredImage found = Search([root.Archive], isNamed: true) ?? Search(FolderArchives(), isNamed: false)
-            ?? Search([_tools.Obtain(root.Name, mayDownload: true, findings)], isNamed: true)
+            ?? Search([_tools.Obtain(root.Name, mayDownload: !root.ForbidsDownload, findings)], isNamed: true)
             ?? throw new FormatException(
                 $"the run needs the image {root.Name} with the digest {root.Digest}, which this machine lacks"
                 + $"{string.Concat(findings.Distinct().Select(static finding => $"; {finding}"))}. "
@@ -91,14 +91,14 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
             return images.FirstOrDefault(one => one.Manifests.Append(one.Digest).Contains(digest));
         }
 
-        (StoredImage? best, string? name, bool hasTag) = (
+        (StoredImage? best, string? name, bool isExact) = (
             from one in images
             from own in one.Names
             let likeness = wanted.LikenessOf(ImageName.Parse(own))
-            where likeness is { } known && (known.HasTag || note is not null)
+            where likeness is { } known && (known is { HasRepository: true, HasTag: true } || note is not null)
             orderby likeness descending
-            select (one, own, likeness!.Value.HasTag)).FirstOrDefault();
-        if (best is not null && !hasTag)
+            select (one, own, likeness is { HasRepository: true, HasTag: true })).FirstOrDefault();
+        if (best is not null && !isExact)
         {
             note!($"{name} of {SourceLine.Shorten(best.Archive)} stands in for the image {image}");
         }

@@ -33,7 +33,18 @@ internal sealed partial record ImageName(string Registry, string Repository, str
         };
     }
 
-    /// <summary>How well another image stands in for this one; null if it cannot. Mirrors keep the names of repositories.</summary>
-    public (bool HasTag, int CommonPrefix, bool HasRegistry)? LikenessOf(ImageName? other) => other?.Repository != Repository ? null
-        : (other.Tag == Tag, Tag.AsSpan().CommonPrefixLength(other.Tag), other.Registry == Registry);
+    /// <summary>How well another image stands in for this one; null if it cannot.</summary>
+    public (bool HasRepository, bool HasTag, int CommonPrefix, bool HasRegistry)? LikenessOf(ImageName? other)
+    {
+        if (other is null || (other.Repository != Repository && !MayMirror(other)))
+        {
+            return null;
+        }
+
+        return (other.Repository == Repository, other.Tag == Tag, Tag.AsSpan().CommonPrefixLength(other.Tag), other.Registry == Registry);
+    }
+
+    // A mirror keeps the name of a repository, and may put a path before it. On Docker Hub, a path names another publisher.
+    private bool MayMirror(ImageName other) =>
+        !Registry.EndsWith("docker.io", StringComparison.Ordinal) && Repository.EndsWith($"/{other.Repository}", StringComparison.Ordinal);
 }

@@ -74,12 +74,12 @@ internal sealed class LayerTree
 
         void Enter(string name)
         {
-            if (name == "..")
+            // As on Linux, the root is its own parent.
+            if (name == ".." && folders.Count > 1)
             {
-                folders.RemoveAt(folders.Count > 1 ? folders.Count - 1 : throw new FormatException(
-                    $"has the entry {Spelling.Quote(string.Join('/', path))}, which leaves its folder through a link"));
+                folders.RemoveAt(folders.Count - 1);
             }
-            else if (name is not ("" or "."))
+            else if (name is not ("" or "." or ".."))
             {
                 Follow(folders[^1].GetValueOrDefault(name) ?? (folders[^1][name] = ImplyFolder()));
             }

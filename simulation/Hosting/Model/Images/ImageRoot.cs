@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting.Model.Images;
 
 /// <summary>The container image that is the root file system of a program.</summary>
@@ -10,6 +12,10 @@ internal sealed record ImageRoot(string Name, string Digest)
 
     /// <summary>The archive or layout in which it was found; null if it comes from a container tool.</summary>
     public string? Archive { get; init; }
+
+    /// <summary>Whether its service has <c>pull_policy: never</c>, which also binds a replay.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ForbidsDownload { get; init; }
 
     /// <summary><c>USER</c> or <c>USER:GROUP</c>, as names or numbers; empty for root.</summary>
     public string User { get; init; } = string.Empty;

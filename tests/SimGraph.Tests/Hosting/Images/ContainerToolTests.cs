@@ -1,6 +1,8 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Images;
+using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Images;
@@ -16,6 +18,7 @@ public sealed class ContainerToolTests : ImageTestBase
         esac
         """;
 
+    private const string Skopeo = "if [ $1 = inspect ]; then cksum source.tar; else cp source.tar \"${7#docker-archive:}\"; fi";
     private const string Unavailable = "echo 'no daemon' >&2; exit 1";
 
     private readonly TestImage _image = new(TestImage.Layer("a 1"));
@@ -48,7 +51,7 @@ public sealed class ContainerToolTests : ImageTestBase
         Install("docker", Unavailable);
         Assert.Contains("(docker: no daemon)", Folder.ErrorOf(() => App()), StringComparison.Ordinal);
 
-        Install("skopeo", "cp source.tar \"${7#docker-archive:}\"");
+        Install("skopeo", Skopeo);
         Assert.All([App(), App()], app => Assert.Equal(_image.Digest, app.Program.Root!.Digest));
         Assert.Single(Calls, static call => call.Contains("copy docker://docker.io/shop:1", StringComparison.Ordinal));
     }
@@ -69,9 +72,44 @@ public sealed class ContainerToolTests : ImageTestBase
     }
 
     [Fact]
+    public void AMovedTagIsCopiedAgainAndTheLatestCopyServesOffline()
+    {
+        Install("skopeo", Skopeo);
+        Assert.Equal(_image.Digest, App().Program.Root!.Digest);
+
+        var moved = new TestImage(TestImage.Layer("a 2"));
+        Write("source.tar", moved.Saved());
+        Assert.Equal(moved.Digest, App().Program.Root!.Digest);
+
+        Install("skopeo", Unavailable);
+        Assert.Equal(moved.Digest, App().Program.Root!.Digest);
+    }
+
+    [Fact]
+    public void ARecordingKeepsThePullPolicy()
+    {
+        Install("docker", Engine);
+        Write("pulled", []);
+        string recorded = PlanText.Write(App("image: shop, pull_policy: never").Program.Root!);
+        File.Delete(Folder.PathOf("pulled"));
+
+        FormatException error = Assert.Throws<FormatException>(() => Finder.Unpack((ImageRoot)PlanText.Read(recorded, typeof(ImageRoot))));
+        Assert.Contains("pull_policy forbids a download", error.Message, StringComparison.Ordinal);
+        Assert.False(File.Exists(Folder.PathOf("pulled")));
+    }
+
+    [Fact]
+    public void AnImageThatMayBeAMirrorComesBeforeAPreset()
+    {
+        Install("docker", Engine);
+        Install("redis-server", "echo v=7.0.1");
+        Assert.Equal(_image.Digest, App("image: example.com/bitnami/redis").Program.Root?.Digest);
+    }
+
+    [Fact]
     public void CancellationKillsTheTool()
     {
-        Install("skopeo", "exec sleep 3600");
+        Install("skopeo", "[ $1 = inspect ] || exec sleep 3600");
         using var stop = new CancellationTokenSource();
         var finder = new ImageFinder(Folder.Variables.GetValueOrDefault, _ => stop.Cancel(), stop.Token);
 

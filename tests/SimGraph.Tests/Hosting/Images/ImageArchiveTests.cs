@@ -73,11 +73,25 @@ public sealed class ImageArchiveTests : ImageTestBase
         Assert.Equal("a 12", Describe(Unpack(Write("y.tar", new TestImage(layer[..(BlockBytes + 2)]).Saved()))));
     }
 
+    [Fact]
+    public void ALinkStopsAtTheRoot() => Assert.Equal(
+        Describe(Unpack(Write("a.tar", new TestImage(Layer("var/run -> ../../run, run/a 1")).Oci()))),
+        Describe(Unpack(Write("b.tar", new TestImage(Layer("var/run -> ../../run, var/run/a 1")).Oci()))));
+
+    [Fact]
+    public void AnExtendedAttributeMayContainALineFeed()
+    {
+        string name = new('n', 200);
+        KeyValuePair<string, string>[] attributes = [new("SCHILY.xattr.security.capability", "a|b")];
+        byte[] layer = Tar(new PaxTarEntry(TarEntryType.RegularFile, name, attributes) { DataStream = new MemoryStream([(byte)'1']) });
+        layer[layer.AsSpan().IndexOf("a|b"u8) + 1] = (byte)'\n';
+        Assert.Equal($"{name} 1", Describe(Unpack(Write("a.tar", new TestImage(layer).Oci()))));
+    }
+
     [Theory]
     [InlineData("a/../../b 1", "has the entry 'a/../../b', which leaves its folder")]
     [InlineData("../.wh.b", "has the entry '../.wh.b', which leaves its folder")]
     [InlineData("a = ../b", "has the entry '../b', which leaves its folder")]
-    [InlineData("l -> .., l/b 1", "has the entry 'l/b', which leaves its folder through a link")]
     [InlineData("d/, d/a = d", "is malformed: the entry 'd/a' is a hard link to 'd', which is not a file of the image")]
     [InlineData("l -> l, l/a 1", "is malformed: the entry 'l/a' is below more than 256 folders or 40 links")]
     [InlineData("a 1, a/b 2", "is malformed: the entry 'a/b' is below a file")]

@@ -31,6 +31,7 @@ internal sealed class ServiceImages(ImageFinder finder, ComposeInput input)
             return ServiceProgram.Refuse(service, service, "has no command");
         }
 
+        program = program with { Root = program.Root! with { ForbidsDownload = ForbidsDownload(service) } };
         return new ServiceProgram(program with { Environment = environment.Remove("PWD") })
         {
             Settings = image,
@@ -52,8 +53,10 @@ internal sealed class ServiceImages(ImageFinder finder, ComposeInput input)
     public ImageSettings? Obtain(ComposeNode service, bool mayDownload, List<string> failures)
     {
         ComposeNode image = service["image"]!;
-        return At(image, () => finder.FromTool(image.AsText(), mayDownload && service["pull_policy"]?.Text != "never", failures));
+        return At(image, () => finder.FromTool(image.AsText(), mayDownload && !ForbidsDownload(service), failures));
     }
+
+    private static bool ForbidsDownload(ComposeNode service) => service["pull_policy"]?.Text == "never";
 
     private static ImageSettings? At(ComposeNode place, Func<ImageSettings?> find)
     {
