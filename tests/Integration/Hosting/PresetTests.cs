@@ -44,6 +44,7 @@ public sealed class PresetTests : IDisposable
             psql -h /var/run/postgresql -U postgres shop -c "insert into steps values ('socket' collate \"en_US.utf8\")"
             docker_process_sql -c "create collation english (locale = 'en_US.UTF-8')"
             """);
+        Write("wrapper.sh", "exec docker-entrypoint.sh \"$@\" -c cluster_name=wrapped");
         Write("init/notes.txt", "is not a script");
         await using (var packed = new GZipStream(File.Create(Path.Join(_folder.Path, "init/2.sql.gz")), CompressionMode.Compress))
         {
@@ -52,6 +53,7 @@ public sealed class PresetTests : IDisposable
 
         Write("client.sh", """
             psql -h db -U postgres -At shop -c "select string_agg(name, ' ') from steps" -c "show work_mem" -c "show data_directory"
+            psql -h db -U postgres -Atc "select 'apple' < 'Banana', current_setting('cluster_name')"
             PGPASSWORD=wrong psql -h db -U postgres -c "select 1" 2> /dev/null || echo refused
             redis-cli -h cache -p 7000 config get maxmemory maxclients dir | sort | tr '\n' ' '; echo
             exec 3<> /dev/tcp/bus/4222; head -n 1 <&3 | grep -o '"jetstream":true'
@@ -59,11 +61,12 @@ public sealed class PresetTests : IDisposable
         HostedSystem system = Load("""
             services:
               db:
-                image: docker.io/library/postgres:15.4-alpine
+                image: docker.io/library/postgres:15.4-bookworm
+                entrypoint: bash /wrapper.sh
                 command: -c work_mem=7MB
                 environment: { POSTGRES_DB: shop, POSTGRES_PASSWORD_FILE: /run/secrets/password, PGDATA: /data/pg, STEP: sh }
                 secrets: [password]
-                volumes: [./init:/docker-entrypoint-initdb.d, data:/data]
+                volumes: [./init:/docker-entrypoint-initdb.d, data:/data, ./wrapper.sh:/wrapper.sh]
                 healthcheck: { test: [CMD-SHELL, pg_isready -U postgres], interval: 10s }
               cache:
                 image: redis:7
@@ -85,7 +88,10 @@ public sealed class PresetTests : IDisposable
             """);
         string output = await WorldOf(system).RunAsync(1, TestContext.Current.CancellationToken);
         Assert.Equal(
-            ["sql gz sh array socket", "7MB", "/data/pg", "refused", "/data 5242880 77 dir maxclients maxmemory ", "\"jetstream\":true"],
+            [
+                "sql gz sh array socket", "7MB", "/data/pg", "t|wrapped", "refused", "/data 5242880 77 dir maxclients maxmemory ",
+                "\"jetstream\":true",
+            ],
             LinesOf("client", output));
         Assert.Contains("received fast shutdown request", output, StringComparison.Ordinal);
         Assert.Contains("ready to exit", output, StringComparison.Ordinal);

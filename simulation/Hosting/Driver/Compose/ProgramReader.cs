@@ -167,7 +167,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         ServiceProgram? preset = Preset.Of(image.Text) is null ? null
             : OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables);
         List<string> failures = [];
-        if (preset?.Program is null && !IsReplicated(service) && images.Obtain(service, mayDownload, failures) is { } obtained)
+        bool prefersPreset = preset?.Program is not null && Preset.OfOfficial(image.Text) is not null;
+        if (!prefersPreset && !IsReplicated(service) && images.Obtain(service, mayDownload, failures) is { } obtained)
         {
             return In(obtained);
         }

@@ -43,7 +43,8 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
         }
     }
 
-    private static bool HasLostData(PreparedContainer known) => !EntriesOf(known.Service).All(Path.Exists);
+    private static bool HasLostData(PreparedContainer known) =>
+        !EntriesOf(known.Service).Append(known.Service?.LocaleFolder).OfType<string>().All(Path.Exists);
 
     private static IEnumerable<string> EntriesOf(HostedService? service) => service is null ? []
         : service.Volumes.Select(static volume => Path.GetDirectoryName(volume.Source)).Append(service.FirstBoot?.Folder).OfType<string>();
@@ -74,22 +75,15 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
 
     private HostedService Create(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)
     {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-container-");
-        try
-        {
-            ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
-            HostedService service = images.Describe(request, cancellation);
-            service = service with { Volumes = [.. service.Volumes, .. files] };
-            var system = new HostedSystem([service], service.Name);
-            SystemValidation.Check(system);
-            service = presets.Prepare(new HostedPlan { System = system }, launcher, cancellation).System.Services[0];
-            service = service with { FirstBoot = presets.BootContainer(service, launcher, cancellation) };
-            bool IsTemporary(ServiceVolume volume) => volume.Source?.StartsWith(folder.FullName, StringComparison.Ordinal) == true;
-            return service with { Volumes = [.. service.Volumes.Where(volume => !IsTemporary(volume))] };
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+        using var folder = ScratchFolder.Create();
+        ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
+        HostedService service = images.Describe(request, cancellation);
+        service = service with { Volumes = [.. service.Volumes, .. files] };
+        var system = new HostedSystem([service], service.Name);
+        SystemValidation.Check(system);
+        service = presets.Prepare(new HostedPlan { System = system }, launcher, cancellation).System.Services[0];
+        service = service with { FirstBoot = presets.BootContainer(service, launcher, cancellation) };
+        bool IsTemporary(ServiceVolume volume) => volume.Source?.StartsWith(folder.FullName, StringComparison.Ordinal) == true;
+        return service with { Volumes = [.. service.Volumes.Where(volume => !IsTemporary(volume))] };
     }
 }

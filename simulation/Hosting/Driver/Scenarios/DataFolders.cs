@@ -8,6 +8,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
@@ -52,6 +53,21 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         {
             HostedRequest request = RequestOf(anonymous) with { Export = new DiskExport(data.Target, Path.Join(empty, key)) };
             Run(request, $"{what} of '{job.Name}'", isAccepted: static _ => false, cancellation);
+        }
+    }
+
+    public string Generate(string service, string tool, string[] arguments, CancellationToken cancellation)
+    {
+        const string Output = "output";
+        string Key() => ContentCache.KeyOf(File.ReadAllBytes(tool), arguments);
+        return Path.Join(Ensure(Path.GetFileName(tool), service, Key, Fill, cancellation), Output);
+
+        void Fill(string empty, string key)
+        {
+            if (ToolProcess.Run(tool, [.. arguments, Path.Join(empty, Output)], "/", cancellation) is (not 0, _, var error))
+            {
+                throw new IOException($"{tool} failed: {error.Trim()}");
+            }
         }
     }
 

@@ -143,7 +143,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     {
         if (plan.Test is null)
         {
-            return Execute(request, plan, warm, print);
+            var standIns = new StandInEvidence();
+            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns);
+            return outcome with { Result = standIns.Annotate(outcome.Result) };
         }
 
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
@@ -151,10 +153,18 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         return _testPaths.Run(plan, isWatched, Tests(request, warm, print), Tests(quiet, Warm, null));
 
         Func<HostedPlan, ScenarioOutcome> Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
-            chosen => TestResults.Collect(asked, chosen, (view, given) => Execute(view, given, pool, output));
+            chosen => RunTests(asked, chosen, pool, output);
     }
 
-    private ScenarioOutcome Execute(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    private ScenarioOutcome RunTests(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    {
+        var standIns = new StandInEvidence();
+        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns));
+        return outcome with { Result = standIns.Judge(outcome.Result, TestPlan.RunOf(plan)) };
+    }
+
+    private ScenarioOutcome Execute(
+        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns)
     {
         var printed = new LastLines(plan);
         RunHistory? events = null;
@@ -162,16 +172,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         var answers = new List<uint>();
         RunLauncher launcher = GetLauncher(request.Abort);
         HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
-        var wanted = new HostedRequest(request.Seed, built)
-        {
-            TestRunner = plan.Test is null ? null : TestRunner,
-            StopAtStep = request.StopAtStep,
-            BreakAtStep = request.BreakAtStep,
-            Variation = request.Variation,
-            SendsEvents = request.TraceListener is not null,
-            CapturesStacks = request.TraceListener is not null && request.CaptureStacks,
-            AsksForChoices = ForwardsChoices && request.Choices is not null,
-        };
+        standIns.Add(built.System.Services.SelectMany(_presets.DifferencesOf));
+        HostedRequest wanted = RequestOf(request, built, ForwardsChoices);
         bool isOfCampaign = print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
@@ -206,14 +208,33 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             calls = plan.ListsCalls ? new ServiceCalls() : null;
             caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
-            return events.Judge(process.Run(run, caller, events.Add, wish => _containers!.Prepare(wish, launcher, request.Abort)));
+            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, request.Abort)));
         }
 
         void Keep(string line)
         {
             (request.Variation is null ? print : null)?.Invoke(line);
             printed.Add(line);
+            standIns.Observe(line);
         }
+    }
+
+    private static HostedRequest RequestOf(ScenarioRequest request, HostedPlan built, bool forwardsChoices) => new(request.Seed, built)
+    {
+        TestRunner = built.Test is null ? null : TestRunner,
+        StopAtStep = request.StopAtStep,
+        BreakAtStep = request.BreakAtStep,
+        Variation = request.Variation,
+        SendsEvents = request.TraceListener is not null,
+        CapturesStacks = request.TraceListener is not null && request.CaptureStacks,
+        AsksForChoices = forwardsChoices && request.Choices is not null,
+    };
+
+    private PreparedContainer StartContainer(ContainerRequest request, StandInEvidence standIns, CancellationToken cancellation)
+    {
+        PreparedContainer container = _containers!.Prepare(request, _launcher!, cancellation);
+        standIns.Add(_presets.DifferencesOf(container.Service));
+        return container;
     }
 
     public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation)
@@ -293,6 +314,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 _images.UnpackRecorded(cancellation);
                 _containers = new ContainerServices(_images, _presets);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
+                PresetServices.RemoveUnfinished(_launcher);
             }
 
             return _launcher;

@@ -1,6 +1,7 @@
 // A recording has a service as the user has described it. What the image adds depends on this machine, so it is added before the runs.
 
 using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
@@ -16,6 +17,7 @@ internal sealed class PresetServices(Action<string> progress)
     private readonly Lock _gate = new();
     private readonly Dictionary<(string, string?, string), InstalledServer> _servers = [];
     private readonly Dictionary<string, HostedSystem> _prepared = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _announced = new(StringComparer.Ordinal);
     private DataFolders? _folders;
 
     /// <summary>Adds the name and version of each server, so that a replay can report another one.</summary>
@@ -72,7 +74,26 @@ internal sealed class PresetServices(Action<string> progress)
         }
     }
 
-    private DataFolders FoldersOf(RunLauncher launcher) => _folders ??= new(Path.Join(launcher.Cache, "data"), launcher, progress);
+    /// <summary>Returns none unless the service is an installed server.</summary>
+    public ServerDifference[] DifferencesOf(HostedService? service)
+    {
+        if (service is null || Preset.OfServer(service) is null)
+        {
+            return [];
+        }
+
+        lock (_gate)
+        {
+            return [.. ServerOf(service).DifferencesFrom(service)];
+        }
+    }
+
+    /// <summary>Removes the data folders that killed commands have begun.</summary>
+    public static void RemoveUnfinished(RunLauncher launcher) => ScratchFolder.RemoveAbandonedIn(CacheOf(launcher));
+
+    private static string CacheOf(RunLauncher launcher) => Path.Join(launcher.Cache, "data");
+
+    private DataFolders FoldersOf(RunLauncher launcher) => _folders ??= new(CacheOf(launcher), launcher, progress);
 
     // The first boot of any other service depends on its peers, or on what a script has prepared.
     private static bool BootsAlone(HostedSystem system, HostedService service) =>
@@ -119,7 +140,7 @@ internal sealed class PresetServices(Action<string> progress)
                 return service with { FirstBoot = Boot(system, service, folders, cancellation) };
             }
 
-            HostedService withData = Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
+            HostedService withData = AddData(setup, service, cancellation);
             return withData with { Program = OfProgram(service, service.Program)!, Upgrade = OfProgram(service, service.Upgrade) };
         }
 
@@ -152,16 +173,51 @@ internal sealed class PresetServices(Action<string> progress)
         }
     }
 
+    private HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation)
+    {
+        try
+        {
+            return Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
+        }
+        catch (FormatException failure)
+        {
+            var evidence = new StandInEvidence();
+            evidence.Add(DifferencesOf(service));
+            if (evidence.Explain(failure.Message) is not { } cause)
+            {
+                throw;
+            }
+
+            throw new FormatException($"{cause}\n{failure.Message}", failure);
+        }
+    }
+
     private InstalledServer ServerOf(HostedService service)
     {
         (string, string?, string) key = (service.Name, service.Image, service.Program.Path);
         if (!_servers.TryGetValue(key, out InstalledServer? server))
         {
             _servers[key] = server = InstalledServer.Of(service);
-            string? difference = Preset.OfServer(service)?.DescribeDifference(service);
-            progress($"{service.Name} uses {server.Describe(service.Image!)}. {difference}".TrimEnd());
+            Announce($"{service.Name} uses {server.Describe(service.Image!)}.");
+            if (Preset.OfOfficial(service.Image) is null)
+            {
+                Announce($"{server.DescribeMirror(service.Image!)}. If it is none, {ServerDifference.UseImage}.");
+            }
+
+            foreach (ServerDifference difference in Preset.OfServer(service)?.DifferencesOf(server, service) ?? [])
+            {
+                Announce($"{difference.Text}: {difference.Remedy}.");
+            }
         }
 
         return server;
+    }
+
+    private void Announce(string message)
+    {
+        if (_announced.Add(message))
+        {
+            progress(message);
+        }
     }
 }

@@ -34,7 +34,7 @@ internal sealed class RequestedImages(
     {
         if (FolderOf(request.Image, cancellation) is not { } folder)
         {
-            return OfPreset(request, WithoutRegistry(request.Image));
+            return OfPreset(request);
         }
 
         ImageSettings image = ImageCache.SettingsIn(folder, Digests[request.Image]);
@@ -55,8 +55,9 @@ internal sealed class RequestedImages(
     private static string WithoutRegistry(string image) =>
         image.Split('/', 2) is [var host, var name] && host.AsSpan().ContainsAny('.', ':') ? name : image;
 
-    private static HostedService OfPreset(ContainerRequest request, string image)
+    private static HostedService OfPreset(ContainerRequest request)
     {
+        string image = request.Image;
         Preset preset = Preset.Of(image)!;
         InstalledServer server = InstalledServer.Require(preset.Repository, image);
         string[] words = [.. request.EntryPoint.Where(static word => word.Length > 0), .. request.Command];
@@ -89,7 +90,7 @@ internal sealed class RequestedImages(
     private ImageSettings? Find(string image, ImageFinder finder)
     {
         // A recording without a digest for the image has used the preset.
-        bool hasPreset = Preset.Of(WithoutRegistry(image)) is not null;
+        bool hasPreset = Preset.Of(image) is not null;
         if (hasPreset && recorded is not null)
         {
             return null;
@@ -97,7 +98,10 @@ internal sealed class RequestedImages(
 
         List<string> failures = [];
         ImageSettings? found = finder.InFolders(image, progress);
-        if (found is null && !(hasPreset && InstalledServer.Find(WithoutRegistry(image), variables) is not null))
+
+        // A name with an unknown path may be that of another image, so a container tool is asked first.
+        bool isOfficial = hasPreset && Preset.OfOfficial(WithoutRegistry(image)) is not null;
+        if (found is null && !(isOfficial && InstalledServer.Find(image, variables) is not null))
         {
             found = finder.FromTool(image, mayDownload: true, failures);
         }

@@ -36,7 +36,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
     public bool MayBeJob { get; init; }
 
     // PostgreSQL and Redis listen while they still recover. A first boot shows that the image runs its server, and not a client.
-    private HealthCheck? KnownCheck => replica.Service.FirstBoot is null ? null : Preset.Of(replica.Program.Root?.Name)?.Health;
+    private HealthCheck? KnownCheck => replica.Service.FirstBoot is null ? null : Preset.OfOfficial(replica.Program.Root?.Name)?.Health;
 
     private World World => replica.Machine.World;
 

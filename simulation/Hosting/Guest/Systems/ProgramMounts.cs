@@ -4,6 +4,7 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Native.Files;
 
 namespace SimGraph.Hosting.Guest.Systems;
 
@@ -19,6 +20,12 @@ internal static class ProgramMounts
         if (service.Program.Root is not null)
         {
             return [];
+        }
+
+        if (service.LocaleFolder is { } locale)
+        {
+            var mount = new FolderMount(DefaultLocale.Place, MachineFiles.PathOf(locale)) { KeepsParent = false };
+            return [mount, .. Of(service with { LocaleFolder = null }, program)];
         }
 
         // A volume at a real path must stay reachable by that path.

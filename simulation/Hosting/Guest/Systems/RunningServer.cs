@@ -27,7 +27,7 @@ internal sealed class RunningServer(string title, Preset? preset, Machine machin
     {
         if (service.Program.Root is { } image)
         {
-            return SystemPlan.IsImageServer(system, service) ? new(image.Name, Preset.Of(image.Name), machine) : null;
+            return SystemPlan.IsImageServer(system, service) ? new(image.Name, Preset.OfOfficial(image.Name), machine) : null;
         }
 
         return Preset.OfServer(service) is { } preset ? new(preset.Title, preset, machine) : null;

@@ -85,6 +85,11 @@ public sealed partial record HostedService(string Name, HostedProgram Program)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal FirstBoot? FirstBoot { get; init; }
 
+    /// <summary>The real folder of the image's locale, if this machine lacks it. The driver adds it before the runs.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? LocaleFolder { get; init; }
+
     /// <summary>The ports through which tests reach its first replica.</summary>
     [JsonInclude]
     internal IReadOnlyList<PublishedPort> Ports { get; init; } = [];

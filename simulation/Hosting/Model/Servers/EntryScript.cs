@@ -8,6 +8,10 @@ internal static partial class EntryScript
 {
     public const string Name = "docker-entrypoint.sh";
 
+    /// <summary>A regular expression for what a script prints if it needs a program, a user or a privilege of the image.</summary>
+    public const string Errors =
+        @"(?<=[0-9]: (?:exec: )?)\S+: (?:command )?not found|\b(?:chown|chgrp|install): .*(?:invalid|not permitted).*";
+
     private const string ToolFolder = "/opt/simgraph/bin";
     private const int ScriptBytesMax = 1 << 16;
 

@@ -11,4 +11,8 @@ internal interface IDataFolders
     /// <param name="cancellation">Kills the job.</param>
     /// <exception cref="FormatException">The job has failed, or the cache cannot be written.</exception>
     string Create(InstalledServer server, string what, HostedService job, ServiceVolume data, CancellationToken cancellation);
+
+    /// <summary>Returns the folder that a tool of the real machine fills for a service. Its path follows the tool's arguments.</summary>
+    /// <exception cref="FormatException">The tool has failed, or the cache cannot be written.</exception>
+    string Generate(string service, string tool, string[] arguments, CancellationToken cancellation);
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Servers;
 
@@ -70,9 +71,38 @@ internal sealed partial record InstalledServer(Preset Preset, string Path, Versi
         ? string.Create(CultureInfo.InvariantCulture, $"{Name} ({Path}), because version {major} of {image} is not installed")
         : $"{Name} ({Path}) for {image}";
 
+    /// <summary>Returns how this server differs from the image of a service that starts it.</summary>
+    public IEnumerable<ServerDifference> DifferencesFrom(HostedService service)
+    {
+        string image = service.Image!;
+        if (!$"{Preset.VersionOf(image)}.".StartsWith($"{Version.ToString(Preset.FeatureNumbers)}.", StringComparison.Ordinal))
+        {
+            string remedy = $"install that version, or {ServerDifference.UseImage}";
+            yield return new($"{Name} stands in for {image}", remedy, Preset.UnknownFeature);
+        }
+
+        if (Preset.OfOfficial(image) is null)
+        {
+            yield return new(DescribeMirror(image), ServerDifference.UseImage, Preset.UnknownFeature);
+        }
+
+        if (System.IO.Path.GetFileName(service.Program.Path) != Preset.Program)
+        {
+            string text = $"the script of {image} runs with the programs of this machine, and not as root";
+            yield return new(text, ServerDifference.UseImage, EntryScript.Errors) { ChangesAnswers = false };
+        }
+
+        foreach (ServerDifference own in Preset.DifferencesOf(this, service))
+        {
+            yield return own;
+        }
+    }
+
+    public string DescribeMirror(string image) => $"{image} is taken for a mirror of the official image {Preset.Repository}";
+
     private static InstalledServer? At(Preset preset, string path)
     {
-        using var timeout = new CancellationTokenSource(VersionTimeout);
+        using var timeout = new WorkTimeout(VersionTimeout, process: null, CancellationToken.None);
         try
         {
             return File.Exists(path) && ToolProcess.Run(path, ["--version"], "/", timeout.Token) is (0, var output, _)

@@ -42,6 +42,12 @@ internal abstract partial class Preset
 
     public virtual int StopSignal => SignalNames.Terminate;
 
+    /// <summary>How many leading numbers of a version decide its features.</summary>
+    public virtual int FeatureNumbers => 2;
+
+    /// <summary>A regular expression for the errors with which the server refuses a feature that it does not know.</summary>
+    public abstract string UnknownFeature { get; }
+
     public HealthCheck Health => new($"{Repository}://localhost");
 
     /// <summary>The result of a probe that receives an answer in another protocol.</summary>
@@ -50,6 +56,12 @@ internal abstract partial class Preset
     /// <summary>Returns null if no preset stands in for the image.</summary>
     public static Preset? Of(string? image) => image is not null && ImageName.Match(image) is { Success: true } name
         ? All.FirstOrDefault(preset => preset.Repository == name.Groups["repository"].Value) : null;
+
+    /// <summary>Like <see cref="Of"/>, but null for an image of another registry that may or may not mirror the official one.</summary>
+    public static Preset? OfOfficial(string? image) => image is null || ImageName.Match(image).Groups["mirror"].Success ? null : Of(image);
+
+    /// <summary>Returns the numbers with which the tag of an image begins, such as <c>7.4</c>; may be empty.</summary>
+    public static string VersionOf(string image) => ImageName.Match(image).Groups["version"].Value;
 
     /// <summary>Returns the major version that the tag of an image names; null for tags such as <c>latest</c>.</summary>
     public static int? MajorOf(string image) =>
@@ -64,8 +76,8 @@ internal abstract partial class Preset
     {
     }
 
-    /// <summary>Returns a sentence on how the installed server differs from that of the image, or null.</summary>
-    public virtual string? DescribeDifference(HostedService service) => null;
+    /// <summary>Returns the differences from the image that only this kind of server has.</summary>
+    public virtual IEnumerable<ServerDifference> DifferencesOf(InstalledServer server, HostedService service) => [];
 
     /// <summary>Gives a service the data folder with which its server starts.</summary>
     /// <exception cref="FormatException">The folder cannot be initialised.</exception>
@@ -92,7 +104,12 @@ internal abstract partial class Preset
     /// <param name="files">The full paths of the files on its disk.</param>
     public virtual string? FindRepair(string log, IEnumerable<string> files) => null;
 
-    /// <summary>The image name of a registry that mirrors the official images has <c>library/</c> before the repository.</summary>
-    [GeneratedRegex(@"^(?:(?:.*/)?library/|(?:index\.)?docker\.io/)?(?<repository>[a-z]+)(?::(?<major>[0-9]*)[\w.-]*)?(?:@\S+)?$")]
+    // A mirror may put any path before the repository. On Docker Hub, a path names another publisher.
+    [GeneratedRegex(
+        """
+        ^(?: (?:.*/)?library/ | (?:[\w-]+\.)?docker\.io/ | (?!(?:[\w-]+\.)?docker\.io/) (?<mirror>localhost|[^/]*[.:][^/]*)/ (?:.*/)? )?
+        (?<repository>[a-z]+) (?::(?<version>(?<major>[0-9]*)[0-9.]*)[\w.-]*)? (?:@\S+)?$
+        """,
+        RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex ImageName { get; }
 }

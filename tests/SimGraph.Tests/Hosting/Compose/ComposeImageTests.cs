@@ -36,13 +36,15 @@ public sealed class ComposeImageTests : IDisposable
     [InlineData("postgres:latest", "PostgreSQL 98.0 (98/postgres) for postgres:latest")]
     [InlineData("redis@sha256:0123", "Redis 98.0.15 (98/redis-server) for redis@sha256:0123")]
     [InlineData("mirror:5000/library/nats:alpine", "NATS 98.9.10 (98/nats-server) for mirror:5000/library/nats:alpine")]
+    [InlineData("mirror.example/hub/postgres:96", "PostgreSQL 96.4 (96/postgres) for mirror.example/hub/postgres:96")]
     public void The_tag_selects_the_installed_version(string image, string expected) =>
         Assert.Equal(expected, _folder.Shorten(InstalledServer.Find(image, _folder.Variables.GetValueOrDefault)!.Describe(image)));
 
     [Theory]
     [InlineData("bitnami/redis:7")]
     [InlineData("postgres-exporter")]
-    [InlineData("example.com/postgres:15")]
+    [InlineData("docker.io/bitnami/redis")]
+    [InlineData("example.com/hub/postgres/exporter")]
     public void Other_images_have_no_preset(string image) => Assert.Null(Preset.Of(image));
 
     [Theory]
@@ -72,6 +74,8 @@ public sealed class ComposeImageTests : IDisposable
     [InlineData("image: redis, stop_signal: 10, healthcheck: { test: 'redis-cli -a x ping | grep PONG' }", "redis://localhost", 10)]
     [InlineData("image: nats, healthcheck: { test: 'curl -f localhost:8222/healthz' }", "http://localhost:8222/healthz", 15)]
     [InlineData("image: postgres:96, command: psql -h other", null, 15)]
+    [InlineData(Postgres + ", entrypoint: [sh, -c, 'docker-entrypoint.sh \"$$@\"', --], command: -N 5", "postgres://localhost", 2)]
+    [InlineData(Postgres + ", entrypoint: [sh, -c, 'docker-entrypoint.sh \"$$@\"', --], command: psql", null, 15)]
     public void A_server_has_the_health_check_and_the_stop_signal_of_its_image(string keys, string? health, int signal)
     {
         HostedService service = Db(keys);
@@ -86,6 +90,7 @@ public sealed class ComposeImageTests : IDisposable
     [InlineData("image: redis, stop_signal: SIGFOO", "a signal, such as SIGINT")]
     [InlineData("image: redis, x-simgraph: { standby-of: test }", "both must be servers of the image postgres")]
     [InlineData(Postgres + ", x-simgraph: { standby-of: db }", "that is a standby itself")]
+    [InlineData(Postgres + ", entrypoint: [bash, -c, 'source docker-entrypoint.sh; _main']", "which only the image itself can do")]
     public void What_the_image_would_refuse_is_an_error_with_its_line(string keys, string expected)
     {
         string error = _folder.ErrorOf(() => Db(keys));

@@ -134,7 +134,8 @@ internal sealed partial class AppHostDocument(IReadOnlyList<AppResource> resourc
         }
 
         // The server of an image may listen on other ports before it accepts clients.
-        string? connect = resource is { Image: { } image, HealthChecks: not [], Endpoints: [var first, ..] } && Preset.Of(image) is null
+        string? connect = resource is { Image: { } image, HealthChecks: not [], Endpoints: [var first, ..] }
+            && Preset.OfOfficial(image) is null
             ? $"nc -z localhost {first.Port}" : null;
         return (requests.FirstOrDefault() ?? connect) is not { } command ? null
             : Map("healthcheck", List("test", ["CMD", .. command.Split(' ')]), Text("interval", "1s"), Text("start_period", "5m"));

@@ -15,6 +15,8 @@ internal sealed class NatsPreset : Preset
 
     public override string Program => "nats-server";
 
+    public override string UnknownFeature => "unknown field \"[^\"]*\"|flag provided but not defined.*";
+
     public override HostedProgram Configure(HostedService service, HostedProgram program)
     {
         string[] words = [.. program.Arguments];

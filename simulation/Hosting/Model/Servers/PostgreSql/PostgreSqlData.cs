@@ -82,6 +82,8 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
     public HostedService Prepare(HostedService service, CancellationToken cancellation)
     {
         HostedService primary = system.Services.FirstOrDefault(other => other.Name == service.StandbyOf) ?? service;
+        primary = primary with { LocaleFolder = ImageLocale.Compile(primary, folders, cancellation) };
+        service = service with { LocaleFolder = primary.LocaleFolder };
         ImmutableSortedDictionary<string, string> variables = VariablesOf(primary);
         string target = VariablesOf(service)[Data];
         string source = FindOwnData(primary, variables) ?? RunScripts(primary, variables, cancellation);
@@ -131,12 +133,15 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
             throw Error(
                 service,
                 $"has a script that changes how {EntryScript.Name} creates the database, which only the image itself can do: "
-                + $"save {service.Image} in a folder of SIMGRAPH_IMAGES");
+                + ServerDifference.UseImage);
         }
     }
 
     [GeneratedRegex($@"\b(?:POSTGRES_\w+|{Data})=|{PostgreSqlPreset.ScriptFolder}")]
     private static partial Regex InitializationInput { get; }
+
+    private static HostedService JobOf(HostedService service, HostedProgram job) =>
+        new(service.Name, job) { LocaleFolder = service.LocaleFolder };
 
     // The image leaves a folder alone that has been initialised.
     private static string? FindOwnData(HostedService service, ImmutableSortedDictionary<string, string> variables) =>
@@ -149,13 +154,17 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
     {
         List<string> arguments =
             ShellWords.Split(variables.GetValueOrDefault(InitdbArguments, string.Empty), new SourceLine(InitdbArguments, "/"));
+        if (ImageLocale.SortsByCodePoint(service) && ImageLocale.IsInstalled)
+        {
+            variables = variables.SetItem("LC_COLLATE", "C");
+        }
+
         var job = new HostedProgram(Shell, ["-c", InitdbProgram, "initdb", $"--username={variables[User]}", .. arguments])
         {
             Environment = variables.Clear().Add("TZ", "Etc/UTC").Add(Data, "/var/lib/postgresql/data").SetItems(variables.Where(one =>
                 one.Key is "LANG" or "TZ" or ['L', 'C', '_', ..] || (one.Key == Password && arguments.Count > 0))),
         };
-        return folders.Create(
-            servers(service), "initdb", new HostedService(service.Name, job), new ServiceVolume(job.Environment[Data]), cancellation);
+        return folders.Create(servers(service), "initdb", JobOf(service, job), new ServiceVolume(job.Environment[Data]), cancellation);
     }
 
     private string RunScripts(HostedService service, ImmutableSortedDictionary<string, string> variables, CancellationToken cancellation)
@@ -177,7 +186,7 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
         };
         ServiceVolume[] volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(SocketFolder));
         return folders.Create(
-            server, "the init scripts", new HostedService(service.Name, job) { Volumes = volumes, WorkingFolder = service.WorkingFolder },
+            server, "the init scripts", JobOf(service, job) with { Volumes = volumes, WorkingFolder = service.WorkingFolder },
             new ServiceVolume(variables[Data], RunInitdb(service, variables, cancellation)), cancellation);
     }
 }

@@ -17,6 +17,8 @@ internal sealed class PostgreSqlPreset : Preset
     private const string AuthenticationOk = "R\0\0\0\u0008\0\0\0\0";
     private const string Terminate = "X\0\0\0\u0004";
     private const string CannotConnectNow = "C57P03";
+    private const string MissingExtension =
+        @"extension \S+ is not available|could not (?:open extension control|access) file \S+: No such file";
 
     private static readonly string[] StaleLockMessages =
         [$"\"{LockFile}\" is empty", $"\"{LockFile}\" already exists", $"bogus data in lock file \"{LockFile}\""];
@@ -44,12 +46,33 @@ internal sealed class PostgreSqlPreset : Preset
     /// <summary>After SIGTERM, the server would wait for all its clients to disconnect.</summary>
     public override int StopSignal => SignalNames.Interrupt;
 
+    public override int FeatureNumbers => 1;
+
+    // A missing table or column is the user's own, unless it belongs to the catalog.
+    public override string UnknownFeature =>
+        @"(?:function \S+\(.*\)|(?:type|collation) ""\S+"".*|relation ""pg_\S+) does not exist|operator does not exist.*"
+        + @"|syntax error at or near \S+|unrecognized [\w ]*(?:parameter|option) \S+|option \S+ not recognized"
+        + $"|subquery in FROM must have an alias|permission denied for schema public|{MissingExtension}";
+
     public override void Check(HostedSystem system, HostedService service) => PostgreSqlData.Check(system, service);
 
-    public override string? DescribeDifference(HostedService service) =>
-        PostgreSqlSettings.IsImageLocaleInstalled
-        || service.Program.Environment.GetValueOrDefault("LANG")?.StartsWith("en_US", StringComparison.Ordinal) == false ? null
-            : $"It sorts text by code point, because the locale {PostgreSqlSettings.ImageLocale} is not installed.";
+    public override IEnumerable<ServerDifference> DifferencesOf(InstalledServer server, HostedService service)
+    {
+        if (ImageLocale.IsLacking(service))
+        {
+            yield return new($"{Title} sorts text by code point", $"install the locale {ImageLocale.Name}", Errors: null);
+        }
+
+        // Some distributions have a separate package for the extensions that the image includes.
+        string[] folders = ["../lib", "../lib/postgresql", "../lib64/pgsql"];
+        if (!folders.Any(folder => File.Exists(Path.Join(server.Folder, folder, "hstore.so"))))
+        {
+            yield return new($"{Title} lacks the extensions of its image", "install its package 'contrib'", MissingExtension)
+            {
+                ChangesAnswers = false,
+            };
+        }
+    }
 
     public override HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation) =>
         DataOf(setup).Prepare(service, cancellation);

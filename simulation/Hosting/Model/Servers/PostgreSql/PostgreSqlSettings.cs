@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
-using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Description;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>The variables of the image <c>postgres</c>, with their defaults.</summary>
-internal static partial class PostgreSqlSettings
+internal static class PostgreSqlSettings
 {
     public const string Data = "PGDATA";
     public const string User = "POSTGRES_USER";
@@ -13,27 +12,9 @@ internal static partial class PostgreSqlSettings
     public const string Database = "POSTGRES_DB";
     public const string InitdbArguments = "POSTGRES_INITDB_ARGS";
     public const string Authentication = "POSTGRES_HOST_AUTH_METHOD";
-    public const string ImageLocale = "en_US.utf8";
 
     private const int FirstVersionWithOwnFolder = 18;
     private const int FirstVersionWithScram = 14;
-    private const int CollationMask = 1 << 3;
-
-    /// <summary>If not, native programs find <c>C.UTF-8</c> under its name.</summary>
-    public static bool IsImageLocaleInstalled
-    {
-        get
-        {
-            nint locale = NewLocale(CollationMask, ImageLocale, 0);
-            if (locale == 0)
-            {
-                return false;
-            }
-
-            FreeLocale(locale);
-            return true;
-        }
-    }
 
     /// <summary>Returns the variables of a container, with those of the image and the content of the <c>_FILE</c> forms.</summary>
     /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
@@ -56,7 +37,7 @@ internal static partial class PostgreSqlSettings
         SetDefault(User, "postgres");
         SetDefault(Database, variables[User]);
         SetDefault(Authentication, installedMajor >= FirstVersionWithScram ? "scram-sha-256" : "md5");
-        SetDefault("LANG", ImageLocale);
+        SetDefault("LANG", ImageLocale.Name);
         SetDefault("PG_MAJOR", $"{installedMajor}");
         string folder = ServiceFiles.Normalize(variables[Data], service.WorkingFolder);
         return folder == "/" ? throw Error(service, $"sets {Data} to /") : variables.SetItem(Data, folder);
@@ -68,10 +49,4 @@ internal static partial class PostgreSqlSettings
 
     public static InvalidSystemException Error(HostedService service, string problem) =>
         new($"the service '{service.Name}' {problem}", service.Name, nameof(HostedProgram.Environment));
-
-    [LibraryImport("libc", EntryPoint = "newlocale", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial nint NewLocale(int categories, string name, nint other);
-
-    [LibraryImport("libc", EntryPoint = "freelocale")]
-    private static partial void FreeLocale(nint locale);
 }

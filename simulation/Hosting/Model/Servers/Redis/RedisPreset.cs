@@ -17,6 +17,9 @@ internal sealed class RedisPreset : Preset
 
     public override string WorkingFolder => "/data";
 
+    public override string UnknownFeature =>
+        @"ERR [Uu]nknown (?:command|subcommand|option)[^,\n]{0,60}|ERR syntax error|Unknown Redis command|Bad directive";
+
     // The server of the image is compiled with another default, so that other containers can connect without a password.
     public override HostedProgram Configure(HostedService service, HostedProgram program)
     {

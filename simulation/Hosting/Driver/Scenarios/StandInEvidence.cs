@@ -1,0 +1,64 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Driver.Scenarios;
+
+/// <summary>Decides whether a run has failed because an installed server differs from its image.</summary>
+internal sealed class StandInEvidence
+{
+    private readonly List<ServerDifference> _differences = [];
+    private string? _printed;
+
+    /// <summary>Adds the differences of a server that the run starts.</summary>
+    public void Add(IEnumerable<ServerDifference> differences) => _differences.AddRange([.. differences.Except(_differences)]);
+
+    /// <summary>Reads a line of any program's output, because a test often sees only a server error.</summary>
+    public void Observe(string line) => _printed = Explain(line) ?? _printed;
+
+    /// <summary>Adds a note to the violation of a system.</summary>
+    public RunResult Annotate(RunResult result) => result.Violation is { } violation && _printed is { } cause
+        ? result with { Violation = violation.With(SectionKind.Note, $"Possible cause: {cause}") } : result;
+
+    /// <summary>Turns the failure of a test into <see cref="TestVerdict.NotSimulated"/> if a difference explains it.</summary>
+    public RunResult Judge(RunResult result, TestRun run)
+    {
+        if (result.Workload is not TestRunResult { HasFaults: false } tests
+            || tests.Verdict is not (TestVerdict.Failed or TestVerdict.Hung or TestVerdict.UnobservedException or TestVerdict.NotSimulated))
+        {
+            return result;
+        }
+
+        // A program may tolerate a printed error, which then must not excuse a flaky test or another test.
+        bool isQuietAndAlone = run is { Seed: TestRun.QuietSeed, Tests: [_], Interruptions: null or [] };
+        if ((Explain(tests.Message) ?? (isQuietAndAlone ? _printed : null)) is not { } cause)
+        {
+            string[] possible =
+                [.. _differences.Where(static one => one.ChangesAnswers).Select(static one => $"{one.Text}: {one.Remedy}")];
+            return result with { Workload = tests with { ServerDifferences = possible } };
+        }
+
+        return TestResults.Judge(result, tests with
+        {
+            Verdict = TestVerdict.NotSimulated,
+            Signature = "stand-in server",
+            Message = $"In the simulator, {cause}\n{tests.Message}",
+        });
+    }
+
+    /// <summary>Returns the difference, its error and its remedy; null if the text has no error of a difference.</summary>
+    public string? Explain(string text)
+    {
+        foreach (ServerDifference difference in _differences)
+        {
+            if (difference.Errors is { } errors && Regex.Match(text, errors) is { Success: true } error)
+            {
+                return $"{difference.Text}, which can cause `{error.Value}`: {difference.Remedy}.";
+            }
+        }
+
+        return null;
+    }
+}

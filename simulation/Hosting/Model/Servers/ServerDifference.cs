@@ -1,0 +1,13 @@
+namespace SimGraph.Hosting.Model.Servers;
+
+/// <summary>A way in which an installed server differs from the image for which it stands in.</summary>
+/// <param name="Text">A clause that names the difference.</param>
+/// <param name="Remedy">An instruction that removes it.</param>
+/// <param name="Errors">A regular expression for the error messages that it can cause; null if it causes none.</param>
+internal sealed record ServerDifference(string Text, string Remedy, string? Errors)
+{
+    public const string UseImage = "save the image in a folder of SIMGRAPH_IMAGES";
+
+    /// <summary>Whether it can also change answers without an error.</summary>
+    public bool ChangesAnswers { get; init; } = true;
+}

@@ -1,0 +1,50 @@
+using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+public sealed class StandInEvidenceTests
+{
+    private const string NewFunction = "ERROR:  function uuidv7() does not exist at character 8";
+
+    [Theory]
+    [InlineData("postgres:18", NewFunction, "PostgreSQL 15.4 stands in for postgres:18, which can cause `function uuidv7() does not")]
+    [InlineData("postgres", NewFunction, "install that version, or save the image")]
+    [InlineData("example.com/team/postgres:15", "extension \"vector\" is not available", "is taken for a mirror")]
+    [InlineData("redis:15.6", "ERR unknown command 'hexpire', with args", "`ERR unknown command 'hexpire'`")]
+    public void An_error_of_a_difference_is_not_the_failure_of_the_test(string image, string error, string expected) =>
+        Assert.All([Judge(image, error, printed: string.Empty), Judge(image, "Status 500", error)], result =>
+        {
+            Assert.Equal(TestVerdict.NotSimulated, result.Verdict);
+            Assert.Contains(expected, result.Message.Split('\n')[0], StringComparison.Ordinal);
+        });
+
+    [Theory]
+    [InlineData("postgres:15.1-alpine", NewFunction)]
+    [InlineData("postgres:18", "ERROR:  relation \"orders\" does not exist")]
+    [InlineData("postgres:18", "Assert.Equal() Failure")]
+    [InlineData("redis:15.4.1", "ERR unknown command 'hexpire'")]
+    public void Any_other_failure_stays(string image, string error) =>
+        Assert.Equal(TestVerdict.Failed, Judge(image, error, error).Verdict);
+
+    [Fact]
+    public void A_printed_error_does_not_excuse_a_flaky_test() =>
+        Assert.Equal(TestVerdict.Failed, Judge("postgres:18", "Assert.Equal() Failure", NewFunction, seed: 1).Verdict);
+
+    private static TestRunResult Judge(string image, string failure, string printed, ulong seed = TestRun.QuietSeed)
+    {
+        Preset preset = Preset.Of(image)!;
+        var server = new InstalledServer(preset, $"/installed/bin/{preset.Program}", new Version(15, 4));
+        var evidence = new StandInEvidence();
+        evidence.Add(server.DifferencesFrom(new HostedService("db", new HostedProgram(server.Path)) { Image = image }));
+        evidence.Observe(printed);
+        RunResult world = new World(new WorldOptions()).Run(static (_, _) => Task.CompletedTask);
+        RunResult failed = TestResults.Judge(world, new TestRunResult { Verdict = TestVerdict.Failed, Message = failure });
+        return TestResults.Of(evidence.Judge(failed, new TestRun([new TestMethod("Orders", "Creates")], seed)))!;
+    }
+}
