@@ -115,7 +115,7 @@ internal sealed partial class BytePipe
     private void SendChunk(ReadOnlySpan<byte> chunk, long delayTicks)
     {
         _bytes.Write(chunk);
-        _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, chunk);
+        _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, chunk, _sender.IsPrivate || _receiver.IsPrivate);
         Launch(FlightKind.Data, chunk.Length, delayTicks);
     }
 

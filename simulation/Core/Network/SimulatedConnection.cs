@@ -71,6 +71,9 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>Whether this is the end that accepted the connection.</summary>
     public bool IsServer { get; }
 
+    /// <summary>Whether the trace omits the bytes of both directions.</summary>
+    public bool IsPrivate { get; set; }
+
     /// <summary>Index in the host's list of connection ends.</summary>
     public int HostIndex { get; set; }
 

@@ -51,8 +51,11 @@ public sealed class TraceRecorder
     public void Note(Machine? machine, string topic, string text) => Publish(TraceKind.Note, machine, 0, 0, $"{topic}: {text}");
 
     /// <summary>Records a send, with its bytes if there is a listener.</summary>
-    internal void EmitSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes) =>
-        Emit(TraceKind.Send, machine, connection, bytes.Length, null, IsRecording ? Encoding.Latin1.GetString(bytes) : null, isFromServer);
+    internal void EmitSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes, bool isPrivate)
+    {
+        string? payload = IsRecording ? Encoding.Latin1.GetString(isPrivate ? [] : bytes) : null;
+        Emit(TraceKind.Send, machine, connection, bytes.Length, null, payload, isFromServer);
+    }
 
     /// <summary>Records bytes that a program has written, but that a broken connection discards. It is not part of the hash.</summary>
     internal void AnnotateLostSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes)

@@ -52,10 +52,17 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         Assert.All(Cases.Keys, name =>
         {
             TestMethod test = tests.Single(one => one.Name.EndsWith(name, StringComparison.Ordinal));
-            TestRunResult result = assembly.Run(new TestRun([test], TestRun.QuietSeed) { Requests = new() { Target = 0 } }, cancellation);
+            var run = new TestRun([test], TestRun.QuietSeed) { Requests = new() { Target = 0 }, IsDescribed = name == "LoginTests.Md5" };
+            TestRunResult result = assembly.Run(run, cancellation);
 
             Assert.True(result.Requests is { References: [_, ..] }, result.Message);
             Check(Cases[name], result.Requests);
+            if (run.IsDescribed)
+            {
+                string sent = string.Concat(result.Events.Select(static one => one.Payload));
+                Assert.Contains("INSERT INTO visits", sent, StringComparison.Ordinal);
+                Assert.DoesNotContain("txid_current_snapshot", sent, StringComparison.Ordinal);
+            }
         });
     }
 

@@ -118,6 +118,9 @@ internal sealed class LoopbackLink(HostedProcess process, Machine server, int po
                 ConnectAttempt attempt = server.World.Network.BeginConnect(incarnation, place, place)!;
                 attempt.Route = new TcpRoute(server, MachineAddresses.Loopback, MachineAddresses.Loopback);
                 _connection = await attempt.RunAsync(timeout.Token);
+
+                // Pages and event logs must not show the rows that only the simulator reads.
+                ((SimulatedConnection)_connection).IsPrivate = true;
             }
 
             if (_unsent is not [])
