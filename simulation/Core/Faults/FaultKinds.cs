@@ -25,7 +25,10 @@ internal static class FaultKinds
     /// <summary>Whether the kind affects the links between two groups of machines.</summary>
     public static bool HasOtherSide(MachineFaultKind kind) => kind is Partition or Split or OneWayCut or Slow or Clog;
 
-    public static bool IsOfNetwork(MachineFaultKind kind) => HasOtherSide(kind)
+    /// <summary>Whether the kind strikes a single call of a hosted program.</summary>
+    public static bool IsOfCall(MachineFaultKind? kind) => kind is RequestLost or AnswerLost or TransientError or Hold or Redelivery;
+
+    public static bool IsOfNetwork(MachineFaultKind kind) => HasOtherSide(kind) || IsOfCall(kind)
         || kind is CutOff or CutFromPeers or ResetConnections or LoseInFlight or DnsFailure or DnsStall or DeadAddress;
 
     /// <summary>Whether calls to the disk return errors, on which a correct program may exit.</summary>

@@ -37,6 +37,18 @@ internal abstract class FaultPlayer(World world, TimeProvider clock)
         _ => InjectAsync(fault, cancellationToken),
     };
 
+    /// <summary>Begins a fault within the current step, and returns the action that ends it. Healing ends it too.</summary>
+    public Action Inject(Fault fault)
+    {
+        List<ActiveFault> begun = [.. fault.Targets.Select(machine => new ActiveFault(fault, machine, Begin(fault, machine)))];
+        if (!fault.IsDetached)
+        {
+            _active.AddRange(begun);
+        }
+
+        return () => End(begun);
+    }
+
     /// <summary>Returns false if the wait was cancelled.</summary>
     public Task<bool> WaitAsync(TimeSpan time, CancellationToken cancellationToken) => clock.TryDelayAsync(time, cancellationToken);
 
@@ -78,13 +90,12 @@ internal abstract class FaultPlayer(World world, TimeProvider clock)
 
     private async Task InjectAsync(Fault fault, CancellationToken cancellationToken)
     {
-        List<ActiveFault> begun = [.. fault.Targets.Select(machine => new ActiveFault(fault, machine, Begin(fault, machine)))];
+        Action end = Inject(fault);
         if (fault.IsDetached)
         {
             return;
         }
 
-        _active.AddRange(begun);
         if (fault.Kind == Stop)
         {
             await Join.AllAsync([.. fault.Targets.Select(StopAsync)]);
@@ -98,7 +109,7 @@ internal abstract class FaultPlayer(World world, TimeProvider clock)
         bool hasElapsed = await WaitAsync(duration, cancellationToken);
         if (hasElapsed || !(FaultKinds.EndsProcess(fault.Kind) || fault.Kind is Split or CutFromPeers))
         {
-            End(begun);
+            end();
         }
 
         if (!hasElapsed)

@@ -50,13 +50,22 @@ internal sealed record FaultTrigger(IReadOnlyList<Machine> Machines)
         return true;
     }
 
-    private Task<Machine?> WaitForEventAsync(CancellationToken cancellationToken)
+    /// <summary>Waits for the event without a task, so only <see cref="Fired"/> acts. Returns the action that ends the wait.</summary>
+    public Action Arm()
+    {
+        Func<bool> isAwaited = CountEvents();
+        bool hasFired = false;
+        return Machines[0].World.Trace.Triggers.Listen(Event!, () => hasFired = hasFired || isAwaited(), Machines);
+    }
+
+    private Task<Machine?> WaitForEventAsync(CancellationToken cancellationToken) => Event is null ? Task.FromResult<Machine?>(Machines[0])
+        : Machines[0].World.Trace.Triggers.TryWhenAsync(Event, CountEvents(), Machines, cancellationToken);
+
+    /// <summary>Returns a function that is called for each event, and says whether it is the awaited one.</summary>
+    private Func<bool> CountEvents()
     {
         int left = Skip;
-        return Event is null ? Task.FromResult<Machine?>(Machines[0])
-            : Machines[0].World.Trace.Triggers.TryWhenAsync(Event, IsAwaited, Machines, cancellationToken);
-
-        bool IsAwaited()
+        return () =>
         {
             if (Matches?.Invoke() == false || left-- > 0)
             {
@@ -65,6 +74,6 @@ internal sealed record FaultTrigger(IReadOnlyList<Machine> Machines)
 
             Fired?.Invoke();
             return true;
-        }
+        };
     }
 }

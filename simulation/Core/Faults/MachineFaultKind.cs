@@ -128,4 +128,19 @@ public enum MachineFaultKind
     /// Not for hosted services.
     /// </summary>
     Starve,
+
+    /// <summary>The connection of one call is reset before its server receives it. Only for hosted programs.</summary>
+    RequestLost,
+
+    /// <summary>The server executes one call, and the connection is reset in place of the answer. Only for hosted programs.</summary>
+    AnswerLost,
+
+    /// <summary>The server refuses one call, as with a deadlock or status 503. Only for hosted programs.</summary>
+    TransientError,
+
+    /// <summary>The server receives one call only when the fault ends. Only for hosted programs.</summary>
+    Hold,
+
+    /// <summary>A broker delivers one message again, although its consumer has acknowledged it. Only for hosted programs.</summary>
+    Redelivery,
 }

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
@@ -43,6 +44,9 @@ public sealed record RunResult
 
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
+
+    /// <summary>The calls while faults were allowed, if a hosted plan has asked for them.</summary>
+    internal IReadOnlyList<ListedCall> Calls { get; init; } = [];
 
     /// <summary>The accesses before which hosted services have switched threads.</summary>
     internal IReadOnlyList<string> SwitchPlaces { get; init; } = [];

@@ -92,6 +92,20 @@ public sealed class EventTriggers
         return machine;
     }
 
+    /// <summary>Calls an action during each such event, and takes no step. Returns the action that ends this.</summary>
+    internal Action Listen(string name, Action observe, IReadOnlyList<Machine> machines)
+    {
+        var trigger = new Trigger(name, Notify, machines);
+        _armed.Add(trigger);
+        return () => _armed.Remove(trigger);
+
+        bool Notify()
+        {
+            observe();
+            return false;
+        }
+    }
+
     /// <summary>
     /// Announces a future trigger. Sites are counted from now on, so that a site that is frequent meanwhile is not treated as rare.
     /// </summary>

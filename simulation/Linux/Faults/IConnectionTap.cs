@@ -5,8 +5,8 @@ namespace SimGraph.Hosting.Linux.Faults;
 /// <summary>Sees both directions of a TCP connection, as a proxy does.</summary>
 internal interface IConnectionTap
 {
-    /// <summary>Whether the server cannot read what has arrived.</summary>
-    bool HoldsRequests { get; }
+    /// <summary>Whether an end cannot read what has arrived.</summary>
+    bool Holds(SimulatedConnection receiver);
 
     /// <summary>Receives what the next bytes of the client carry in encrypted form.</summary>
     void OnPlaintext(byte[] plaintext);

@@ -30,6 +30,9 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         {
             FailedDiskCall or SlowDiskCall => [FaultOf(DiskStall, Begin - 1, Begin + 0.5), FaultOf(kind)],
             LoseInFlight => [FaultOf(Clog, Begin - 1, Begin + 0.5), FaultOf(kind)],
+
+            // Only an order can be refused, but these could strike any turn.
+            RequestLost or AnswerLost or Hold => [FaultOf(kind) with { Machine = "b", Event = "request", Containing = "POST /orders" }],
             _ => [FaultOf(kind)],
         };
         if (IsRefused(kind, way))
@@ -77,7 +80,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         StartTwice or StatError or DeadAddress or OutputStall => IsLibrary(way),
         Upgrade => IsLibrary(way) || way == FaultWay.AddedMachines,
         FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting => way == FaultWay.ScriptStep,
-        _ => false,
+        _ => FaultKinds.IsOfCall(kind) && IsLibrary(way),
     };
 
     private static string EffectOf(MachineFaultKind kind, FaultWay way) => kind switch
@@ -116,6 +119,13 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         FailedFlush => "once a:flush-error",
         FailingDevice => "lasting a:flush-error, never a:start",
         StorageOutage => "lasting a:flush-error, once a:start, once b:start",
+        RequestLost => "once b:order-reset, once a:order-missing, never b:reset",
+        AnswerLost => "once b:order-reset, never a:order-missing, never b:reset",
+        TransientError => "once b:order-refused, once a:order-missing, never b:order-reset",
+        Hold => "once b:order-late, once a:order-overtaken, never b:silence",
+
+        // It waits for a broker, which only .ci/check-broker-faults has.
+        Redelivery => "never a:order-overtaken, never b:order-refused, never b:order-reset",
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "describe the effect of this fault"),
     };
 

@@ -90,10 +90,11 @@ public sealed class FaultWays(PatchingFixture fixture) : IDisposable
 
     private static HostedScript ScriptOf(HostedFault fault) => new(
         fault.Kind == MachineFaultKind.Upgrade ? new HostedStep(StepAction.Upgrade, fault.Machine) { Delay = fault.From }
-        : new HostedStep(StepAction.Fault, FaultKinds.AffectsAll(fault.Kind!.Value) ? [] : [fault.Machine])
+        : new HostedStep(StepAction.Fault, FaultKinds.AffectsAll(fault.Kind!.Value) || fault.Event is not null ? [] : [fault.Machine])
         {
             Fault = fault.Kind,
             Delay = fault.From,
+            After = fault.Event is null ? null : new(fault.Event, fault.Machine) { Containing = fault.Containing },
             Duration = fault.Duration,
             Amount = fault.Amount,
             Others = fault.Other is null ? [] : [fault.Other],

@@ -1,28 +1,27 @@
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Driver.Sweeps;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Injects faults into the calls of CallTests in tests/Programs/DatabaseTests.</summary>
-public sealed class CallFaultTests(PatchingFixture fixture)
+/// <summary>Injects faults into the calls of CallTests and ClientCallTests in tests/Programs/DatabaseTests.</summary>
+public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
 {
+    private readonly TestAssembly _assembly = Open(fixture);
+
+    private IReadOnlyList<TestMethod> Tests => field ??= Execute(new TestRun([], TestRun.QuietSeed)).Found;
+
+    public void Dispose() => _assembly.Dispose();
+
     [Fact]
     public void Each_fault_leaves_what_the_real_failure_would()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"))
-        {
-            Filters = ["CallTests"],
-        };
-        IReadOnlyList<TestMethod> tests = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation).Found;
-
         RequestReport web = Run("Web", new() { Target = 0 });
         RequestReport direct = Run("Direct", new() { Target = 0, IsDirect = true });
         RequestReport locked = Run("Direct", new() { Target = 0, IsDirect = true, Trial = direct.Remaining[^1] });
@@ -42,12 +41,63 @@ public sealed class CallFaultTests(PatchingFixture fixture)
             ],
             from trial in web.Trials.Concat(locked.Trials)
             from call in trial.First.Calls
-            where call.Fault is not (null or CallFault.Hold)
+            where call.Fault is not (null or MachineFaultKind.Hold)
             select $"{call.Fault} at {call.Source} ({call.Answer?.Split(':')[0]}): {trial.First.Status}, {trial.First.Rows.Count} rows, "
                 + $"{trial.First.Effects.Count} calls");
         Assert.All(web.Trials, static trial => Assert.True(trial is { HasStruck: true, Second: null or { Status: 200 } }));
-
-        RequestReport Run(string method, RequestPlan plan) => assembly
-            .Run(new TestRun([tests.Single(test => test.Method == method)], TestRun.QuietSeed) { Requests = plan }, cancellation).Requests!;
     }
+
+    [Fact]
+    public void Functions_COPY_multiplexing_and_TLS_get_the_faults_that_are_possible()
+    {
+        RequestReport multiplexed = Screen("Multiplexing");
+
+        Assert.Equal("RequestLost 0, RequestLost 1, AnswerLost 1, AnswerLost 1, TransientError 0", RowsAfterFailures(Screen("Functions")));
+        Assert.Equal("RequestLost 0, RequestLost 0, AnswerLost 0, AnswerLost 1", RowsAfterFailures(Screen("Copy")));
+        Assert.Equal("RequestLost 0, AnswerLost 1", RowsAfterFailures(Screen("Tls")));
+        Assert.Equal("RequestLost 0, AnswerLost 1, TransientError 0", RowsAfterFailures(multiplexed));
+        Assert.Equal(
+            [(CallOwners.Request, "SqlRoute.cs"), (CallOwners.Other, "SqlRoute.cs")],
+            multiplexed.Trials.First(static one => one.Trial.Kind == TrialKind.Overlap).First.Calls
+                .Select(static call => (call.Owner, call.File)));
+
+        RequestReport Screen(string method) => Run(method, new() { Target = 0 });
+
+        static string RowsAfterFailures(RequestReport report) => string.Join(", ", report.Trials
+            .Where(static one => one.Trial.Kind == TrialKind.Failure)
+            .Select(static one => one.First.Status == 500 ? $"{one.Trial.Fault} {one.First.Rows.Count}" : $"status {one.First.Status}"));
+    }
+
+    [Fact]
+    public void A_sweep_of_a_system_aims_each_fault_at_a_call_and_explains_its_exception()
+    {
+        TestRun quiet = RunOf("WithoutRetry");
+        RunResult survey = Execute(quiet with { ListsCalls = true }).World!;
+        HostedFault[] faults = [.. CallSweep.FaultsOf(new ServiceCalls().ToList(survey.Calls, _assembly.Plan, []), allowed: null)];
+
+        TestRunResult[] results = [.. faults.Select(fault => Execute(quiet with { Faults = [fault] }))];
+
+        Assert.Equal(Execute(quiet).World!.Hash, survey.Hash);
+        Assert.Equal("AnswerLost RequestLost TransientError", string.Join(' ', faults.Select(static fault => fault.Kind)));
+        Assert.All(results, static result => Assert.Equal(TestVerdict.Excused, result.Verdict));
+        Assert.Contains("40P01", results[^1].Message, StringComparison.Ordinal);
+    }
+
+    private static TestAssembly Open(PatchingFixture fixture)
+    {
+        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        return new TestAssembly(
+            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
+            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"))
+        {
+            Filters = ["CallTests"],
+        };
+    }
+
+    private TestRun RunOf(string method) => new([Tests.Single(test => test.Method == method)], TestRun.QuietSeed);
+
+    private RequestReport Run(string method, RequestPlan plan) => Execute(RunOf(method) with { Requests = plan }).Requests!;
+
+    private TestRunResult Execute(TestRun run) => _assembly.Run(run, TestContext.Current.CancellationToken);
 }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Faults;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -73,7 +74,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         Assert.All(report.References, reference => Assert.Equal(expected.Rows, reference.First.Rows.Select(Describe)));
         if (expected == Awkward)
         {
-            Assert.Empty(report.Trials.First(static one => one.Trial.Kind == TrialKind.TransientError).First.Rows);
+            Assert.Empty(report.Trials.First(static one => one.Trial.Fault == MachineFaultKind.TransientError).First.Rows);
         }
     }
 

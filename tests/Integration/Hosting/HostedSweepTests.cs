@@ -5,6 +5,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Simulation.Trace;
@@ -25,7 +26,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
         var smallest = (HostedPlan)FindAndShrink(16, ScenarioOf("server", "procedures 150", "call-procedures server 200")).Plan;
 
         HostedFault fault = Assert.Single(smallest.Faults);
-        Assert.Equal(("answer", "POST /run-fu", 0), (fault.Event, fault.Containing, fault.Skip));
+        Assert.Equal((MachineFaultKind.AnswerLost, "POST /run-fu", 0), (fault.Kind, fault.Containing, fault.Skip));
     }
 
     [Fact]

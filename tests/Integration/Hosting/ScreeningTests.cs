@@ -30,7 +30,7 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         RequestReport deposit = Screen(1);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
-        Assert.Equal([(TrialKind.RequestLost, null, RequestRule.HostStops)], Judge(deposit));
+        Assert.Equal([(TrialKind.Failure, null, RequestRule.HostStops)], Judge(deposit));
 
         RequestReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);

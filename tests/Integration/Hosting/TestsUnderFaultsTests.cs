@@ -38,7 +38,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         string path = Assert.Single(Directory.GetFiles(Path.Join(_tool.Folder, "artifacts"), "test-*.simgraph"));
         RunArtifact found = RunArtifact.Load(path);
         HostedFault lost = Assert.Single(PlanOf(found).Faults);
-        Assert.Equal((MachineFaultKind.LoseInFlight, "answer"), (lost.Kind, lost.Event));
+        Assert.Equal(MachineFaultKind.AnswerLost, lost.Kind);
         Assert.Contains("UPDATE", lost.Containing, StringComparison.Ordinal);
         HostedFault needless = new(MachineFaultKind.Pause, "db", TimeSpan.FromMilliseconds(50));
         (found with { Plan = PlanText.Write(PlanOf(found) with { Faults = [needless, lost] }) }).SaveAs(path);

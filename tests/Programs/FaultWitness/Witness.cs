@@ -18,11 +18,13 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
     private const int PageBytes = 4_096;
     private const int CallPort = 7_001;
     private const int HeartbeatPort = 7_002;
+    private const int OrderPort = 7_003;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(400);
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan LongTimer = TimeSpan.FromSeconds(7);
 
+    private int _orders;
     private string? _server;
     private TimeSpan _clockOffset;
     private long? _diskBusySince;
@@ -52,6 +54,7 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
             {
                 scope.Run("calls", token => ServeAsync(scope, CallPort, AnswerAsync, token));
                 scope.Run("heartbeats", token => ServeAsync(scope, HeartbeatPort, ExchangeHeartbeatsAsync, token));
+                scope.Run("orders", token => ServeAsync(scope, OrderPort, TakeOrderAsync, token));
                 scope.Run("timer", WatchTimerAsync);
                 Repeat(scope, "disk", UseDiskAsync);
                 Repeat(scope, "names", ResolveAsync);
@@ -64,6 +67,7 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
             if (platform.MachineName == "b")
             {
                 Repeat(scope, "heartbeats", token => ConnectAsync(HeartbeatPort, ExchangeHeartbeatsAsync, token));
+                Repeat(scope, "orders", token => ConnectAsync(OrderPort, OrderAsync, token));
 
                 // A service that listens is healthy at once.
                 scope.Run("health", token => ServeAsync(scope, CallPort, AnswerAsync, token));
@@ -195,6 +199,34 @@ internal sealed class Witness(IPlatform platform, Action<string> report)
         else if (_clockOffset - before > Interval / 4)
         {
             report("drift");
+        }
+    }, token);
+
+    // The orders are calls of HTTP. The last byte of each is its number.
+    private Task OrderAsync(IConnection connection, CancellationToken token) => TryAsync("order-late", "order-reset", Timeout, async end =>
+    {
+        byte[] order = [.. "POST /orders HTTP/1.1\r\nContent-Length: 1\r\n\r\n"u8, (byte)++_orders];
+        byte[] answer = new byte[AnswerBytes];
+        await connection.WriteAsync(order, end);
+        if (await connection.ReadAsync(answer, end) > 0 && answer.AsSpan().StartsWith("HTTP/1.1 503"u8))
+        {
+            report("order-refused");
+        }
+    }, token);
+
+    private Task TakeOrderAsync(IConnection connection, CancellationToken token) => TryAsync("timeout", "broken", LongTimer, async end =>
+    {
+        byte[] order = new byte[AnswerBytes];
+        if (await connection.ReadAsync(order, end) is > 0 and var length)
+        {
+            int number = order[length - 1];
+            if (number != _orders + 1)
+            {
+                report(number > _orders ? "order-missing" : "order-overtaken");
+            }
+
+            _orders = Math.Max(_orders, number);
+            await connection.WriteAsync("HTTP/1.1 204 No Content\r\n\r\n"u8.ToArray(), end);
         }
     }, token);
 

@@ -39,7 +39,8 @@ public sealed class SystemFaultPlanTests
         HostedFault[] faults = [.. Plans(Shop, profile).SelectMany(static plan => plan.Faults!)];
         Assert.Equal(
             [Wipe, StorageOutage, FailedFlush, FailingDevice, StartTwice, StatError, DeadAddress, OutputStall],
-            Enum.GetValues<MachineFaultKind>().Where(kind => FaultKinds.IsSupported(kind) && faults.All(fault => fault.Kind != kind)));
+            Enum.GetValues<MachineFaultKind>().Where(static kind => !FaultKinds.IsOfCall(kind))
+                .Where(kind => FaultKinds.IsSupported(kind) && faults.All(fault => fault.Kind != kind)));
         Assert.Equal(["cache", "shop"], MachinesOf(static kind => !FaultKinds.IsOfNetwork(kind)));
         Assert.Equal(["shop"], MachinesOf(FaultKinds.IsDiskError));
         Assert.Equal(["cache", "payments", "shop"], MachinesOf(static kind => kind == LoseInFlight));
@@ -100,6 +101,8 @@ public sealed class SystemFaultPlanTests
             (crash with { After = new("flush", "shop") { To = "cache" } }, "the event 'flush' has no receiver"),
             (crash with { After = new("flush", "shop") { Number = 0 } }, "events are counted from 1"),
             (crash with { After = new("flush", "shop") { Containing = "a" } }, "only a request, an answer and a message"),
+            (crash with { Fault = TransientError, After = new("answer", "shop") }, "the fault transient-error begins before its call"),
+            (crash with { Fault = TransientError, After = new("request", "shop") }, "the fault transient-error strikes the awaited"),
             (crash with { After = new("answer", "shop") { Containing = "" } }, "the text that a request contains"),
             (crash with { Fault = null }, "it does not name the kind"),
             (crash with { Fault = Clone }, "the fault clone is not supported"),

@@ -108,7 +108,7 @@ public sealed class ArchitectureTests
     // AMQP has no turns, and so no conversation. The guest follows its commands itself.
     [Fact]
     public void Only_the_list_of_servers_uses_the_code_of_a_server() => Assert.Equal(
-        ["BrokerCalls", "KnownServer", "WatchedConnection"],
+        ["BrokerCalls", "KnownServer"],
         TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting")
             .Where(static use => use.Used.Folders is ["Model", "Servers", var server, ..] && !use.User.Folders.Contains(server))
             .Select(static use => use.User.Name).Distinct().Order(StringComparer.Ordinal));

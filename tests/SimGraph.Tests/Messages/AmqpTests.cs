@@ -2,6 +2,7 @@ using System.Text;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Hosting.Model.Servers.Amqp.AmqpMethod;
 using static SimGraph.Tests.Messages.Conversation;
@@ -60,7 +61,7 @@ public sealed class AmqpTests
 
         AmqpCommand answer = Assert.Single(session.Read(true, frame));
         Assert.Equal(("requeue #1", acknowledges), (answer.Text, answer.Settled.Contains(delivery)));
-        Assert.Equal(acknowledges, AmqpCalls.Describe(delivery, true)!.Faults.Contains(CallFault.Redelivery));
+        Assert.Equal(acknowledges, AmqpCalls.Describe(delivery, true)!.Faults.Contains(MachineFaultKind.Redelivery));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Tests.Messages.Conversation;
 
@@ -61,7 +62,7 @@ public sealed class MySqlTests
 
         ObservedCall call = conversation.Describe(request, conversation.Refuse(request, ok))!;
 
-        Assert.Equal((isPossible, true, true), (call.Faults.Contains(CallFault.TransientError), call.Writes, call.IsError));
+        Assert.Equal((isPossible, true, true), (call.Faults.Contains(MachineFaultKind.TransientError), call.Writes, call.IsError));
         Assert.Equal(("app", "shop"), conversation.SessionIn(request));
         Assert.Equal([ok.Length], Enumerable.Range(0, ok.Length + 1).Where(i => conversation.EndOfAnswer(request, ok.AsSpan(0, i)) > 0));
     }

@@ -97,13 +97,14 @@ internal sealed partial class RequestStory
     private void Add(ObservedCall call)
     {
         string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
-        string outcome = call.Fault == CallFault.RequestLost ? " (never arrives)" : answer;
+        CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
+        string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
         string line = $"{Shortened(call.Text)}{outcome}    {SourceOf(call)}";
         _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
-        if (call.Fault is not null)
+        if (fault is not null)
         {
-            bool followsCall = call.Fault is CallFault.AnswerLost or CallFault.Redelivery;
-            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call)));
+            bool followsCall = fault.Part == CallPart.Answer;
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call, fault)));
         }
     }
 
@@ -114,13 +115,10 @@ internal sealed partial class RequestStory
         _ => _trial.Kind == TrialKind.Overlap ? "first" : "api",
     };
 
-    private string FaultAt(ObservedCall call) => _trial.Kind switch
+    private string FaultAt(ObservedCall call, CallFault fault) => _trial.Kind switch
     {
-        TrialKind.RequestLost => "the connection is reset",
-        TrialKind.AnswerLost => $"the answer is lost, but {call.Server} has received the call",
-        TrialKind.TransientError => $"{call.Server} refuses the next call with a transient error",
-        TrialKind.Redelivery => $"the acknowledgement is lost, so {call.Server} delivers the message again",
         TrialKind.Cancellation => "the client cancels its request during the next call",
-        _ => "a call of the first request is delayed, and the second request begins",
+        TrialKind.Overlap => "a call of the first request is delayed, and the second request begins",
+        _ => fault.Story(call.Server),
     };
 }

@@ -197,7 +197,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             request.HistoryListener?.Invoke(line);
         }
 
-        return new ScenarioOutcome(result, List(plan)) { Details = calls?.ToList(plan, Protocols) };
+        return new ScenarioOutcome(result, List(plan)) { Details = calls?.ToList(result.Calls, plan, Protocols) };
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {

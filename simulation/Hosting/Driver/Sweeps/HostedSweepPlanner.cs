@@ -61,7 +61,7 @@ internal sealed class HostedSweepPlanner : ISweepPlanner
     {
         if (run is { Violation: null, Outcome.Details: IReadOnlyList<ServiceCall> calls, Case.Plan: HostedPlan plan })
         {
-            List<HostedFault[]> runs = [.. CallFaults.Of(calls, plan, _surveys++)];
+            List<HostedFault[]> runs = [.. CallSweep.RunsOf(calls, plan, _surveys++)];
             runs.ForEach(_untried.Enqueue);
             (_surveyed, _aimed) = (run.Case.Seed, [.. runs.SelectMany(static faults => faults)]);
         }

@@ -1,39 +1,25 @@
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Faults;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Driver.Sweeps;
 
-/// <summary>One request between two machines of a run, and what a fault needs in order to hit it in the same run.</summary>
-/// <param name="Client">The machine that sent it.</param>
-/// <param name="Server">The machine to which it was sent.</param>
-/// <param name="Text">The decoded request, without secrets.</param>
+/// <summary>What a fault needs in order to hit a listed call in another run of the same seed.</summary>
+/// <param name="Call">The call.</param>
 /// <param name="Shape">Equal for the calls between the same services that differ only in their values.</param>
-internal sealed record ServiceCall(string Client, string Server, string Text, string Shape)
+/// <param name="Marker">A text that it contains; null if it is encrypted or compressed.</param>
+/// <param name="Earlier">The earlier calls between the two machines that have the marker.</param>
+internal sealed record ServiceCall(ListedCall Call, string Shape, string? Marker, IEnumerable<ListedCall> Earlier)
 {
-    /// <summary>The step in which it was sent.</summary>
-    public long Step { get; init; }
-
-    /// <summary>A text in its bytes; null if they are encrypted or compressed.</summary>
-    public string? Marker { get; init; }
-
-    /// <summary>The number of earlier requests between the two machines that have the <see cref="Marker"/>.</summary>
-    public int EarlierRequests { get; init; }
-
-    /// <summary>The same for the answers before its own; null if it got no answer.</summary>
-    public int? EarlierAnswers { get; init; }
-
     /// <summary>Whether a fault still hits it after other faults have added retries of earlier calls.</summary>
-    public bool IsUnique => Marker is not null && EarlierRequests == 0;
+    public bool IsUnique { get; } = Marker is not null && !Earlier.Any();
 
-    public HostedFault LostRequest => new(MachineFaultKind.LoseInFlight, Client, TimeSpan.Zero)
+    /// <summary>Returns a fault of the call, or of its client at that moment.</summary>
+    public HostedFault Aim(MachineFaultKind kind, TimeSpan duration) => new(kind, Call.Client, duration)
     {
-        Event = ConnectionTurns.Request, Other = Server, Containing = Marker, Skip = EarlierRequests,
-    };
-
-    /// <summary>Null if the call got no answer.</summary>
-    public HostedFault? LostAnswer => EarlierAnswers is not { } earlier ? null : new(MachineFaultKind.LoseInFlight, Server, TimeSpan.Zero)
-    {
-        Event = ConnectionTurns.Answer, Other = Client, Containing = Marker, Skip = earlier,
+        Event = CallEvent.Name,
+        Other = Call.Server,
+        Containing = Marker,
+        Skip = Earlier.Count(call => !FaultKinds.IsOfCall(kind) || call.Faults.Contains(kind)),
     };
 }

@@ -1,16 +1,15 @@
-// The run knows only the turns of a connection and their bytes. This process decodes them, and then describes each call in terms that the
-// run can check cheaply: the nth turn between two machines that contains a text.
+// The run lists its calls, but decodes only the protocols that have a conversation. The others, such as HTTP/2 and TLS, get their text
+// from the decoders of reports.
 
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Sweeps;
 
-/// <summary>Collects the events of one run, and lists the calls between its machines while faults are allowed.</summary>
+/// <summary>Finds a shape and a marker for each call of a survey.</summary>
 internal sealed partial class ServiceCalls
 {
     private const int EventsMax = 100_000;
@@ -20,137 +19,86 @@ internal sealed partial class ServiceCalls
     private const int MarkerLengthMax = 80;
 
     private readonly List<TraceRecord> _events = [];
-    private readonly List<Turn> _turns = [];
-    private readonly Dictionary<long, Turn> _unanswered = [];
-    private readonly Dictionary<long, Turn> _turnOfSend = [];
-    private bool _hasFaults;
     private long _bytes;
-
-    public static IReadOnlyList<ServiceCall> In(IEnumerable<TraceRecord> events, HostedPlan plan, IReadOnlyList<IProtocol> protocols)
-    {
-        var calls = new ServiceCalls();
-        foreach (TraceRecord happened in events)
-        {
-            calls.Observe(happened);
-        }
-
-        return calls.ToList(plan, protocols);
-    }
 
     public void Observe(TraceRecord happened)
     {
-        _hasFaults = FaultWindow.Read(happened) ?? _hasFaults;
-        if (!MessageReader.Needs(happened) || _events.Count == EventsMax || (_bytes += happened.Payload?.Length ?? 0) > BytesMax)
+        if (MessageReader.Needs(happened) && _events.Count < EventsMax && (_bytes += happened.Payload?.Length ?? 0) <= BytesMax)
         {
-            return;
-        }
-
-        _events.Add(happened);
-        if (happened is { Kind: TraceKind.Send, Payload: not null })
-        {
-            AddSend(happened);
+            _events.Add(happened);
         }
     }
 
-    /// <summary>Returns the first calls in their order, without handshakes and heartbeats.</summary>
-    public IReadOnlyList<ServiceCall> ToList(HostedPlan plan, IReadOnlyList<IProtocol> protocols)
+    /// <summary>Returns the first calls between services in their order, without handshakes and heartbeats.</summary>
+    public IReadOnlyList<ServiceCall> ToList(IReadOnlyList<ListedCall> listed, HostedPlan plan, IReadOnlyList<IProtocol> protocols)
     {
         Dictionary<string, string> services = plan.System.Services
             .SelectMany(SystemPlan.MachinesOf, static (service, machine) => (machine, service.Name)).ToDictionary();
-        IReadOnlyList<TraceMessage> messages = MessageReader.Read(_events, protocols);
-        Dictionary<long, TraceMessage> requests = messages.Where(message => _turnOfSend.ContainsKey(message.Sent))
-            .DistinctBy(static message => message.Connection).ToDictionary(static message => message.Connection);
-        ILookup<(string, string?), Turn> links =
-            _turns.ToLookup(turn => (turn.Send.Machine, requests.GetValueOrDefault(turn.Send.First)?.To));
-        IEnumerable<IGrouping<Turn, TraceMessage>> turns = messages
-            .Where(message => !message.IsRoutine && message.From != message.To && services.ContainsKey(message.From)
-                && services.ContainsKey(message.To) && _turnOfSend.GetValueOrDefault(message.Sent) is { HasFaults: true })
-            .GroupBy(message => _turnOfSend[message.Sent]).Take(CallsMax);
-        List<ServiceCall> calls = [];
+        Dictionary<ListedCall, string> decoded = Decode(listed, protocols);
         Dictionary<long, string> previous = [];
-        foreach (IGrouping<Turn, TraceMessage> turn in turns)
+        List<ServiceCall> calls = [];
+        foreach ((int index, ListedCall call) in listed.Index().TakeWhile(_ => calls.Count < CallsMax))
         {
-            // A driver sends BEGIN together with the next statement. A single word, such as COMMIT, depends on what it follows.
-            TraceMessage last = turn.Last();
-            string shape = Value.Replace(last.Text, "?");
-            string context = shape.Contains(' ', StringComparison.Ordinal) ? string.Empty : previous.GetValueOrDefault(last.Connection, "");
-            previous[last.Connection] = shape;
-            var call = new ServiceCall(last.From, last.To, last.Text, $"{services[last.From]} {services[last.To]} {shape} {context}");
-            calls.Add(Locate(call, turn.Key, links[(last.From, last.To)]));
+            if ((call.Text ?? decoded.GetValueOrDefault(call)) is not { } text
+                || !services.TryGetValue(call.Client, out string? client) || !services.TryGetValue(call.Server, out string? server))
+            {
+                continue;
+            }
+
+            // A single word, such as COMMIT, depends on what it follows.
+            string shape = Value.Replace(text, "?");
+            string? context = shape.Contains(' ', StringComparison.Ordinal) ? null : previous.GetValueOrDefault(call.Connection);
+            previous[call.Connection] = shape;
+            string? marker = MarkersIn(text, call).MinBy(candidate => Earlier(candidate).Count());
+            calls.Add(new ServiceCall(call, $"{client} {server} {shape} {context}", marker, Earlier(marker)));
+
+            IEnumerable<ListedCall> Earlier(string? part) =>
+                listed.Take(index).Where(other => other.Client == call.Client && other.Server == call.Server && Contains(other, part));
         }
 
         return calls;
     }
 
-    private static ServiceCall Locate(ServiceCall call, Turn turn, IEnumerable<Turn> link)
-    {
-        int Earlier(string? text) => link.TakeWhile(other => other != turn).Count(other => other.HasFaults && other.Contains(text));
+    private static bool Contains(ListedCall call, string? text) => text is null || call.Content.Contains(text, StringComparison.Ordinal);
 
-        string? marker = MarkersIn(call.Text, turn).MinBy(Earlier);
-        return call with
-        {
-            Step = turn.Send.Step,
-            Marker = marker,
-            EarlierRequests = Earlier(marker),
-            EarlierAnswers = turn.Answer is null ? null : link.Count(other => other.Answer < turn.Answer && other.Contains(marker)),
-        };
-    }
-
-    /// <summary>The longest beginning of the text that the bytes contain, and its second word, which is the key of many commands.</summary>
-    private static IEnumerable<string> MarkersIn(string text, Turn turn)
+    /// <summary>The longest beginning of the text that the call contains, and its second word, which is the key of many commands.</summary>
+    private static IEnumerable<string> MarkersIn(string text, ListedCall call)
     {
         string stable = text[..Math.Min(MarkerLengthMax, Unstable.Match(text).Index)];
         string beginning = stable;
-        while (!turn.Contains(beginning))
+        while (!Contains(call, beginning))
         {
             beginning = beginning[..^1];
         }
 
         return stable.Split(' ').Skip(1).Take(1).Prepend(beginning.TrimEnd())
-            .Where(marker => marker.Length >= MarkerLengthMin && turn.Contains(marker));
+            .Where(marker => marker.Length >= MarkerLengthMin && Contains(call, marker));
     }
 
-    // Divides the sends as ConnectionTurns does.
-    private void AddSend(TraceRecord send)
+    /// <summary>Returns the last message of each call without a text, unless all its messages are routine.</summary>
+    private Dictionary<ListedCall, string> Decode(IReadOnlyList<ListedCall> listed, IReadOnlyList<IProtocol> protocols)
     {
-        if (send.IsFromServer)
+        ILookup<long, ListedCall> connections = listed.Where(static call => call.Text is null).ToLookup(static call => call.Connection);
+        List<TraceRecord> events = _events.FindAll(happened => connections.Contains(happened.First));
+        Dictionary<long, long> steps = events.ToDictionary(static happened => happened.Number, static happened => happened.Step);
+        Dictionary<ListedCall, string> texts = new(ReferenceEqualityComparer.Instance);
+        foreach (TraceMessage message in MessageReader.Read(events, protocols).Where(static message => !message.IsRoutine))
         {
-            if (_unanswered.Remove(send.First, out Turn? answered) && _hasFaults)
+            long step = steps.GetValueOrDefault(message.Sent);
+            if (connections[message.Connection].LastOrDefault(call => call.Step <= step) is { } call && call.Client == message.From)
             {
-                answered.Answer = send.Number;
+                texts[call] = message.Text;
             }
-
-            return;
         }
 
-        if (!_unanswered.TryGetValue(send.First, out Turn? turn))
-        {
-            _turns.Add(turn = _unanswered[send.First] = new Turn(send, _hasFaults));
-        }
-
-        _turnOfSend[send.Number] = turn;
+        return texts;
     }
 
     /// <summary>A literal, a body, or a word that begins with a digit or looks like an identifier of a row.</summary>
     [GeneratedRegex("""'[^']*'?|(?<=^[A-Z]+ [^" ]+ )["{\[].*|(?<==)[^&\s]+|\b[0-9a-fA-F-]{8,}\b|\b[0-9]\w*""")]
     private static partial Regex Value { get; }
 
-    /// <summary>The end of the text, or what a fault may change (a generated identifier), or what is not ASCII.</summary>
-    [GeneratedRegex(@"\b[0-9a-fA-F]{8}|[^ -~]|$")]
+    /// <summary>The end of the text, or what a fault may change (a body or a generated identifier), or what is not ASCII.</summary>
+    [GeneratedRegex(@"(?<=^[A-Z]+ /\S*) |\b[0-9a-fA-F]{8}|[^ -~]|$")]
     private static partial Regex Unstable { get; }
-
-    private sealed class Turn(TraceRecord send, bool hasFaults)
-    {
-        /// <summary>The first send of the request.</summary>
-        public TraceRecord Send => send;
-
-        /// <summary>Whether the triggers of faults count the request.</summary>
-        public bool HasFaults => hasFaults;
-
-        /// <summary>The event that begins its answer, if the triggers count that.</summary>
-        public long? Answer { get; set; }
-
-        public bool Contains(string? text) =>
-            send.Payload.AsSpan(0, Math.Min(send.Payload!.Length, ConnectionTurns.HeadBytes)).Contains(text, StringComparison.Ordinal);
-    }
 }

@@ -1,32 +1,33 @@
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Calls;
 
-/// <summary>A fault that waits for its call. See <see cref="CallWatch.Arm"/>.</summary>
-internal sealed class ArmedFault(int owner, string name, int occurrence, CallFault kind)
+/// <summary>The fault of a trial, which waits for its call. See <see cref="CallWatch.Arm"/>.</summary>
+internal sealed class ArmedFault
 {
-    private int _seen;
-    private Action? _resume;
+    private readonly Action _stopWaiting;
+    private Action? _end;
 
-    public CallFault Kind => kind;
-
-    public bool HasStruck { get; private set; }
-
-    /// <summary>Counts a call, and returns whether the fault applies to it.</summary>
-    public bool Strikes(ObservedCall call)
+    public ArmedFault(CallInjector injector, FaultTrigger trigger, Fault fault)
     {
-        bool strikes = call.Owner == owner && call.Name == name && _seen++ == occurrence && call.Faults.Contains(kind);
-        HasStruck |= strikes;
-        return strikes;
+        _stopWaiting = Caller.Unsimulated((trigger with { Fired = Strike }).Arm);
+
+        void Strike()
+        {
+            if (injector.Sending!.Call.MaySuffer(fault.Kind))
+            {
+                _end = injector.Player.Inject(fault);
+            }
+        }
     }
 
-    /// <summary>Reports that the call is held, and how it continues.</summary>
-    public void Hold(Action resume) => _resume = resume;
+    public bool HasStruck => _end is not null;
 
-    /// <summary>Lets the call continue, if it is held.</summary>
+    /// <summary>Ends the fault. A held call continues, and a later call is not struck.</summary>
     public void Release()
     {
-        _resume?.Invoke();
-        _resume = null;
+        _stopWaiting();
+        _end?.Invoke();
     }
 }

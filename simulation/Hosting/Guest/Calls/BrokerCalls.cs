@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Simulation.Network;
@@ -8,20 +7,21 @@ using SimGraph.Simulation.Trace.Messages;
 // AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.
 // A redelivery is the broker's own, because the consumer's acknowledgement becomes a request to requeue.
 
-
 namespace SimGraph.Hosting.Guest.Calls;
 
-/// <summary>Logs the messages of a connection to a broker, and applies their faults.</summary>
-internal sealed class BrokerCalls(CallWatch watch, string server, Action<LoggedCall> hold)
+/// <summary>Divides a connection to a broker into messages, and applies their faults.</summary>
+internal sealed class BrokerCalls(WatchedConnection connection)
 {
     private const int UnsettledMax = 4096;
 
     private readonly AmqpSession _session = new();
-    private readonly List<(AmqpCommand Command, LoggedCall Entry)> _unsettled = [];
+    private readonly List<(AmqpCommand Command, RunningCall Entry)> _unsettled = [];
     private long _clientBytes, _serverBytes;
     private bool _isReset;
 
-    public bool IsBusy => _unsettled.Exists(static one => one.Entry.Call.Writes);
+    public bool IsBusy => _unsettled.Exists(static one => one.Entry is { IsLogged: true, Call.Writes: true });
+
+    public static bool Recognizes(ReadOnlySpan<byte> first) => first.StartsWith(AmqpFrames.Preface);
 
     public bool Intercepts(SimulatedConnection sender, ReadOnlySpan<byte> original)
     {
@@ -36,7 +36,7 @@ internal sealed class BrokerCalls(CallWatch watch, string server, Action<LoggedC
         foreach (AmqpCommand command in Caller.Unsimulated(() => _session.Read(!sender.IsServer, bytes)))
         {
             Span<byte> frame = command.Start < offset ? [] : bytes.AsSpan((int)(command.Start - offset));
-            if (!Begin(command, frame, sender) || !Settle(command, frame, sender.IsServer))
+            if (!Begin(command, frame) || !Settle(command, frame, sender.IsServer))
             {
                 (_isReset, passed) = (true, (int)Math.Max(0, command.Start - offset));
                 break;
@@ -53,29 +53,30 @@ internal sealed class BrokerCalls(CallWatch watch, string server, Action<LoggedC
     }
 
     /// <summary>Returns false if the command is lost. Its frame is empty if a part has been sent earlier.</summary>
-    private bool Begin(AmqpCommand command, Span<byte> frame, SimulatedConnection sender)
+    private bool Begin(AmqpCommand command, Span<byte> frame)
     {
         bool isUnsent = !frame.IsEmpty;
-        if (Caller.Unsimulated(() => AmqpCalls.Describe(command, isUnsent)) is not { } call
-            || watch.Add(call with { Server = server }) is not { } entry)
+        if (Caller.Unsimulated(() => AmqpCalls.Describe(command, isUnsent)) is not { } call)
         {
             return true;
         }
 
-        switch (entry.Call.Fault)
+        RunningCall entry = connection.Begin(call, frame);
+        CallAction? action = entry.ActionOn(CallPart.Request);
+        switch (action)
         {
-            case CallFault.RequestLost:
+            case CallAction.Lose:
                 return false;
-            case CallFault.TransientError:
-                ((TcpSocket)sender.Socket!).Causes!.Refusal = watch.Report(entry.Call);
+            case CallAction.Refuse:
+                connection.ReportRefusal(entry);
                 command.Misdirect(frame);
                 break;
-            case CallFault.Hold:
-                hold(entry);
+            case CallAction.Hold:
+                connection.Hold(entry, connection.ServerEnd);
                 break;
         }
 
-        if (entry.Call is { Writes: true, Fault: not CallFault.TransientError } && !command.IsInTransaction)
+        if (call.Writes && action != CallAction.Refuse && !command.IsInTransaction)
         {
             entry.Call = Caller.Unsimulated(() => AmqpCalls.Accept(entry.Call, command.Content!));
         }
@@ -95,19 +96,28 @@ internal sealed class BrokerCalls(CallWatch watch, string server, Action<LoggedC
         // The answer to a commit settles the messages of its transaction.
         bool commits = answer.Settled is [{ Method: AmqpMethod.TxCommit }];
         List<AmqpCommand> settled = commits ? answer.Settled[0].Settled : answer.Method == AmqpMethod.TxCommit ? [] : answer.Settled;
-        Predicate<(AmqpCommand Command, LoggedCall Entry)> ends = one => settled.Contains(one.Command);
+        Predicate<(AmqpCommand Command, RunningCall Entry)> ends = one => settled.Contains(one.Command);
         bool arrives = true;
-        foreach ((AmqpCommand message, LoggedCall entry) in _unsettled.FindAll(ends))
+        foreach ((AmqpCommand message, RunningCall entry) in _unsettled.FindAll(ends))
         {
-            CallFault? fault = entry.Call.Fault;
-            if (fault is CallFault.TransientError or CallFault.Redelivery && answer.Method == AmqpMethod.Ack && !frame.IsEmpty)
+            bool isRefused = entry.ActionOn(CallPart.Request) == CallAction.Refuse;
+            CallAction? action = entry.ActionOn(CallPart.Answer);
+            if ((isRefused || action == CallAction.Refuse) && answer.Method == AmqpMethod.Ack && !frame.IsEmpty)
             {
                 AmqpCommand.Negate(frame);
-                _ = isFromServer ? null : watch.Report(entry.Call);
+                if (!isFromServer)
+                {
+                    connection.Client.Report(entry);
+                }
             }
 
-            arrives &= !(isFromServer && fault == CallFault.AnswerLost);
-            entry.Call = Caller.Unsimulated(() => fault == CallFault.TransientError || answer.IsError
+            if (isFromServer && action == CallAction.Hold)
+            {
+                connection.Hold(entry, connection.ClientEnd);
+            }
+
+            arrives &= !(isFromServer && action == CallAction.Lose);
+            entry.Call = Caller.Unsimulated(() => isRefused || answer.IsError
                 ? entry.Call with { Answer = "refused", IsError = true, Effect = null }
                 : (commits ? AmqpCalls.Accept(entry.Call, message.Content!) : entry.Call) with { Answer = MessageText.Line(answer.Text!) });
         }

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -90,30 +91,43 @@ internal sealed class SqliteCalls(CallWatch watch)
             return null;
         }
 
-        if (!entry.Call.Faults.Contains(CallFault.Hold))
+        if (!entry.Call.Faults.Contains(MachineFaultKind.Hold))
         {
             watch.AddGap(entry.Call.Owner, CallGaps.SharedConnection);
         }
 
-        FaultMark? fault = entry.Fault is null ? null : watch.Report(entry.Call);
-        if (entry.Fault is { Kind: CallFault.Hold } held)
+        FaultMark? fault = entry.Fault is null ? null : watch.Client.Report(entry);
+        bool isHeld = entry.ActionOn(CallPart.Request) == CallAction.Hold;
+        if (isHeld)
         {
-            bool isReleased = false;
-            held.Hold(() => isReleased = true);
-            watch.Process.WaitUntil(() => isReleased, "a delayed statement of SQLite");
+            AwaitRelease(entry);
         }
 
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
         _running.RemoveRange(0, _running.Count < RunningMax ? 0 : 1);
-        _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = entry.Call.Fault == CallFault.Hold ? null : fault });
+        _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = isHeld ? null : fault });
         return _running[^1];
+    }
+
+    private void AwaitRelease(RunningCall call)
+    {
+        bool isReleased = false;
+        call.Hold(() =>
+        {
+            isReleased = true;
+            if (Caller.Process is null)
+            {
+                watch.Process.CheckWaits();
+            }
+        });
+        watch.Process.WaitUntil(() => isReleased, "a delayed statement of SQLite");
     }
 
     // After an exception, the next attempt is the application's.
     private bool IsRetriedByDriver(Execution execution) => World.Now < execution.RetriesUntil
         && (execution.Refusal is null || watch.Process.Trails.Current is { HasFailed: true, Handled: null });
 
-    private List<CallFault> FaultsOf(ObservedCall call, nint statement, nint connection)
+    private List<MachineFaultKind> FaultsOf(ObservedCall call, nint statement, nint connection)
     {
         const int Reading = 1, Writing = 2;
         int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : call.Statements.Any(SqlText.ReadsTable) ? Reading : 0;
@@ -121,12 +135,12 @@ internal sealed class SqliteCalls(CallWatch watch)
         // Before version 3.34, SQLite does not reveal the locks of a transaction.
         int held = Sqlite.Find("sqlite3_txn_state") != 0 ? (int)Sqlite.Call("sqlite3_txn_state", connection)
             : Is("sqlite3_get_autocommit", connection) ? 0 : Writing;
-        List<CallFault> faults = held < needed ? [CallFault.TransientError] : [];
+        List<MachineFaultKind> faults = held < needed ? [.. CallFault.With(CallPart.Request, CallAction.Refuse)] : [];
 
         // Tests keep a database in memory by giving one connection to all requests. Those must not overlap, unlike in production.
         if (Text("sqlite3_db_filename", connection).Length > 0 || Sqlite.Connections.Contains((connection, watch.Owner.Value)))
         {
-            faults.Add(CallFault.Hold);
+            faults.AddRange(CallFault.With(CallPart.Request, CallAction.Hold));
         }
 
         return faults;
@@ -201,9 +215,9 @@ internal sealed class SqliteCalls(CallWatch watch)
     private string Text(string function, nint subject, int column = 0) =>
         Marshal.PtrToStringUTF8(Sqlite.Call(function, subject, column)) ?? string.Empty;
 
-    private sealed class Execution(LoggedCall entry, string sql, int owner)
+    private sealed class Execution(RunningCall entry, string sql, int owner)
     {
-        public LoggedCall Entry => entry;
+        public RunningCall Entry => entry;
 
         public string Sql => sql;
 

@@ -17,7 +17,7 @@ internal sealed class StubCalls(CallWatch watch)
     {
         if (request is null)
         {
-            watch.AddGap(watch.Owner.Value, Caller.Unsimulated(() => CallGaps.Http2(server)));
+            watch.AddGap(watch.Origins.LikelyOwner, Caller.Unsimulated(() => CallGaps.Http2(server)));
         }
 
         if (request is null || !watch.Origins.MayOwn || Describe(request, string.Empty) is not { } call
@@ -28,31 +28,41 @@ internal sealed class StubCalls(CallWatch watch)
 
         if (entry.Fault is not null)
         {
-            watch.Report(entry.Call);
+            watch.Client.Report(entry);
         }
 
-        return (TransmitAsync(entry, isAnswer: false), AnswerAsync);
+        return (TransmitAsync(entry, CallPart.Request), AnswerAsync);
 
         Task AnswerAsync(int status)
         {
             entry.Complete(Describe(request, $"HTTP/1.1 {status}\r\n\r\n"));
-            return TransmitAsync(entry, isAnswer: true);
+            return TransmitAsync(entry, CallPart.Answer);
         }
     }
 
-    private static Task<int?> TransmitAsync(LoggedCall entry, bool isAnswer) => (entry.Call.Fault, isAnswer) switch
+    private Task<int?> TransmitAsync(RunningCall call, CallPart part) => call.ActionOn(part) switch
     {
-        (CallFault.RequestLost, false) or (CallFault.AnswerLost, true) =>
-            Task.FromException<int?>(new IOException("Unable to read data from the transport connection.")),
-        (CallFault.TransientError, false) => Task.FromResult<int?>(Unavailable),
-        (CallFault.Hold, false) => HoldAsync(entry.Fault!),
+        CallAction.Lose => Task.FromException<int?>(new IOException("Unable to read data from the transport connection.")),
+        CallAction.Refuse => Task.FromResult<int?>(Unavailable),
+        CallAction.Hold => HoldAsync(call),
         _ => Task.FromResult<int?>(null),
     };
 
-    private static Task<int?> HoldAsync(ArmedFault fault)
+    private Task<int?> HoldAsync(RunningCall call)
     {
         var released = new TaskCompletionSource<int?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        fault.Hold(() => released.SetResult(null));
+        call.Hold(() =>
+        {
+            // The continuation must go to the thread pool of the process.
+            if (Caller.Process is not null)
+            {
+                released.SetResult(null);
+            }
+            else if (watch.Process.IsAlive)
+            {
+                Caller.Threads.RunAs(watch.Process, () => released.SetResult(null));
+            }
+        });
         return released.Task;
     }
 

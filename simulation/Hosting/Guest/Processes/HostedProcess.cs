@@ -114,9 +114,6 @@ internal sealed class HostedProcess : MachineProgram
     /// <summary>Null unless the process runs tests.</summary>
     public TestObserver? Observer { get; set; }
 
-    /// <summary>Called on each thread that reads the wall clock.</summary>
-    public Action? ReadingDate { get; set; }
-
     public Random Randomness { get; }
 
     public HostedCommand Command { get; }

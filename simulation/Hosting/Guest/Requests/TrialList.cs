@@ -9,45 +9,39 @@ internal static class TrialList
     // The later rounds of a loop are like the earlier ones.
     private const int OccurrencesMax = 3;
 
-    public static CallFault? FaultOf(TrialKind kind) => kind switch
-    {
-        TrialKind.RequestLost => CallFault.RequestLost,
-        TrialKind.AnswerLost => CallFault.AnswerLost,
-        TrialKind.TransientError => CallFault.TransientError,
-        TrialKind.Cancellation or TrialKind.Overlap => CallFault.Hold,
-        TrialKind.Redelivery => CallFault.Redelivery,
-        _ => null,
-    };
-
     /// <summary>The trials that are most likely to damage the process come last.</summary>
     public static List<RequestTrial> OfRequest(RequestOutcome reference, IReadOnlyList<int> partners)
     {
         bool hasEffect = reference.Rows.Count + reference.Effects.Count > 0;
-        List<RequestTrial> overlaps = hasEffect ? At(reference, CallOwners.Request, TrialKind.Overlap) : [];
+        List<RequestTrial> overlaps = hasEffect ? At(reference, CallOwners.Request, new(TrialKind.Overlap)) : [];
         return
         [
-            .. At(reference, CallOwners.Background, TrialKind.Redelivery),
+            .. At(reference, CallOwners.Background, new(TrialKind.Redelivery)),
             .. overlaps,
             .. partners.SelectMany(partner => overlaps.Select(trial => trial with { Partner = partner })),
             .. Failures(reference, CallOwners.Request),
-            .. At(reference, CallOwners.Request, TrialKind.Cancellation),
+            .. At(reference, CallOwners.Request, new(TrialKind.Cancellation)),
             .. Failures(reference, CallOwners.Background).Where(static trial => trial.Occurrence == 0),
         ];
     }
 
     public static List<RequestTrial> Failures(RequestOutcome reference, int owner) =>
-        At(reference, owner, TrialKind.RequestLost, TrialKind.AnswerLost, TrialKind.TransientError);
+    [
+        .. CallFault.All.Where(static fault => fault.IsTriedByDefault)
+            .Select(static fault => new RequestTrial(fault.Kind))
+            .Where(static trial => trial.Kind == TrialKind.Failure)
+            .SelectMany(trial => At(reference, owner, trial)),
+    ];
 
-    private static List<RequestTrial> At(RequestOutcome reference, int owner, params TrialKind[] kinds)
+    private static List<RequestTrial> At(RequestOutcome reference, int owner, RequestTrial trial)
     {
         ObservedCall[] calls = [.. reference.Calls.Where(call => call.Owner == owner)];
         return
         [
-            .. from kind in kinds
-               from call in calls.Index()
+            .. from call in calls.Index()
                let occurrence = calls.Take(call.Index).Where(earlier => earlier.Name == call.Item.Name).Take(OccurrencesMax).Count()
-               where occurrence < OccurrencesMax && call.Item.Faults.Contains(FaultOf(kind)!.Value)
-               select new RequestTrial(kind)
+               where occurrence < OccurrencesMax && call.Item.Faults.Contains(trial.Fault!.Value)
+               select trial with
                {
                    Call = call.Item.Name,
                    Occurrence = occurrence,

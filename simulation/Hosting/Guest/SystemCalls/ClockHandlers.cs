@@ -30,7 +30,6 @@ internal static class ClockHandlers
     public static long GetSystemTimeAsTicks(ref bool real)
     {
         real = Caller.Process is null;
-        Caller.Process?.ReadingDate?.Invoke();
         return real ? 0 : (ReadClock().GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Systems.Faults;
 using SimGraph.Hosting.Guest.Verdicts;
@@ -10,6 +11,7 @@ using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
@@ -49,6 +51,10 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     public IReadOnlyList<int> BegunFaults => _faults.Begun;
 
+    public CallInjector Calls => _faults.Calls;
+
+    public IReadOnlyList<ListedCall> ListedCalls => _faults.ListedCalls;
+
     private bool ShowsPhases => !_system.Rules.EndsWithWorkload;
 
     public async Task RunAsync()
@@ -76,7 +82,11 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     public IProgramOutput OutputOf(Machine machine) =>
         Machines.ReplicaOf(machine).Server?.Watch(_output) ?? new OutputCheck(_world, _system.ForbiddenOutput, _output);
 
-    public void OnStart(MachineProgram process) => Machines.ReplicaOf(process.Machine).OnStart(process);
+    public void OnStart(MachineProgram process)
+    {
+        Machines.ReplicaOf(process.Machine).OnStart(process);
+        _faults.OnStart(process);
+    }
 
     /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>
     public bool OnExit(MachineProgram process, HostedExit exit)

@@ -24,6 +24,10 @@ internal sealed class ProgramStacks : IDisposable
     /// <summary>Returns the methods of those frames, however many they are.</summary>
     public List<MethodBase> Methods() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Methods(process)) : [];
 
+    /// <summary>Examines all methods of the logical stack, also those of libraries, innermost first.</summary>
+    public T? Examine<T>(Func<List<MethodBase>, T> examine) =>
+        Caller.Process is { } process ? Caller.Unsimulated(() => examine(CodeOf(process).AllMethods(process))) : default;
+
     public void Dispose() => _programs.ForEach(static code => code.Dispose());
 
     private Code CodeOf(HostedProcess process)
@@ -63,13 +67,16 @@ internal sealed class ProgramStacks : IDisposable
             return frames;
         }
 
-        public List<MethodBase> Methods(HostedProcess process)
+        public List<MethodBase> Methods(HostedProcess process) =>
+            AllMethods(process).FindAll(method => _own.Contains(method.DeclaringType));
+
+        public List<MethodBase> AllMethods(HostedProcess process)
         {
             _stacks.Frames(out MethodBase? resumed);
             IEnumerable<MethodBase?> running = new StackTrace().GetFrames().Select(static frame => frame.GetMethod())
                 .TakeWhile(static method => !Resumes(method?.DeclaringType));
             IEnumerable<MethodBase> waiting = Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(static frame => frame.Method);
-            return [.. running.Concat(waiting).OfType<MethodBase>().Where(method => _own.Contains(method.DeclaringType))];
+            return [.. running.Concat(waiting).OfType<MethodBase>()];
         }
 
         public void Dispose() => _lines.Dispose();

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Calls;
@@ -12,6 +13,9 @@ internal abstract class Conversation
 
     /// <summary>Whether it receives the plaintext of requests, but the ciphertext of answers.</summary>
     public bool IsEncrypted { get; set; }
+
+    /// <summary>Set when the rest of the connection cannot be decoded. It receives the name of the server.</summary>
+    public Func<string, CoverageGap>? Obstacle { get; protected set; }
 
     /// <summary>Whether the first bytes of a client belong to this protocol.</summary>
     public abstract bool Recognizes(ReadOnlySpan<byte> first);
@@ -42,9 +46,8 @@ internal abstract class Conversation
     /// <summary>Returns the transient error that the client receives in place of the server's answer.</summary>
     public abstract byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
 
-    protected static CallFault[] FaultsOf(bool canBeRefused) => canBeRefused
-        ? [CallFault.RequestLost, CallFault.AnswerLost, CallFault.TransientError, CallFault.Hold]
-        : [CallFault.RequestLost, CallFault.AnswerLost, CallFault.Hold];
+    /// <summary>Returns a way to learn whether a call with <see cref="ObservedCall.HidesWrites"/> writes; null if there is none.</summary>
+    public virtual IWriteProbe? ProbeWrites(ReadOnlySpan<byte> request) => null;
 
     protected virtual string TextOf(ProtocolMessage request) => request.Text;
 

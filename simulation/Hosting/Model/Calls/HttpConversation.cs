@@ -31,7 +31,7 @@ internal sealed partial class HttpConversation : Conversation
 
         (string method, string target, var content) = Http1Protocol.ReadWholeRequest(request);
         string name = Identifier.Replace(MessageText.Line($"{method} {target.Split('?')[0]}", NameMax), "/*");
-        ObservedCall call = Combine([name], messages, [0]) with { Faults = FaultsOf(canBeRefused: true) };
+        ObservedCall call = Combine([name], messages, [0]) with { Faults = CallFault.OfRoundTrip(canBeRefused: true) };
 
         // RFC 9110 says which methods are safe, and which are idempotent.
         if (method is "GET" or "HEAD" or "OPTIONS" or "TRACE" or "QUERY" or "CONNECT")
@@ -49,6 +49,14 @@ internal sealed partial class HttpConversation : Conversation
             Body = body.ToString(),
             IdempotencyKey = method is "PUT" or "DELETE" ? $"{target} {body.Hash}" : KeyIn(request),
         };
+    }
+
+    public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        if (answer.StartsWith("HTTP/1.1 101"u8) || request.StartsWith("CONNECT "u8))
+        {
+            Obstacle = CallGaps.Undecoded;
+        }
     }
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) =>

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Faults;
+
 namespace SimGraph.Hosting.Model.Calls;
 
 /// <summary>One round trip of an application to a database or another server.</summary>
@@ -51,10 +53,13 @@ internal sealed record ObservedCall(string Name, string Text)
     public bool IsInTransaction { get; init; }
 
     /// <summary>The faults that are possible at this call with a real server.</summary>
-    public IReadOnlyList<CallFault> Faults { get; init; } = [];
+    public IReadOnlyList<MachineFaultKind> Faults { get; init; } = [];
+
+    /// <summary>Whether it can be refused only if a function in it writes. <see cref="Faults"/> has that only after a probe.</summary>
+    public bool HidesWrites { get; init; }
 
     /// <summary>The fault that has been injected.</summary>
-    public CallFault? Fault { get; init; }
+    public MachineFaultKind? Fault { get; init; }
 
     /// <summary>The name of an HTTP call or a message that its server has accepted, and that may change data.</summary>
     public string? Effect { get; init; }
@@ -70,4 +75,8 @@ internal sealed record ObservedCall(string Name, string Text)
 
     /// <summary>Whether it is a message that a broker has sent to the application.</summary>
     public bool IsDelivery() => Protocol.Role == ServerRole.Broker && !Writes;
+
+    /// <summary>Whether a fault is possible, provided that its functions write.</summary>
+    public bool MaySuffer(MachineFaultKind kind) =>
+        Faults.Contains(kind) || (HidesWrites && CallFault.Of(kind) is { Action: CallAction.Refuse, Part: CallPart.Request });
 }

@@ -48,6 +48,11 @@ internal static partial class SqlText
 
     public static bool Commits(string shape) => Commit.IsMatch(shape);
 
+    public static bool BeginsOrEndsTransaction(string shape) => Boundary.IsMatch(shape);
+
+    public static bool IsInTransactionAfter(bool wasInTransaction, string shape) =>
+        Boundary.Match(shape) is { Success: true } boundary ? boundary.Groups["begin"].Success : wasInTransaction;
+
     /// <summary>Whether it is a query that calls a function. Only the server knows whether that writes.</summary>
     public static bool CallsFunction(string shape) => Query.IsMatch(shape) && FunctionCall.IsMatch(shape);
 
@@ -98,6 +103,9 @@ internal static partial class SqlText
 
     [GeneratedRegex(@"^(?:WITH\b.*[()] ?)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE INTO|TRUNCATE|CALL|DO|COPY .* FROM STDIN)\b", Options)]
     private static partial Regex Change { get; }
+
+    [GeneratedRegex(@"^(?:(?<begin>BEGIN|START TRANSACTION|XA START)|(?:XA )?(?:COMMIT|ROLLBACK)(?!.* TO ))\b", Options)]
+    private static partial Regex Boundary { get; }
 
     [GeneratedRegex(@"^(?:COMMIT|END)\b", Options)]
     private static partial Regex Commit { get; }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Judging;
 
@@ -25,7 +26,8 @@ internal sealed class RequestJudge(
     /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
     public bool IsIgnored(TrialResult trial)
     {
-        return trial is { HasStruck: true, Trial: { IsBackground: false, Kind: TrialKind.RequestLost or TrialKind.TransientError } }
+        return trial is { HasStruck: true, Trial.IsBackground: false }
+            && trial.Trial.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError
             && Own?.Alone is { } usual && trial.First.Status == usual.Status && Count(trial.First) <= Count(usual);
 
         int Count(RequestOutcome outcome) => outcome.Calls.Count(call => call.Owner == CallOwners.Request && call.Name == trial.Trial.Call);

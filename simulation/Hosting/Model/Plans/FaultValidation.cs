@@ -43,13 +43,18 @@ internal static class FaultValidation
         { Skip: < 0 } => "it skips a negative number of events",
         { Duration.Ticks: < 0 } => "its duration is negative",
         { Event: "" } => "its event needs a name",
-        _ => ErrorOfContaining(fault.Event, fault.Containing),
+        _ => ErrorOfCall(fault.Kind, fault.Event) ?? ErrorOfContaining(fault.Event, fault.Containing),
     };
+
+    private static string? ErrorOfCall(MachineFaultKind? kind, string? awaited) =>
+        FaultKinds.IsOfCall(kind) && awaited is ConnectionTurns.Answer or ConnectionTurns.Message
+            ? $"the fault {FaultKinds.NameOf(kind!.Value)} begins before its call is sent, so it must wait for a request of the client"
+            : null;
 
     private static string? ErrorOfContaining(string? name, string? text) => text switch
     {
         null => null,
-        _ when name is null || !ConnectionTurns.IsEvent(name) => "only a request, an answer and a message can contain a text",
+        _ when name is null || !CallEvent.IsOfMessage(name) => "only a request, an answer and a message can contain a text",
         _ when Encoding.UTF8.GetByteCount(text) is 0 or > ConnectionTurns.HeadBytes =>
             $"the text that a request contains must have 1 to {ConnectionTurns.HeadBytes} bytes",
         _ => null,
@@ -78,7 +83,7 @@ internal static class FaultValidation
             "its times must be between 0 and 30 days",
         { After: { Name: null or "" } or { Service: null } } => "its event needs a name and a service",
         { After.Number: < 1 } => "events are counted from 1",
-        { After: { To: not null } after } when !ConnectionTurns.IsEvent(after.Name) =>
+        { After: { To: not null } after } when !CallEvent.IsOfMessage(after.Name) =>
             $"the event '{after.Name}' has no receiver; only request, answer and message have one",
         _ => ErrorOfContaining(step.After?.Name, step.After?.Containing),
     };
@@ -113,7 +118,9 @@ internal static class FaultValidation
         ClockDrift when step.Amount is 0 or > DriftPartsPerMillionMax or < -DriftPartsPerMillionMax =>
             "a clock drift needs an amount of at most 500000 parts per million",
         Clog or Slow when step.Amount < 0 => "its amount is negative",
-        _ => null,
+        _ when FaultKinds.IsOfCall(kind) && CallEvent.IsAwaited(kind, step.After?.Name) && step.Targets.Count > 0 =>
+            $"the fault {FaultKinds.NameOf(kind)} strikes the awaited request, so it takes no 'on'; name the server in 'to'",
+        _ => ErrorOfCall(kind, step.After?.Name),
     };
 
     private static string? ErrorOfEnding(HostedSystem system, HostedStep step)

@@ -12,9 +12,8 @@ internal enum TrialKind
     /// <summary>A reference: the partner alone, and then the request.</summary>
     PartnerFirst,
 
-    RequestLost,
-    AnswerLost,
-    TransientError,
+    /// <summary>The call suffers the <see cref="RequestTrial.Fault"/>, and nothing else happens.</summary>
+    Failure,
 
     /// <summary>The client cancels the request while the call is under way.</summary>
     Cancellation,
@@ -22,5 +21,6 @@ internal enum TrialKind
     /// <summary>The call is held until the other request has ended, or waits for this one.</summary>
     Overlap,
 
+    /// <summary>No call fails, but a consumer receives its message twice.</summary>
     Redelivery,
 }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgresFrames;
 
@@ -55,7 +56,7 @@ public sealed class ConversationTests
         bool commits = sql == "COMMIT";
         byte[] request = commits ? Create('Q', "COMMIT\0") : Execute(sql);
 
-        Assert.Equal(code is not null, conversation.Describe(request, [])!.Faults.Contains(CallFault.TransientError));
+        Assert.Equal(code is not null, conversation.Describe(request, [])!.Faults.Contains(MachineFaultKind.TransientError));
         if (code is not null)
         {
             byte[] failing = conversation.MakeFail(request);
@@ -79,10 +80,10 @@ public sealed class ConversationTests
 
         Assert.Equal(("DEL", "DEL price:1", "1", true), (call.Name, call.Text, call.Answer, call.Writes));
         Assert.True(call.Removes);
-        Assert.Contains(CallFault.TransientError, call.Faults);
+        Assert.Contains(MachineFaultKind.TransientError, call.Faults);
         AssertEndsOnlyWhenComplete(conversation, request, conversation.Refuse(request, []));
         conversation.OnAnswered("*1\r\n$5\r\nMULTI\r\n"u8, "+OK\r\n"u8);
-        Assert.DoesNotContain(CallFault.TransientError, conversation.Describe(request, [])!.Faults);
+        Assert.DoesNotContain(MachineFaultKind.TransientError, conversation.Describe(request, [])!.Faults);
     }
 
     [Theory]
@@ -151,6 +152,25 @@ public sealed class ConversationTests
         Assert.Equal(("the data of copy t from stdin", "COPY 1", true), (call.Name, call.Answer, call.Writes));
         Assert.False(conversation.IsComplete(Create('d', "5\n")));
         AssertEndsOnlyWhenComplete(conversation, data, Answer("COPY 1", 'I'));
+    }
+
+    [Theory]
+    [InlineData("7", false)]
+    [InlineData("8", true)]
+    public void The_client_sees_nothing_of_a_probe_however_the_answer_is_divided(string countAfter, bool hasWritten)
+    {
+        byte[] bound = [.. Create('1', ""), .. Create('2', "")];
+        byte[] result = [.. Create('D', "13E"), .. Create('C', "SELECT 1\0")];
+        byte[] answer = [.. bound, .. Count("7"), .. result, .. Count(countAfter), .. Create('Z', "I")];
+
+        Assert.All(Enumerable.Range(1, answer.Length), size =>
+        {
+            IWriteProbe probe = new PostgresConversation().ProbeWrites(Execute("SELECT f($1)"))!;
+            Assert.Equal([.. bound, .. result, .. Create('Z', "I")], answer.Chunk(size).SelectMany(part => probe.Filter(part)).ToArray());
+            Assert.Equal(hasWritten, probe.HasWritten);
+        });
+
+        byte[] Count(string rows) => [.. bound, .. Create('D', rows), .. Create('C', "SELECT 1\0"), .. Create('3', ""), .. Create('3', "")];
     }
 
     private static void AssertEndsOnlyWhenComplete(Conversation conversation, byte[] request, byte[] answer)

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Tests.Hosting.Judging;
 
@@ -38,13 +39,16 @@ internal sealed record JudgedRequest(string Once)
         }
     }
 
-    public static TrialResult Trial(string first, string? second = null, TrialKind kind = TrialKind.RequestLost, int? partner = null) =>
-        new(new(kind) { Partner = partner }, Outcome(first)) { HasStruck = true, Second = second is null ? null : Outcome(second) };
+    public static TrialResult Trial(string first, string? second = null, TrialKind? kind = null, int? partner = null) =>
+        new(kind is { } known ? new(known) { Partner = partner } : new(MachineFaultKind.RequestLost), Outcome(first))
+        {
+            HasStruck = true, Second = second is null ? null : Outcome(second),
+        };
 
     public static TrialResult At(TrialResult trial, ObservedCall call) => trial with
     {
         Trial = trial.Trial with { Call = call.Name, IsBackground = call.Owner == CallOwners.Background },
-        First = trial.First with { Calls = [call with { Fault = CallFault.RequestLost }] },
+        First = trial.First with { Calls = [call with { Fault = MachineFaultKind.RequestLost }] },
     };
 
     public static ObservedCall Call(string name, ServerRole kind = ServerRole.Database, int owner = CallOwners.Request) => new(name, name)

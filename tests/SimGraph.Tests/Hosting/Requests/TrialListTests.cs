@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Guest.Requests;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Faults;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Requests;
@@ -10,7 +11,7 @@ public sealed class TrialListTests
     private static readonly ObservedCall Update = new("UPDATE", "UPDATE")
     {
         Owner = CallOwners.Request,
-        Faults = [CallFault.AnswerLost, CallFault.Hold],
+        Faults = [MachineFaultKind.AnswerLost, MachineFaultKind.Hold],
     };
 
     [Fact]
@@ -22,15 +23,15 @@ public sealed class TrialListTests
         Assert.Equal(
             [
                 new(TrialKind.Overlap) { Call = "UPDATE" }, new(TrialKind.Overlap) { Call = "UPDATE", Partner = 2 },
-                new(TrialKind.AnswerLost) { Call = "UPDATE" }, new(TrialKind.Cancellation) { Call = "UPDATE" },
-                new RequestTrial(TrialKind.AnswerLost) { Call = "SELECT", IsBackground = true },
+                new(MachineFaultKind.AnswerLost) { Call = "UPDATE" }, new(TrialKind.Cancellation) { Call = "UPDATE" },
+                new RequestTrial(MachineFaultKind.AnswerLost) { Call = "SELECT", IsBackground = true },
             ],
             TrialList.OfRequest(reference, partners: [2]));
     }
 
     [Fact]
     public void A_request_without_an_effect_is_not_overlapped() => Assert.Equal(
-        [TrialKind.AnswerLost, TrialKind.Cancellation],
+        [TrialKind.Failure, TrialKind.Cancellation],
         TrialList.OfRequest(new(200) { Calls = [Update] }, []).Select(static trial => trial.Kind));
 
     [Fact]

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Faults;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
@@ -115,7 +116,7 @@ public sealed class RequestSweepTests
 
     private static ObservedCall Call(string text) => new(text, text) { Owner = CallOwners.Request, Server = "db", Source = "Bank.cs:7" };
 
-    private static ObservedCall Lost(ObservedCall call) => call with { Fault = CallFault.RequestLost };
+    private static ObservedCall Lost(ObservedCall call) => call with { Fault = MachineFaultKind.RequestLost };
 
     private static RowChange Row(string key, string balance) =>
         new("accounts", key) { Kind = RowChangeKind.Updated, Columns = [new("balance", "100", balance)] };
@@ -143,8 +144,8 @@ public sealed class RequestSweepTests
         References = [new(new(TrialKind.Once), Whole), new(new(TrialKind.Once), Whole)],
         Trials =
         [
-            new(new(TrialKind.RequestLost) { Call = Update.Name }, outcome) { HasStruck = true },
-            new(new(TrialKind.TransientError) { Call = Update.Name }, outcome) { HasStruck = true },
+            new(new(MachineFaultKind.RequestLost) { Call = Update.Name }, outcome) { HasStruck = true },
+            new(new(MachineFaultKind.TransientError) { Call = Update.Name }, outcome) { HasStruck = true },
         ],
     };
 

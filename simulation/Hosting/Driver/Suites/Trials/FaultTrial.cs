@@ -4,12 +4,14 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
 /// <summary>
-/// Injects faults between the services of a passing test. The first run lists the calls. Then each distinct call loses its answer, then its
-/// request, and finally seeds draw faults. Threads are not interrupted, so that a failure is caused by the faults.
+/// Injects faults between the services of a passing test. The first run lists the calls. Then each fault of a sweep gets a run,
+/// and finally seeds draw faults. Threads are not interrupted, so that a failure is caused by the faults.
 /// </summary>
 internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteOptions options) : Trial(runsMax: 1)
 {
@@ -28,7 +30,7 @@ internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteO
         var quiet = new TestRun([test], TestRun.QuietSeed);
         if (number <= _aimed.Length)
         {
-            return number == 0 ? quiet with { IsDescribed = true } : quiet with { Faults = [_aimed[number - 1]] };
+            return number == 0 ? quiet with { IsDescribed = true, ListsCalls = true } : quiet with { Faults = [_aimed[number - 1]] };
         }
 
         ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)(number - _aimed.Length - 1));
@@ -47,13 +49,19 @@ internal sealed class FaultTrial(TestMethod test, ITestAssembly assembly, SuiteO
         // Shared fixtures make their calls before the test begins and after it has ended.
         long[] marks = [.. result.Timeline.Where(static one => one.Kind is ThreadEventKind.Begin or ThreadEventKind.End)
             .Select(static one => one.Step)];
-        ServiceCall[] calls =
-        [
-            .. ServiceCalls.In(result.Events, assembly.Plan, ServerProtocols.All)
-                .Where(call => call.Step >= marks.FirstOrDefault() && call.Step <= marks.LastOrDefault())
-                .DistinctBy(static call => call.Shape),
-        ];
-        _aimed = [.. calls.Select(static call => call.LostAnswer).OfType<HostedFault>(), .. calls.Select(static call => call.LostRequest)];
-        RunsMax += calls.Length == 0 ? 0 : _aimed.Length + Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
+        var survey = new ServiceCalls();
+        foreach (TraceRecord happened in result.Events)
+        {
+            survey.Observe(happened);
+        }
+
+        IEnumerable<ServiceCall> calls = survey.ToList(result.World?.Calls ?? [], assembly.Plan, ServerProtocols.All)
+            .Where(one => one.Call.Step >= marks.FirstOrDefault() && one.Call.Step <= marks.LastOrDefault());
+
+        // The option asks for lost messages, whatever the file lists.
+        IReadOnlyList<MachineFaultKind>? listed = assembly.Plan.System.RandomFaults;
+        MachineFaultKind[]? allowed = listed is null ? null : [.. listed, MachineFaultKind.RequestLost, MachineFaultKind.AnswerLost];
+        _aimed = [.. CallSweep.FaultsOf(calls, allowed)];
+        RunsMax += _aimed is [] ? 0 : _aimed.Length + Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
     }
 }

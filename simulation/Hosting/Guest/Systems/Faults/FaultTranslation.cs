@@ -1,5 +1,8 @@
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -7,25 +10,32 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Guest.Systems.Faults;
 
 /// <summary>Translates <see cref="HostedFault"/> and <see cref="HostedStep"/> into triggers and faults of a running system.</summary>
-internal sealed class FaultTranslation(SystemMachines machines, IReadOnlyList<string> unreliable, SystemCallFaults calls)
+internal sealed class FaultTranslation(
+    SystemMachines machines, IReadOnlyList<string> unreliable, SystemCallFaults calls, CallInjector injector)
 {
     public Machine[] MachinesOf(IEnumerable<string> names) => [.. names.SelectMany(machines.Of).Distinct()];
 
     /// <param name="awaited">The event.</param>
-    /// <param name="onMessage">Called during a request or answer, before its bytes can arrive.</param>
-    public FaultTrigger TriggerOf(HostedEvent awaited, Action<ConnectionTurns>? onMessage) => new(machines.Of(awaited.Service))
+    /// <param name="kind">The fault that follows it, if any.</param>
+    /// <param name="during">Called during the event, before the bytes of its message can arrive.</param>
+    public FaultTrigger TriggerOf(HostedEvent awaited, MachineFaultKind? kind, Action? during)
     {
-        Event = awaited.Name,
-        Skip = awaited.Number - 1,
-        Matches = ConnectionTurns.IsEvent(awaited.Name) ? ConditionOf(awaited) : null,
-        Fired = () =>
+        var trigger = new FaultTrigger(machines.Of(awaited.Service))
         {
-            calls.HasTriggered = true;
-            onMessage?.Invoke(calls.Sending!);
-        },
-    };
+            Event = awaited.Name,
+            Skip = awaited.Number - 1,
+            Matches = ConnectionTurns.IsEvent(awaited.Name) ? ConditionOf(awaited) : null,
+            Fired = () =>
+            {
+                calls.HasTriggered = true;
+                during?.Invoke();
+            },
+        };
+        bool awaitsCall = CallEvent.IsAwaited(kind, awaited.Name);
+        return awaitsCall ? trigger with { Event = CallEvent.Name, Matches = () => IsAwaitedCall(awaited, kind) } : trigger;
+    }
 
-    public FaultTrigger TriggerOf(HostedFault fault, Action<ConnectionTurns>? onMessage)
+    public FaultTrigger TriggerOf(HostedFault fault, Action? during)
     {
         string first = fault.Machine.Split(HostedFault.Separator)[0];
         if (fault.Event is null)
@@ -35,7 +45,7 @@ internal sealed class FaultTranslation(SystemMachines machines, IReadOnlyList<st
 
         string? receiver = fault.Kind is { } kind && FaultKinds.HasOtherSide(kind) ? null : fault.Other;
         var awaited = new HostedEvent(fault.Event, first) { Number = fault.Skip + 1, To = receiver, Containing = fault.Containing };
-        return TriggerOf(awaited, onMessage) with { From = fault.From };
+        return TriggerOf(awaited, fault.Kind, during) with { From = fault.From };
     }
 
     /// <param name="fault">The fault.</param>
@@ -75,6 +85,25 @@ internal sealed class FaultTranslation(SystemMachines machines, IReadOnlyList<st
         return () => calls.Sending is { } turns && receivers.Contains(turns.Receiver)
             && (message.Containing is null || turns.RequestContains(message.Containing));
     }
+
+    private bool IsAwaitedCall(HostedEvent awaited, MachineFaultKind? kind) => Caller.Unsimulated(() =>
+    {
+        if (injector.Sending is not { Server: { } server } call
+            || (awaited.To is not null && !machines.Of(awaited.To).Contains(server))
+            || (awaited.Containing is not null && !call.Content.Contains(awaited.Containing, StringComparison.Ordinal)))
+        {
+            return false;
+        }
+
+        if (kind is not { } fault || !FaultKinds.IsOfCall(fault))
+        {
+            return true;
+        }
+
+        // A user who names a function knows that it writes, but a sweep does not.
+        bool isNamed = awaited is { Name: ConnectionTurns.Request, Containing: not null };
+        return isNamed ? call.Call.MaySuffer(fault) : call.Call.Faults.Contains(fault);
+    });
 
     private Machine[] OthersOf(MachineFaultKind kind, Machine[] targets, IReadOnlyList<string> named)
     {

@@ -1,6 +1,8 @@
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Faults;
@@ -18,6 +20,8 @@ internal sealed class SystemFaultPlayer : IDisposable
     private readonly FaultTranslation _translation;
     private readonly ClockFaults[] _clocks;
     private readonly SystemFaults _faults;
+    private readonly SystemCallFaults _kernel;
+    private readonly CallSurvey? _survey;
     private readonly OperatorActions _operator;
     private readonly CancellationTokenSource _healed = new();
     private readonly SortedSet<int> _begun = [];
@@ -28,8 +32,10 @@ internal sealed class SystemFaultPlayer : IDisposable
     public SystemFaultPlayer(HostedPlan plan, World world, TimeProvider clock, SystemMachines machines, SystemCallFaults calls)
     {
         (_plan, _system, _world, _clock) = (plan, plan.System, world, clock);
-        _translation = new FaultTranslation(machines, plan.Unreliable, calls);
+        _kernel = calls;
         _faults = new SystemFaults(world, clock, machines, calls);
+        _translation = new FaultTranslation(machines, plan.Unreliable, calls, Calls);
+        _survey = plan.ListsCalls || plan.Test is { ListsCalls: true } ? new CallSurvey(machines, Calls) : null;
         _clocks = plan.HasClockFaults ? [.. machines.All.Select(machine => new ClockFaults(machine, _faults))] : [];
         _operator = new OperatorActions(world, clock, machines, _faults);
     }
@@ -40,7 +46,23 @@ internal sealed class SystemFaultPlayer : IDisposable
     /// <summary>The positions in the plan of the faults that have begun.</summary>
     public IReadOnlyList<int> Begun => [.. _begun];
 
+    public CallInjector Calls => _faults.Calls;
+
+    public IReadOnlyList<ListedCall> ListedCalls => _survey?.Calls ?? [];
+
     private bool OmitsFaults => _healed.IsCancellationRequested || _world.OmitsFaults;
+
+    /// <summary>Watches the calls of a new process if the run needs them, because decoding takes time.</summary>
+    public void OnStart(MachineProgram program)
+    {
+        IEnumerable<HostedStep> steps = _system.Scripts.SelectMany(static script => script.Steps);
+        if (_survey is not null
+            || _plan.Faults.Any(static fault => NeedsCalls(fault.Kind, fault.Event))
+            || steps.Any(static step => NeedsCalls(step.Fault, step.After?.Name)))
+        {
+            new CallClient(program, Calls, watch: null).TapConnections();
+        }
+    }
 
     public Task SkewClocksAsync() => Task.WhenAll(_clocks.Select(static clock => clock.SkewAsync()));
 
@@ -59,12 +81,16 @@ internal sealed class SystemFaultPlayer : IDisposable
     }
 
     /// <summary>Plays the faults of the plan. The task ends soon after <see cref="Heal"/>.</summary>
-    public Task PlayDrawnFaultsAsync() =>
-        Task.WhenAll([.. _plan.Faults.Select(PlayDrawnAsync), .. _clocks.Select(one => one.JumpAsync(_clock, _healed.Token))]);
+    public Task PlayDrawnFaultsAsync()
+    {
+        _survey?.Start();
+        return Task.WhenAll([.. _plan.Faults.Select(PlayDrawnAsync), .. _clocks.Select(one => one.JumpAsync(_clock, _healed.Token))]);
+    }
 
     /// <summary>Ends all faults for good. Scripts continue, but only with the steps of an operator.</summary>
     public void Heal()
     {
+        _survey?.Stop();
         _healed.Cancel();
         _faults.Heal(static (_, _) => true);
     }
@@ -74,6 +100,11 @@ internal sealed class SystemFaultPlayer : IDisposable
         _pending.ForEach(step => output.Write(_world.Now, "world", isError: false, $"not executed: {step}"));
 
     public void Dispose() => _healed.Dispose();
+
+    private static bool NeedsCalls(MachineFaultKind? kind, string? awaited) => FaultKinds.IsOfCall(kind) || awaited == CallEvent.Name;
+
+    private static bool StrikesCall(MachineFaultKind? kind, string? awaited) =>
+        FaultKinds.IsOfCall(kind) && CallEvent.IsAwaited(kind, awaited);
 
     private static bool LosesMessage(MachineFaultKind? kind, string? awaited) =>
         kind == MachineFaultKind.LoseInFlight && awaited is not null && ConnectionTurns.IsEvent(awaited);
@@ -106,13 +137,19 @@ internal sealed class SystemFaultPlayer : IDisposable
             return true;
         }
 
-        return step.Action == StepAction.Fault && LosesMessage(step.Fault, after.Name)
-            ? await _translation.TriggerOf(after, Lose).PlayAsync(_clock, static _ => Task.CompletedTask, abandon)
-            : await _translation.TriggerOf(after, onMessage: null).PlayAsync(_clock, ActAsync, abandon);
+        MachineFaultKind? fault = step.Action == StepAction.Fault ? step.Fault : null;
+        Action? during = LosesMessage(fault, after.Name) ? Lose : StrikesCall(fault, after.Name) ? Strike : null;
+        return await _translation.TriggerOf(after, fault, during)
+            .PlayAsync(_clock, source => during is null ? ActAsync(source) : Task.CompletedTask, abandon);
 
         // The answer to a request is lost, unless the step names only its client.
-        void Lose(ConnectionTurns turns) =>
+        void Lose()
+        {
+            ConnectionTurns turns = _kernel.Sending!;
             LoseMessage(step, turns, turns.AwaitsAnswer && targets.Contains(turns.Client) && !targets.Contains(turns.Server), executed);
+        }
+
+        void Strike() => StrikeCall(step, fault!.Value, step.Duration, executed);
 
         Task ActAsync(Machine? source)
         {
@@ -133,19 +170,22 @@ internal sealed class SystemFaultPlayer : IDisposable
 
     private Task PlayDrawnAsync(HostedFault fault, int index)
     {
-        bool losesMessage = LosesMessage(fault.Kind, fault.Event);
+        Action? during = LosesMessage(fault.Kind, fault.Event) ? Lose : StrikesCall(fault.Kind, fault.Event) ? Strike : null;
         bool recurs = fault.PauseMax > TimeSpan.Zero;
-        FaultTrigger trigger =
-            _translation.TriggerOf(fault, losesMessage ? turns => LoseMessage(fault, turns, turns.AwaitsAnswer, OnBegin) : null);
+        FaultTrigger trigger = _translation.TriggerOf(fault, during);
         var random = new RandomMachineFaults(trigger.Machines[0], "hosted.fault");
         trigger = trigger with { NextPause = recurs ? () => random.DrawTime(fault.PauseMax) : null };
         return trigger.PlayAsync(_clock, ActAsync, _healed.Token);
 
         void OnBegin() => _begun.Add(index);
 
+        void Lose() => LoseMessage(fault, _kernel.Sending!, _kernel.Sending!.AwaitsAnswer, OnBegin);
+
+        void Strike() => StrikeCall(fault, fault.Kind!.Value, fault.Duration, OnBegin);
+
         Task ActAsync(Machine source)
         {
-            if (losesMessage || (recurs && IsSuspended()))
+            if (during is not null || (recurs && IsSuspended()))
             {
                 return Task.CompletedTask;
             }
@@ -178,6 +218,16 @@ internal sealed class SystemFaultPlayer : IDisposable
         catch (OperationCanceledException) when (_healed.IsCancellationRequested)
         {
             // The healing ends the fault.
+        }
+    }
+
+    private void StrikeCall(object source, MachineFaultKind kind, TimeSpan? duration, Action onBegin)
+    {
+        if (!OmitsFaults)
+        {
+            onBegin();
+            bool canBeHealed = CallFault.Of(kind).Action == CallAction.Hold;
+            _faults.Inject(new Fault(kind, [Calls.Sending!.Client], duration) { Source = source, IsDetached = !canBeHealed });
         }
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Simulation.Faults;
@@ -12,6 +13,8 @@ namespace SimGraph.Hosting.Guest.Systems.Faults;
 internal sealed class SystemFaults(World world, TimeProvider clock, SystemMachines machines, SystemCallFaults calls)
     : FaultPlayer(world, clock)
 {
+    public CallInjector Calls => field ??= new(this);
+
     /// <summary>Adds a <see cref="HostedStep"/> or a <see cref="HostedFault"/> to the counts and the event log.</summary>
     public static void Report(object source, MachineFaultKind kind, Machine machine)
     {
@@ -56,6 +59,17 @@ internal sealed class SystemFaults(World world, TimeProvider clock, SystemMachin
 
     protected override Action Begin(Fault fault, Machine machine)
     {
+        if (FaultKinds.IsOfCall(fault.Kind))
+        {
+            // Its event follows when it has an effect on its call.
+            if (fault.Source is not null)
+            {
+                World.CountFault(FaultKinds.NameOf(fault.Kind));
+            }
+
+            return Calls.Begin(fault, machine);
+        }
+
         if (fault.Source is { } source)
         {
             Report(source, fault.Kind, machine);

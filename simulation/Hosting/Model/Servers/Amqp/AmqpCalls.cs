@@ -31,19 +31,12 @@ internal static partial class AmqpCalls
         {
             // A queue that the broker has named ends with its connection.
             bool canReturn = command.IsAcknowledged && !command.Address.StartsWith("amq.", StringComparison.Ordinal);
-            return call with { Faults = canReturn ? [CallFault.Redelivery] : [] };
+            return call with { Faults = canReturn ? CallFault.With(CallPart.Answer, CallAction.Refuse) : [] };
         }
 
-        return call with
-        {
-            Faults = command switch
-            {
-                { IsAcknowledged: true, Address.Length: <= byte.MaxValue } when isUnsent =>
-                    [CallFault.RequestLost, CallFault.AnswerLost, CallFault.TransientError, CallFault.Hold],
-                { IsAcknowledged: true } or { IsInTransaction: true } => [CallFault.RequestLost, CallFault.AnswerLost, CallFault.Hold],
-                _ => [CallFault.RequestLost],
-            },
-        };
+        bool isAnswered = command.IsAcknowledged || command.IsInTransaction;
+        bool canBeRefused = isUnsent && command is { IsAcknowledged: true, Address.Length: <= byte.MaxValue };
+        return call with { Faults = isAnswered ? CallFault.OfRoundTrip(canBeRefused) : CallFault.With(CallPart.Request, CallAction.Lose) };
     }
 
     /// <summary>

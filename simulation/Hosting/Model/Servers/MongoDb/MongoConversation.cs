@@ -7,6 +7,8 @@ namespace SimGraph.Hosting.Model.Servers.MongoDb;
 /// <summary>A connection to MongoDB. Its calls are never refused.</summary>
 internal sealed class MongoConversation : Conversation
 {
+    private const int OperationOffset = 12, Compressed = 2012;
+
     private readonly MongoProtocol _protocol = new();
 
     public static CallProtocol Traits { get; } = new("MongoDB", ServerRole.Database);
@@ -31,9 +33,20 @@ internal sealed class MongoConversation : Conversation
         return Combine([name], messages, [0]) with
         {
             Writes = command.Command is "insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction",
-            Faults = FaultsOf(canBeRefused: false),
+            Faults = CallFault.OfRoundTrip(canBeRefused: false),
         };
     }
 
+    public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        if (IsCompressed(request))
+        {
+            Obstacle = CallGaps.Compressed;
+        }
+    }
+
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => throw new UnreachableException();
+
+    private static bool IsCompressed(ReadOnlySpan<byte> request) =>
+        request.Length >= OperationOffset + sizeof(int) && BitConverter.ToInt32(request[OperationOffset..]) == Compressed;
 }

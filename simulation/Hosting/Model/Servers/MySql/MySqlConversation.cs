@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 
 /// <summary>A connection to MySQL or MariaDB. A refused call gets a deadlock, so the server rolls its whole transaction back.</summary>
-internal sealed partial class MySqlConversation : Conversation
+internal sealed class MySqlConversation : Conversation
 {
     private const ushort Deadlock = 1213;
 
@@ -47,18 +46,19 @@ internal sealed partial class MySqlConversation : Conversation
             Statements = shapes,
             Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
-            Faults = FaultsOf(isReplaceable && CanDeadlock(shapes)),
+            Faults = CallFault.OfRoundTrip(isReplaceable && CanDeadlock(shapes)),
         };
     }
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        foreach (string shape in Decode(request, answer).Statements.SelectMany(SqlText.WholeShapesOf))
+        IEnumerable<string> shapes = Decode(request, answer).Statements.SelectMany(SqlText.WholeShapesOf);
+        if (_decoder.Login is not null && (_decoder.Capabilities & MySqlPackets.Compression) != 0)
         {
-            Match boundary = Boundary.Match(shape);
-            _isInTransaction = boundary.Success ? boundary.Groups["begin"].Success : _isInTransaction;
+            Obstacle = CallGaps.Compressed;
         }
 
+        _isInTransaction = shapes.Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
         _isInTransaction &= request is not [_, _, _, 0, MySqlPackets.ResetConnection or MySqlPackets.ChangeUser, ..]
             && answer is not [_, _, _, 1, MySqlPackets.Error, Deadlock & 0xFF, Deadlock >> 8, ..];
     }
@@ -80,7 +80,7 @@ internal sealed partial class MySqlConversation : Conversation
 
     // No part of the batch is executed, so none of the statements before the victim may commit.
     private bool CanDeadlock(string[] shapes) => Array.Find(shapes, static shape =>
-            SqlText.Changes(shape) || SqlText.LocksRows(shape) || Boundary.IsMatch(shape)) is { } first
+            SqlText.Changes(shape) || SqlText.LocksRows(shape) || SqlText.BeginsOrEndsTransaction(shape)) is { } first
         && (SqlText.LocksRows(first) || (_isInTransaction && SqlText.Changes(first)));
 
     private (List<ProtocolMessage> Messages, int[] Positions, string[] Statements, bool IsCut) Decode(
@@ -93,9 +93,4 @@ internal sealed partial class MySqlConversation : Conversation
         string[] statements = [.. executed.Select(static one => one.Statement.Sql)];
         return (messages, [.. executed.Select(static one => one.Position)], statements, server.IsCut);
     }
-
-    [GeneratedRegex(
-        @"^(?:(?<begin>BEGIN|START TRANSACTION|XA START)|(?:XA )?(?:COMMIT|ROLLBACK)(?!.* TO ))\b",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Boundary { get; }
 }

@@ -4,7 +4,6 @@ using SimGraph.Simulation.Trace.Messages;
 // A transient error must leave the server as the real one does. So the server is asked to execute a portal that does not exist, just before
 // the statement. It aborts the transaction, releases its locks and skips the rest of the batch; only the text of its error is replaced.
 
-
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>A connection to PostgreSQL. A refused call gets a deadlock or a serialization failure.</summary>
@@ -25,6 +24,8 @@ internal sealed class PostgresConversation : Conversation
     public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { HasRows = true };
 
     public override CallProtocol Protocol => Traits;
+
+    private static ReadOnlySpan<byte> TlsRequest => [0, 0, 0, 8, 4, 210, 22, 47];
 
     public override bool Recognizes(ReadOnlySpan<byte> first) => new PostgresProtocol().Read(first, []) is not null;
 
@@ -49,7 +50,7 @@ internal sealed class PostgresConversation : Conversation
         // The server is ready after each simple query and each Sync, unless it waits for the data of a COPY.
         int expected = HasStatements(request) ? PostgresFrames.In(request).Count(static frame => frame.Type is 'Q' or 'S') : 0;
         int ready = PostgresFrames.In(answer).Count(static frame => frame.Type is 'Z' or 'G' or 'W');
-        return ready >= (IsCopyData(request) ? 1 : expected) ? answer.Length : null;
+        return IsEncrypted || ready >= (IsCopyData(request) ? 1 : expected) ? answer.Length : null;
     }
 
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
@@ -64,12 +65,14 @@ internal sealed class PostgresConversation : Conversation
         // Entity Framework ignores some errors of its savepoints, so they are calls, although reports omit them.
         Statement[] own = Array.FindAll(all, one => !messages[one.Position].IsRoutine || Has(one.Shape, "SAVEPOINT "));
         string[] shapes = [.. own.SelectMany(static one => one.Parts)];
+        bool hasVictim = !IsEncrypted && FindVictim(all) is not null;
         return own is [] ? null : Combine(own.Select(static one => one.Name), messages, [.. own.Select(static one => one.Position)]) with
         {
             Statements = shapes,
             Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
-            Faults = FaultsOf(FindVictim(request, all) is not null),
+            Faults = CallFault.OfRoundTrip(hasVictim),
+            HidesWrites = !IsEncrypted && !hasVictim && FunctionCallsIn(all) is not [],
         };
     }
 
@@ -78,7 +81,20 @@ internal sealed class PostgresConversation : Conversation
         Statement[] statements = Decode(request, answer, out _);
         _copy = statements is [.., var last] && Has(last.Shape, " FROM STDIN") ? last : null;
         _transaction = statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape));
-        if (PostgresFrames.In(answer).FindLast(static frame => frame.Type == 'Z').End is > 0 and var end)
+        if (IsEncrypted)
+        {
+            _isInTransaction = statements.SelectMany(static one => one.Parts).Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
+        }
+        else if (request.SequenceEqual(TlsRequest))
+        {
+            IsEncrypted = answer is [(byte)'S'];
+        }
+        else if (PostgresFrames.In(answer).Exists(static frame => frame.Type == 'W'))
+        {
+            // Replication is a stream in both directions.
+            Obstacle = CallGaps.Undecoded;
+        }
+        else if (PostgresFrames.In(answer).FindLast(static frame => frame.Type == 'Z').End is > 0 and var end)
         {
             char status = (char)answer[end - 1];
             _isInTransaction = status != 'I';
@@ -93,7 +109,7 @@ internal sealed class PostgresConversation : Conversation
 
     public override byte[] MakeFail(ReadOnlySpan<byte> request)
     {
-        (int start, int end, _) = FindVictim(request, Decode(request, [], out _))!.Value;
+        (int start, int end, _) = VictimOf(request);
 
         // A COMMIT that fails also ends its transaction.
         return request[start] == 'Q' ? [.. request[..start], .. PostgresFrames.Create('Q', "ROLLBACK\0"), .. request[end..]]
@@ -102,11 +118,17 @@ internal sealed class PostgresConversation : Conversation
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        (int victim, _, string error) = FindVictim(request, Decode(request, [], out _))!.Value;
+        (int victim, _, string error) = VictimOf(request);
         char replaced = request[victim] == 'Q' ? 'C' : 'E';
         (_, int start, int end) = PostgresFrames.In(answer).FindLast(frame => frame.Type == replaced);
         return end == 0 ? [.. answer]
             : [.. answer[..start], .. PostgresFrames.Create('E', $"SERROR\0VERROR\0{error}\0\0"), .. answer[end..]];
+    }
+
+    public override IWriteProbe? ProbeWrites(ReadOnlySpan<byte> request)
+    {
+        List<Statement> calls = FunctionCallsIn(Decode(request, [], out _));
+        return PostgresWriteProbe.Around(request, calls[0].Execution.Start, calls[^1].Execution.End);
     }
 
     protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
@@ -130,7 +152,7 @@ internal sealed class PostgresConversation : Conversation
             Statements = copy.Parts,
             Writes = true,
             IsInTransaction = _isInTransaction,
-            Faults = FaultsOf(canBeRefused: false),
+            Faults = CallFault.OfRoundTrip(canBeRefused: false),
         };
     }
 
@@ -140,33 +162,55 @@ internal sealed class PostgresConversation : Conversation
         var reader = new ByteReader(HasStatements(request) ? request : []);
         requests.Read(ref reader);
         List<PostgresRequests.Batch> batches = requests.Batches[1..];
-        reader = new ByteReader(answer);
+        reader = new ByteReader(IsEncrypted ? [] : answer);
         new PostgresAnswers(messages, batches).Read(ref reader);
-        List<ProtocolMessage> decoded = messages;
-        return [.. batches.SelectMany(static batch => batch.Requests)
-            .Select(one => new Statement(one.Position, decoded[one.Position].End, one.Statement))];
+        List<(char Type, int Start, int End)> executions = PostgresFrames.In(request).FindAll(static frame => frame.Type is 'E' or 'Q');
+        List<Statement> statements = [];
+        int start = 0;
+        foreach (PostgresRequests.Request next in batches.SelectMany(static batch => batch.Requests))
+        {
+            int end = messages[next.Position].End;
+            statements.Add(new(next.Position, executions.Find(frame => frame.Start >= start && frame.End <= end), next.Statement));
+            start = end;
+        }
+
+        return [.. statements];
     }
 
-    /// <summary>Returns the message that executes the first statement which other transactions could make fail.</summary>
-    private (int Start, int End, string Error)? FindVictim(ReadOnlySpan<byte> request, Statement[] statements)
+    private (int Start, int End, string Error) VictimOf(ReadOnlySpan<byte> request)
     {
-        List<(char Type, int Start, int End)> executions = PostgresFrames.In(request).FindAll(static frame => frame.Type is 'E' or 'Q');
-        (Transaction state, int previous) = (_transaction, 0);
+        Statement[] statements = Decode(request, [], out _);
+        if (FindVictim(statements) is { } victim)
+        {
+            return victim;
+        }
+
+        (_, int start, int end) = FunctionCallsIn(statements)[0].Execution;
+        return (start, end, Deadlock);
+    }
+
+    private List<Statement> FunctionCallsIn(Statement[] statements) =>
+        _transaction.HasFailed ? [] : [.. statements.Where(static one => one.Execution.Type == 'E' && SqlText.CallsFunction(one.Shape))];
+
+    /// <summary>Returns the message that executes the first statement which other transactions could make fail.</summary>
+    private (int Start, int End, string Error)? FindVictim(Statement[] statements)
+    {
+        Transaction state = _transaction;
         foreach (Statement statement in statements)
         {
-            (char type, int start, int end) = executions.Find(frame => frame.Start >= previous && frame.End <= statement.End);
+            (char type, int start, int end) = statement.Execution;
             if (type == (SqlText.Commits(statement.Shape) ? 'Q' : 'E') && state.ErrorOf(statement.Shape) is { } error)
             {
                 return (start, end, error);
             }
 
-            (state, previous) = (state.After(statement.Shape), statement.End);
+            state = state.After(statement.Shape);
         }
 
         return null;
     }
 
-    private sealed record Statement(int Position, int End, PostgresRequests.Statement Parsed)
+    private sealed record Statement(int Position, (char Type, int Start, int End) Execution, PostgresRequests.Statement Parsed)
     {
         public string Name => SqlText.ShapeOf(Parsed.Sql);
 

@@ -43,7 +43,7 @@ internal sealed partial class RedisConversation : Conversation
         {
             Writes = !names.All(Reading.IsMatch),
             Removes = names.Any(static name => name is "DEL" or "UNLINK" or "HDEL" or "GETDEL" or "FLUSHDB" or "FLUSHALL"),
-            Faults = FaultsOf(canBeRefused),
+            Faults = CallFault.OfRoundTrip(canBeRefused),
         };
     }
 

@@ -1,0 +1,61 @@
+using SimGraph.Hosting.Model.Faults;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>Reports the calls of a run to the triggers of faults, and gives the player's faults to those calls.</summary>
+internal sealed class CallInjector(FaultPlayer player)
+{
+    private readonly List<Func<RunningCall, bool>> _waiting = [];
+
+    public FaultPlayer Player => player;
+
+    /// <summary>The call whose event is being reported; null at all other times.</summary>
+    public RunningCall? Sending { get; private set; }
+
+    /// <summary>
+    /// Returns the action that ends the fault. During the event of a call, the fault strikes that call. Otherwise it waits for the next
+    /// call from or to the machine at which it is possible.
+    /// </summary>
+    public Action Begin(Fault fault, Machine machine)
+    {
+        RunningCall? struck = Sending;
+        if (struck is not null)
+        {
+            struck.Suffer(fault);
+            return struck.Release;
+        }
+
+        Func<RunningCall, bool> strikes = TryStrike;
+        _waiting.Add(strikes);
+        return () =>
+        {
+            _waiting.Remove(strikes);
+            struck?.Release();
+        };
+
+        bool TryStrike(RunningCall call)
+        {
+            if ((call.Client == machine || call.Server == machine) && call.Call.Faults.Contains(fault.Kind))
+            {
+                struck = call;
+                call.Suffer(fault);
+            }
+
+            return struck is not null;
+        }
+    }
+
+    /// <summary>Chooses the fault of a call, before its first byte is sent.</summary>
+    public void Offer(RunningCall call)
+    {
+        Sending = call;
+        call.Client.World.Trace.Triggers.Report(call.Client, CallEvent.Name);
+        Sending = null;
+        if (call is { Fault: null, Server: not null } && _waiting.FindIndex(strikes => strikes(call)) is >= 0 and var index)
+        {
+            _waiting.RemoveAt(index);
+        }
+    }
+}

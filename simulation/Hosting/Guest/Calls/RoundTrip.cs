@@ -1,0 +1,51 @@
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Model.Calls;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>The bytes of one request and of its answer.</summary>
+internal sealed class RoundTrip
+{
+    public List<byte> Request { get; } = [];
+
+    public List<byte> Answer { get; } = [];
+
+    /// <summary>Null for what a driver sends by itself.</summary>
+    public RunningCall? Call { get; set; }
+
+    public IWriteProbe? Probe { get; set; }
+
+    public bool IsSent { get; set; }
+
+    /// <summary>Whether the server receives a request that fails, in place of the refused one.</summary>
+    public bool FailsInServer { get; set; }
+
+    public bool IsRefused => Call?.ActionOn(CallPart.Request) == CallAction.Refuse;
+
+    public bool LosesAnswer => Call?.ActionOn(CallPart.Answer) == CallAction.Lose;
+
+    /// <summary>Whether the client must not receive the answer as the server sends it.</summary>
+    public bool IsAltered => IsRefused || LosesAnswer || Probe is not null;
+
+    public ReadOnlySpan<byte> Sent => CollectionsMarshal.AsSpan(Request);
+
+    public ReadOnlySpan<byte> Received => CollectionsMarshal.AsSpan(Answer);
+
+    /// <summary>Returns the answer that is meant for the client.</summary>
+    public byte[] Complete(Conversation conversation, byte[] answer)
+    {
+        answer = IsRefused ? conversation.Refuse(Sent, answer) : answer;
+        if (Call is { IsLogged: true })
+        {
+            Call.Complete(conversation.Describe(Sent, answer));
+        }
+
+        if (Probe is { HasWritten: true })
+        {
+            Call!.Call = Call.Call with { Faults = CallFault.OfRoundTrip(canBeRefused: true) };
+        }
+
+        conversation.OnAnswered(Sent, answer);
+        return answer;
+    }
+}

@@ -1,0 +1,272 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>Divides a connection into requests and their answers, and applies the faults of these calls.</summary>
+internal sealed class RoundTrips
+{
+    private const int BytesMax = 4 << 20;
+    private const int UnansweredMax = 4096;
+
+    private readonly WatchedConnection _connection;
+    private readonly List<RoundTrip> _unanswered = [];
+    private Conversation _conversation;
+    private byte[] _plaintext = [];
+    private bool _isReset;
+
+    public RoundTrips(WatchedConnection connection, Conversation conversation)
+    {
+        (_connection, _conversation) = (connection, conversation);
+        FollowProtocol();
+    }
+
+    public bool IsBusy => _unanswered.Exists(static trip => trip.Call is { IsLogged: true });
+
+    public void OnPlaintext(byte[] plaintext) => _plaintext = _conversation.IsEncrypted ? [.. _plaintext, .. plaintext] : [];
+
+    /// <summary>Returns true if the bytes are not to be transmitted.</summary>
+    public bool Intercepts(SimulatedConnection sender, ReadOnlySpan<byte> bytes)
+    {
+        if (_unanswered is [{ Probe: null } first, ..]
+            && (first.Request.Count + first.Answer.Count > BytesMax || _unanswered.Count > UnansweredMax))
+        {
+            Abandon(first);
+        }
+
+        return !_isReset && (sender.IsServer ? OnAnswer(bytes) : OnRequest(bytes));
+    }
+
+    // A stream is no call. The next request after it is observed again.
+    private void Abandon(RoundTrip trip)
+    {
+        _unanswered.Clear();
+        if (trip.Call is not null)
+        {
+            _connection.AddGap(CallGaps.TooLarge, trip.Call);
+        }
+
+        if (trip.IsAltered)
+        {
+            Reset(_connection.ServerEnd, trip.Received);
+        }
+    }
+
+    // A connection may begin TLS, or change to a protocol that is not decoded.
+    private void FollowProtocol()
+    {
+        if (_conversation is { Obstacle: { } obstacle } and not TurnConversation)
+        {
+            _conversation = new TurnConversation(obstacle);
+        }
+        else if (_conversation.IsEncrypted && _connection.Client.Program is HostedProcess process)
+        {
+            process.Tls.IsTapped = true;
+        }
+        else if (_conversation.IsEncrypted)
+        {
+            _conversation = new TurnConversation(CallGaps.Encrypted);
+        }
+    }
+
+    private bool OnRequest(ReadOnlySpan<byte> bytes)
+    {
+        ReadOnlySpan<byte> readable = _conversation.IsEncrypted ? _plaintext : bytes;
+        _plaintext = [];
+        if (readable.IsEmpty)
+        {
+            return false;
+        }
+
+        if (_conversation.Obstacle is { } obstacle)
+        {
+            _connection.AddGap(obstacle, call: null);
+        }
+
+        bool isFirst = _unanswered is not [.., var last] || !Continues(last);
+        RoundTrip trip = isFirst ? new RoundTrip() : _unanswered[^1];
+        trip.Request.AddRange(readable);
+        trip.IsSent = Caller.Unsimulated(() => _conversation.IsComplete(trip.Sent));
+        if (isFirst)
+        {
+            Begin(trip);
+        }
+
+        switch (trip.Call?.ActionOn(CallPart.Request))
+        {
+            case CallAction.Lose:
+                trip.Call.Call = trip.Call.Call with { Effect = null };
+                Reset(_connection.ClientEnd, bytes);
+                return true;
+            case CallAction.Hold when isFirst:
+                _connection.Hold(trip.Call, _connection.ServerEnd);
+                return false;
+            case CallAction.Refuse:
+                return Refuse(trip, bytes, isFirst);
+            default:
+                return isFirst && TryProbe(trip);
+        }
+    }
+
+    // A client may send more before an altered answer, although its protocol is usually not pipelined. All answers then belong together.
+    private bool Continues(RoundTrip trip) =>
+        !trip.IsSent || _conversation is TurnConversation || (trip.IsAltered && !_conversation.Protocol.IsPipelined);
+
+    private void Begin(RoundTrip trip)
+    {
+        // A refusal would overtake the answers to earlier requests. What a driver sends by itself may have no answer.
+        bool followsOthers = _unanswered.Exists(earlier => _conversation.Protocol.IsPipelined || earlier.Call is not null);
+        if (!_conversation.Protocol.IsPipelined)
+        {
+            _unanswered.Clear();
+        }
+
+        if (Caller.Unsimulated(() => _conversation.SessionIn(trip.Sent)) is var (user, database))
+        {
+            _connection.OnSession(_conversation.Protocol, user, database);
+        }
+
+        if (Caller.Unsimulated(() => _conversation.Describe(trip.Sent, [])) is { } call)
+        {
+            call = followsOthers ? call with { Faults = CallFault.OfRoundTrip(canBeRefused: false), HidesWrites = false } : call;
+            trip.Call = _connection.Begin(call, trip.Sent);
+            if (_conversation.IsEncrypted && call.Writes)
+            {
+                _connection.AddGap(CallGaps.EncryptedAnswers, trip.Call);
+            }
+        }
+
+        _unanswered.Add(trip);
+    }
+
+    private bool TryProbe(RoundTrip trip)
+    {
+        if (_connection.Client.Watch is not { ProbesWrites: true }
+            || trip.Call is not { IsLogged: true, Fault: null, Call.HidesWrites: true })
+        {
+            return false;
+        }
+
+        IWriteProbe? probe = Caller.Unsimulated(() => _conversation.ProbeWrites(trip.Sent));
+        if (probe is null || probe.Request.Length > _connection.ClientEnd.Outgoing.Room)
+        {
+            return false;
+        }
+
+        trip.Probe = probe;
+        Send(_connection.ClientEnd, probe.Request);
+        return true;
+    }
+
+    private bool Refuse(RoundTrip trip, ReadOnlySpan<byte> bytes, bool isFirst)
+    {
+        if (isFirst)
+        {
+            _connection.ReportRefusal(trip.Call!);
+            if (Caller.Unsimulated(() => _conversation.MakeFail(trip.Sent)) is { } failing)
+            {
+                trip.FailsInServer = true;
+                Send(_connection.ClientEnd, failing);
+                return true;
+            }
+        }
+
+        if (trip.FailsInServer)
+        {
+            return false;
+        }
+
+        _connection.ClientEnd.Outgoing.Discard(bytes);
+        if (trip.IsSent)
+        {
+            Finish(trip, []);
+        }
+
+        return true;
+    }
+
+    private bool OnAnswer(ReadOnlySpan<byte> bytes)
+    {
+        if (_unanswered is [{ Probe: { } probe }, ..])
+        {
+            bytes = probe.Filter(bytes);
+            Send(_connection.ServerEnd, bytes);
+            Receive(bytes);
+            return true;
+        }
+
+        return Receive(bytes);
+    }
+
+    // An answer that is lost or replaced is withheld until it is complete, because only then has the server executed the whole call.
+    private bool Receive(ReadOnlySpan<byte> bytes)
+    {
+        bool isWithheld = false;
+        for (ReadOnlySpan<byte> rest = bytes; !rest.IsEmpty && _unanswered is [var trip, ..];)
+        {
+            if (trip.Answer is [] && trip.Call?.ActionOn(CallPart.Answer) == CallAction.Hold)
+            {
+                _connection.Hold(trip.Call, _connection.ClientEnd);
+            }
+
+            // The client may wait for an interim answer before it sends the rest.
+            isWithheld = trip.IsRefused || (trip.LosesAnswer && trip.IsSent);
+            trip.Answer.AddRange(rest);
+            if (EndOfAnswer(trip) is not { } end)
+            {
+                break;
+            }
+
+            rest = trip.Received[end..];
+            Finish(trip, trip.Received[..end].ToArray());
+        }
+
+        return isWithheld;
+    }
+
+    private int? EndOfAnswer(RoundTrip trip)
+    {
+        if (!trip.IsSent)
+        {
+            return null;
+        }
+
+        // The answer of a service may be a stream without an end. Only a log needs more than its beginning.
+        bool endsAtOnce = _conversation.Protocol.Role == ServerRole.Service && trip.Call is not { IsLogged: true };
+        return endsAtOnce ? trip.Answer.Count : Caller.Unsimulated(() => _conversation.EndOfAnswer(trip.Sent, trip.Received));
+    }
+
+    private void Finish(RoundTrip trip, byte[] answer)
+    {
+        _unanswered.Remove(trip);
+        byte[] delivered = Caller.Unsimulated(() => trip.Complete(_conversation, answer));
+        FollowProtocol();
+
+        // The search for the cause of a failure omits a fault by the step of its event.
+        if (trip.LosesAnswer && !trip.Call!.Client.World.OmitsFaults)
+        {
+            Reset(_connection.ServerEnd, delivered);
+        }
+        else if (trip.LosesAnswer || trip.IsRefused)
+        {
+            Send(_connection.ServerEnd, delivered);
+        }
+    }
+
+    // No program sends the rest of what exceeds the window, so the call then fails with its connection.
+    private void Send(SimulatedConnection sender, ReadOnlySpan<byte> bytes)
+    {
+        if (sender.Send(bytes) is var sent && sent < bytes.Length)
+        {
+            Reset(sender, bytes[sent..]);
+        }
+    }
+
+    private void Reset(SimulatedConnection sender, ReadOnlySpan<byte> lost)
+    {
+        _unanswered.Clear();
+        _isReset = true;
+        sender.Outgoing.Lose(lost);
+    }
+}
