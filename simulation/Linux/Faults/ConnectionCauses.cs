@@ -15,6 +15,8 @@ internal sealed class ConnectionCauses
     private SimulatedConnection? _connection;
     private FaultMark? _fault;
     private TimeSpan? _inTransitSince;
+    private FaultMark? _refusal;
+    private bool _hasReadRefusal;
     private bool _isReading;
 
     public ConnectionCauses(ProgramCauses program, Machine peer, bool isClient)
@@ -24,9 +26,6 @@ internal sealed class ConnectionCauses
     }
 
     public PeerCauses Peer { get; }
-
-    /// <summary>The fault that turns the next answer into an error.</summary>
-    public FaultMark? Refusal { get; set; }
 
     /// <summary>When the client began the connect or the request that has no answer yet.</summary>
     public TimeSpan? WaitingSince { get; private set; }
@@ -71,8 +70,16 @@ internal sealed class ConnectionCauses
         connection.Outgoing.Receiver.BrokenBy ??= _fault;
     }
 
+    /// <summary>Receives the fault that turns the next answer into an error. That answer may take several reads.</summary>
+    public void OnRefused(FaultMark? fault) => (_refusal, _hasReadRefusal) = (fault, false);
+
     public void OnSent()
     {
+        if (_hasReadRefusal)
+        {
+            _refusal = null;
+        }
+
         Peer.TrafficAt = Now;
         _inTransitSince ??= Now;
         if (_isClient)
@@ -105,10 +112,10 @@ internal sealed class ConnectionCauses
     {
         (Peer.TrafficAt, WaitingSince) = (Now, null);
         _isReading = false;
-        if (_isClient && (Refusal is not null || IsServerError(bytes)))
+        if (_isClient && (_refusal is not null || IsServerError(bytes)))
         {
-            Fail(Refusal ?? FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
-            Refusal = null;
+            Fail(_refusal ?? FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
+            _hasReadRefusal = true;
             return;
         }
 

@@ -11,6 +11,7 @@ namespace SimGraph.Hosting.Linux.Faults;
 internal sealed class RunCauses(World world)
 {
     public const string Pause = "pause";
+    public const string Refusal = "call.transient-error";
 
     private const int FaultsMax = 4096;
 

@@ -28,7 +28,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         // These faults need a call or bytes in flight, so a delay precedes them.
         HostedFault[] faults = kind switch
         {
-            FailedDiskCall or SlowDiskCall => [FaultOf(DiskStall, Begin - 1, Begin + 0.5), FaultOf(kind)],
+            FailedDiskCall or SlowDiskCall => [FaultOf(DiskStall, Begin - 0.8, Begin + 0.5), FaultOf(kind)],
             LoseInFlight => [FaultOf(Clog, Begin - 1, Begin + 0.5), FaultOf(kind)],
 
             // Only an order can be refused, but these could strike any turn.

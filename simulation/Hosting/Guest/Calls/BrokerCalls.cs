@@ -68,7 +68,7 @@ internal sealed class BrokerCalls(WatchedConnection connection)
             case CallAction.Lose:
                 return false;
             case CallAction.Refuse:
-                connection.ReportRefusal(entry);
+                connection.Client.Report(entry);
                 command.Misdirect(frame);
                 break;
             case CallAction.Hold:
@@ -105,7 +105,11 @@ internal sealed class BrokerCalls(WatchedConnection connection)
             if ((isRefused || action == CallAction.Refuse) && answer.Method == AmqpMethod.Ack && !frame.IsEmpty)
             {
                 AmqpCommand.Negate(frame);
-                if (!isFromServer)
+                if (isFromServer)
+                {
+                    connection.OnRefusing(entry);
+                }
+                else
                 {
                     connection.Client.Report(entry);
                 }

@@ -42,13 +42,13 @@ internal sealed class CallClient(MachineProgram program, CallInjector injector, 
         (string kind, string verb) = call.Fault switch
         {
             { Action: CallAction.Hold } => ("call.delay", "delays"),
-            { Action: CallAction.Refuse, Part: CallPart.Request } => ("call.transient-error", "refuses"),
+            { Action: CallAction.Refuse, Part: CallPart.Request } => (RunCauses.Refusal, "refuses"),
             { Action: CallAction.Refuse } => ("call.redelivery", "repeats"),
             _ => ("call.reset", "resets the connection of"),
         };
         string text = $"{call.Call.Server} {verb} {call.Call.Text}";
         world.CountFault(kind);
         world.Trace.Emit(TraceKind.Fault, program.Machine, text: world.Trace.IsRecording ? text : null);
-        return program.Shared.Causes.Latest;
+        return call.Mark = program.Shared.Causes.Latest;
     }
 }

@@ -163,7 +163,7 @@ internal sealed class RoundTrips
     {
         if (isFirst)
         {
-            _connection.ReportRefusal(trip.Call!);
+            _connection.Client.Report(trip.Call!);
             if (Caller.Unsimulated(() => _conversation.MakeFail(trip.Sent)) is { } failing)
             {
                 trip.FailsInServer = true;
@@ -242,6 +242,10 @@ internal sealed class RoundTrips
         _unanswered.Remove(trip);
         byte[] delivered = Caller.Unsimulated(() => trip.Complete(_conversation, answer));
         FollowProtocol();
+        if (trip.IsRefused)
+        {
+            _connection.OnRefusing(trip.Call!);
+        }
 
         // The search for the cause of a failure omits a fault by the step of its event.
         if (trip.LosesAnswer && !trip.Call!.Client.World.OmitsFaults)

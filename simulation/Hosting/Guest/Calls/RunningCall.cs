@@ -27,6 +27,9 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
 
     public CallFault? Fault { get; private set; }
 
+    /// <summary>Set when its fault is reported.</summary>
+    public FaultMark? Mark { get; set; }
+
     /// <summary>Whether the <see cref="CallWatch"/> of a test keeps it.</summary>
     public bool IsLogged => Call.Owner != 0;
 

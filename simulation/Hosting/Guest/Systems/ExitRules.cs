@@ -63,7 +63,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
 
     // An abort is a failed assertion, except in the server of a preset: that is how PostgreSQL gives up after some I/O errors.
     private static bool GivesUp(Replica replica, MachineProgram process, HostedExit exit) =>
-        exit.Failure is { } failure ? !ProgrammingErrors.AreIn(failure)
+        exit.Failure is { } failure ? !ProgrammingErrors.AreIn(failure) || (process as HostedProcess)?.Exceptions.Of(failure) is not null
         : (exit.Code != 0 || process.IsServer) && (!exit.IsAbort || replica.Server is not null);
 
     private FaultMark? CauseOf(Replica replica, MachineProgram process, HostedExit exit)

@@ -61,9 +61,13 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
 
     private ExceptionOrigin? OriginOf(Exception exception) => origins.LastOrDefault(origin => origin.Exception == exception);
 
-    // File.Exists hides a failed stat, so the file then seems to be missing.
-    private bool IsMistake(Exception exception) => ProgrammingErrors.AreIn(exception) || ProgrammingErrors.Flatten(exception).Any(one =>
-        ProgrammingErrors.IsAnswerOfFileSystem(one) && OriginOf(one)?.Trail.Fault?.Kind != "stat-error");
+    private bool IsMistake(Exception exception) => ProgrammingErrors.Flatten(exception).Any(one => one switch
+    {
+        // File.Exists hides a failed stat, so the file then seems to be missing.
+        _ when ProgrammingErrors.IsAnswerOfFileSystem(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
+        _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
+        _ => ProgrammingErrors.IsMisuse(one) || ProgrammingErrors.IsRejectedStatement(one),
+    });
 
     private FaultMark? Of(Exception exception, int replacements)
     {

@@ -30,7 +30,12 @@ internal static class ProgrammingErrors
         || (exception.GetType() == typeof(InvalidOperationException)
             && exception.Source is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
 
+    /// <summary>Whether a database has aborted a transaction because of another.</summary>
+    public static bool IsConflict(Exception exception) => SqlClassOf(exception) == "40";
+
     // With these classes, the SQL standard blames the statement: its data, a constraint, a conflict of transactions, or its syntax.
-    private static bool IsRejectedStatement(Exception exception) => Members.Is(exception, "System.Data.Common.DbException")
-        && Members.Read(exception, "SqlState") is string { Length: > 2 } state && state[..2] is "22" or "23" or "40" or "42";
+    public static bool IsRejectedStatement(Exception exception) => SqlClassOf(exception) is "22" or "23" or "40" or "42";
+
+    private static string? SqlClassOf(Exception exception) => Members.Is(exception, "System.Data.Common.DbException")
+        && Members.Read(exception, "SqlState") is string { Length: > 2 } state ? state[..2] : null;
 }
