@@ -84,7 +84,8 @@ internal sealed partial class RequestStory
     }
 
     // The line in a shared method, such as a repository, does not say which step of the request this is.
-    private static string SourceOf(ObservedCall call) => call.OuterSource is null ? $"{call.Source}" : $"{call.Source} ← {call.OuterSource}";
+    private static string SourceOf(ObservedCall call) =>
+        call.OuterSource is null ? $"{call.Source}" : $"{call.Source} ← {call.OuterSource}";
 
     private void AddGap(ObservedCall[] omitted)
     {

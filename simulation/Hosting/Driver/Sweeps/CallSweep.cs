@@ -35,9 +35,9 @@ internal static class CallSweep
         ServiceCall[] similar = [.. calls.Except(distinct).Where(static call => call.IsUnique)];
         return
         [
-            .. faults[CallPart.Answer].SelectMany(fault => Aim(distinct, fault)),
+            .. faults[CallPart.Answer].SelectMany(fault => AimAtDistinct(calls, fault, occurrence)),
             .. Aim(beforeCrashes, MachineFaultKind.Crash, CrashTime),
-            .. faults[CallPart.Request].SelectMany(fault => Aim(distinct, fault)),
+            .. faults[CallPart.Request].SelectMany(fault => AimAtDistinct(calls, fault, occurrence)),
             .. faults[CallPart.Answer].SelectMany(fault => similar.Length > 2 * DistanceMin ? Aim(similar, fault) : []),
         ];
     }
@@ -47,7 +47,7 @@ internal static class CallSweep
     /// <param name="allowed">A list of faults; null for the default.</param>
     public static IEnumerable<HostedFault> FaultsOf(IEnumerable<ServiceCall> calls, IReadOnlyList<MachineFaultKind>? allowed) =>
         AllowedBy(allowed).OrderBy(static fault => fault.Part != CallPart.Answer)
-            .SelectMany(fault => Aim(Distinct(calls, occurrence: 0), fault))
+            .SelectMany(fault => AimAtDistinct(calls, fault, occurrence: 0))
             .SelectMany(static run => run);
 
     private static IEnumerable<CallFault> AllowedBy(IReadOnlyList<MachineFaultKind>? allowed) =>
@@ -59,6 +59,10 @@ internal static class CallSweep
             .Select(same => same.ElementAt(occurrence % same.Count()))
             .OrderBy(static one => one.Call.Step),
     ];
+
+    // Of the calls with one shape, only some may allow the fault, such as those in a transaction.
+    private static IEnumerable<HostedFault[]> AimAtDistinct(IEnumerable<ServiceCall> calls, CallFault fault, int occurrence) =>
+        Aim(Distinct(calls.Where(one => one.Call.Faults.Contains(fault.Kind)), occurrence), fault);
 
     private static IEnumerable<HostedFault[]> Aim(ServiceCall[] calls, CallFault fault) =>
         Aim(Array.FindAll(calls, one => one.Call.Faults.Contains(fault.Kind)), fault.Kind, fault.Duration);
