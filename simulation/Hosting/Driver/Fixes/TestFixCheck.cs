@@ -64,7 +64,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private FixAnswer? RepeatRun(TestMethod[] tests, CancellationToken cancellation)
     {
-        TestRun? run = known.Run is null ? null : known.Run with { Tests = tests, IsDescribed = true };
+        TestRun? run = known.Run is null ? null : known.Run with { Tests = tests };
         if (run is null || !CanOccur(run))
         {
             return null;
@@ -72,7 +72,12 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         var found = new TestFinding(FindingRank.Error, name, run, assembly.Run(run, cancellation));
-        return found.Result.IsFailure && known.Is(found) ? StillFails("the recorded run fails as before.", found) : null;
+        if (!found.Result.IsFailure || !known.Is(found))
+        {
+            return null;
+        }
+
+        return StillFails("the recorded run fails as before.", FindingReview.Shrink(assembly, found, options, cancellation));
     }
 
     private FixAnswer ExploreTests(CancellationToken cancellation)
