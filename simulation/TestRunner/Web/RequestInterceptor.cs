@@ -105,13 +105,14 @@ internal sealed class RequestInterceptor(
             using var client = new HttpMessageInvoker(connect());
             using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
-            return ((int)response.StatusCode, () => RelayAsync(original, response, body));
+            string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
+            return ((int)response.StatusCode, location, body, () => RelayAsync(original, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            return (StatusCodes.Status500InternalServerError, () => Task.FromException(exception));
+            return (StatusCodes.Status500InternalServerError, null, [], () => Task.FromException(exception));
         }
     }
 }

@@ -69,7 +69,8 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
 
     private static void Check(Expected expected, RequestReport report)
     {
-        Assert.Equal(expected.Gaps, report.Notes, static (part, reason) => reason.Contains(part, StringComparison.Ordinal));
+        IEnumerable<string> reasons = report.Gaps.Select(static gap => gap.Reason);
+        Assert.Equal(expected.Gaps, reasons, static (part, reason) => reason.Contains(part, StringComparison.Ordinal));
         Assert.Empty(report.Remaining);
         Assert.All(report.References, reference => Assert.Equal(expected.Rows, reference.First.Rows.Select(Describe)));
         if (expected == Awkward)

@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
@@ -24,24 +23,24 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         var run = new TestRun([new("SimGraph.DatabaseTests.WalletTests", "Sends")], TestRun.QuietSeed);
 
         RequestReport fee = Screen(0);
-        Assert.Equal([(TrialKind.Overlap, 0, RequestRule.Overlap), (TrialKind.Cancellation, null, RequestRule.NoRecovery)], Judge(fee));
+        Assert.Equal([(TrialKind.Overlap, 0, "lost-update"), (TrialKind.Cancellation, null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
         RequestReport deposit = Screen(1);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
-        Assert.Equal([(TrialKind.Failure, null, RequestRule.HostStops)], Judge(deposit));
+        Assert.Equal([(TrialKind.Failure, null, "host-stops")], Judge(deposit));
 
         RequestReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);
-        Assert.Contains("transaction of the test", uncommitted.Obstacle, StringComparison.Ordinal);
+        Assert.Contains("transaction of the test", uncommitted.Obstacle?.Reason, StringComparison.Ordinal);
 
         RequestReport Screen(int target) => assembly.Run(run with { Requests = Plan with { Target = target } }, cancellation).Requests!;
     }
 
-    private static IEnumerable<(TrialKind Kind, int? Partner, RequestRule Rule)> Judge(RequestReport report) =>
+    private static IEnumerable<(TrialKind Kind, int? Partner, string Rule)> Judge(RequestReport report) =>
         from result in report.Trials
-        let verdict = RequestResults.JudgeOf(Plan with { References = report.References }).Judge(result)
+        let verdict = new RequestJudge(Plan with { References = report.References }).Judge(result)
         where verdict is not null
-        select (result.Trial.Kind, result.Trial.Partner, verdict.Rule);
+        select (result.Trial.Kind, result.Trial.Partner, verdict.Rule.Name);
 }

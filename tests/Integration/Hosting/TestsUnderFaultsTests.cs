@@ -27,8 +27,8 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         string report = await _tool.RunAsync(
             2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1",
             "--filter", "ClassName!~RowTests&ClassName!~CallTests&ClassName!~WalletTests&ClassName!~SchemaTests&ClassName!~LoginTests");
-        Assert.Matches(@"error: POST /transfers is applied in part.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
-        Assert.Matches(@"error: Account.DepositAsync is applied twice.*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);
+        Assert.Matches(@"error: POST /transfers leaves a partial write.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
+        Assert.Matches(@"error: Account.DepositAsync .*(twice|duplicate row).*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);
         Assert.Matches(@"(?s)error: \S+\.Retries_without_an_application fails .*Actual: +60.*happened.*FAULT.*UPDATE.* repro ", report);
         Assert.Matches(@"(?s)reaches \(1 route\): GET /untested.*Faults in 1 of 4 tests: (\d+) of \1 lost .*: 3 errors, 0 warn", report);
         string request = await _tool.RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");

@@ -44,7 +44,7 @@ public sealed class AmqpTests
             .SelectMany(next => session.Read(isFromClient: true, [next]))
             .Select((one, i) => AmqpCalls.Accept(AmqpCalls.Describe(one, true)! with { Owner = i == 0 ? 2 : secondOwner }, one.Content!));
 
-        Assert.Equal(Enumerable.Repeat("publish shop/v1.order.*", effects), CallWatch.EffectsOf(calls));
+        Assert.Equal(Enumerable.Repeat("publish shop/v1.order.*", effects), CallWatch.EffectsOf(calls).Select(static one => one.Effect));
     }
 
     [Theory]

@@ -1,14 +1,27 @@
 using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Driver.Failures;
 
-/// <summary>Judges the run of one trial by the references in its plan, so that a recording needs no other run.</summary>
+/// <summary>Judges the run of one trial by the references in its plan.</summary>
 internal static class RequestResults
 {
-    public static RequestJudge JudgeOf(RequestPlan plan) =>
-        new(plan.Route, plan.References, plan.IsDirect, plan.Partners, plan.AcceptedTables);
+    /// <summary>Executes the references that the plan of a recorded trial lacks. Any other plan is returned unchanged.</summary>
+    public static HostedPlan WithReferences(HostedPlan plan, Func<HostedPlan, ScenarioOutcome> execute)
+    {
+        if (plan.Test is not { Requests: { Trial: not null, References: [], Route: not [] } recorded } run)
+        {
+            return plan;
+        }
+
+        RequestPlan references = recorded with { Trial = null, OmitsTrials = true, Retries = false, Settling = TimeSpan.Zero };
+        var screening = (HostedPlan)TestPlan.CaseOf(plan, run with { Requests = references, IsDescribed = false }).Plan;
+        RequestReport? report = TestResults.Of(execute(screening).Result)?.Requests;
+        return plan with { Test = run with { Requests = recorded with { References = report?.References ?? [] } } };
+    }
 
     /// <summary>Replaces the verdict of the test with that of its request. The result of any other run is returned unchanged.</summary>
     public static TestRunResult Judge(TestRun run, TestRunResult result)
@@ -19,7 +32,8 @@ internal static class RequestResults
             return result;
         }
 
-        if (result.Requests?.Trials is not [var trial, ..] || JudgeOf(plan).Judge(trial, FailureAfterSuccess(result)) is not { } verdict)
+        if (result.Requests?.Trials is not [var trial, ..] || plan.References is []
+            || new RequestJudge(plan).Judge(trial, FailureAfterSuccess(result)) is not { } verdict)
         {
             return result.IsFailure ? result with { Verdict = TestVerdict.Excused } : result;
         }

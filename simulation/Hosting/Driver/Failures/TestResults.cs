@@ -19,7 +19,10 @@ internal static class TestResults
         TestRun run = TestPlan.RunOf(plan) with { IsDescribed = plan.Test!.IsDescribed || request.TraceListener is not null };
         List<TraceRecord> events = [];
         ScenarioRequest listening = run.IsDescribed ? request with { TraceListener = request.TraceListener + Keep } : request;
-        ScenarioOutcome outcome = execute(listening, plan with { Test = run, Interruptions = null });
+
+        // References can be large, and only this process needs them.
+        TestRun sent = run.Requests is { } requests ? run with { Requests = requests with { References = [] } } : run;
+        ScenarioOutcome outcome = execute(listening, plan with { Test = sent, Interruptions = null });
         RunResult world = outcome.Result;
         if (world.Stopped)
         {

@@ -149,6 +149,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
 
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
+        plan = RequestResults.WithReferences(plan, references => Run(quiet, references, Warm, static _ => { }));
         bool isWatched = warm is null || request.TraceListener is not null;
         return _testPaths.Run(plan, isWatched, Tests(request, warm, print), Tests(quiet, Warm, null));
 

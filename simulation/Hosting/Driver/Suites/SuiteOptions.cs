@@ -40,6 +40,9 @@ internal sealed record SuiteOptions
     /// <summary>Whether the first runs and the sweep ignore time limits, and the sweep replaces the seeds of passing tests.</summary>
     public bool OnlySweeps { get; init; }
 
+    /// <summary>The routes that are swept; empty for all.</summary>
+    public IReadOnlyList<string> Routes { get; init; } = [];
+
     /// <summary>The tables that the sweep does not compare.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
@@ -49,6 +50,8 @@ internal sealed class ApplicationCode(HostedProcess process)
     private static bool Supports(Type testClass, MethodBase method) => Outermost(method.DeclaringType!) is var type
         && (type.IsAssignableFrom(testClass) || type.Name.EndsWith("Fixture", StringComparison.Ordinal));
 
+    // A project of shared fixtures refers to a test framework or to the test host.
     private bool IsOfTests(MethodBase method) =>
-        method.Module.Assembly == process.Assemblies.Entry || method.Module.ScopeName.Contains("Test", StringComparison.Ordinal);
+        method.Module.Assembly == process.Assemblies.Entry || method.Module.Assembly.GetReferencedAssemblies().Any(static used =>
+            TestFrameworks.Contains(used.Name!) || used.Name is "Microsoft.AspNetCore.Mvc.Testing" or "Testcontainers");
 }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Patching;
 
@@ -126,11 +127,7 @@ internal sealed class DirectRequests(RequestRun run)
         if (open.Owner != CallOwners.Request)
         {
             _isConcurrent |= run.Calls.IsBusy;
-            if (!_isConcurrent)
-            {
-                run.List(open.Owner, open.Request with { Status = status });
-            }
-
+            run.List(open.Owner, open.Request with { Status = status, Gaps = _isConcurrent ? [RequestGaps.Concurrent] : [] });
             return;
         }
 

@@ -7,6 +7,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
@@ -33,6 +34,9 @@ internal sealed class RequestErrors
         };
     }
 
+    public static RequestError Of(string[] types, string signature, string text) =>
+        new(types, signature, text) { OutermostMethod = ExceptionText.FramesIn(text) is [.., var outermost] ? outermost.Method : null };
+
     public void Clear() => _thrown.Clear();
 
     public RequestError? Of(int owner) => Last(one => one.Owner == owner && MethodsIn(one.Exception).Any(_process.OwnCode.Contains));
@@ -51,7 +55,7 @@ internal sealed class RequestErrors
     private static RequestError Describe(Exception exception)
     {
         (string signature, string text) = TestFailureText.Of(exception, omitsPackages: true);
-        return new RequestError([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text)
+        return Of([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text) with
         {
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
         };

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Calls;
@@ -47,6 +48,7 @@ internal sealed partial class HttpConversation : Conversation
             Effect = call.IsError ? null : name,
             Address = target,
             Body = body.ToString(),
+            IsIdempotent = method is "PUT" or "DELETE",
             IdempotencyKey = method is "PUT" or "DELETE" ? $"{target} {body.Hash}" : KeyIn(request),
         };
     }

@@ -70,6 +70,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The whole body of such a call, with its secrets. A hash stands for one that is binary or very large.</summary>
     public string? Body { get; init; }
 
+    /// <summary>Whether its protocol allows sending it again, as HTTP does for PUT.</summary>
+    public bool IsIdempotent { get; init; }
+
     /// <summary>Calls with the same effect and key count once.</summary>
     public string? IdempotencyKey { get; init; }
 

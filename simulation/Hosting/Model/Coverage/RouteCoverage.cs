@@ -15,4 +15,19 @@ internal sealed record RouteCoverage(string Route)
     public IReadOnlyList<string> Generated { get; init; } = [];
 
     public RouteState State => !IsReached ? RouteState.NotReached : Gaps is [] ? RouteState.Checked : RouteState.PartlyChecked;
+
+    /// <summary>Combines what several requests or test assemblies have shown about each route.</summary>
+    public static RouteCoverage[] Merge(IEnumerable<RouteCoverage> parts) =>
+    [
+        .. from part in parts
+           group part by part.Route into route
+           let trials = route.Sum(static one => one.Trials)
+           select new RouteCoverage(route.Key)
+           {
+               IsReached = route.Any(static one => one.IsReached),
+               Trials = trials,
+               Gaps = [.. route.SelectMany(static one => one.Gaps).Except(trials > 0 ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
+               Generated = [.. route.SelectMany(static one => one.Generated).Distinct().Order(StringComparer.Ordinal)],
+           },
+    ];
 }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
 
@@ -9,40 +10,58 @@ internal sealed class Expectation
 {
     private readonly RequestOutcome[] _all;
 
-    /// <param name="route">The route.</param>
-    /// <param name="references">At least one execution of the request alone, and those with one partner at most.</param>
-    /// <param name="partner">That partner.</param>
-    /// <param name="acceptedTables">The tables that are not compared, with or without their schema.</param>
-    public Expectation(string route, TrialResult[] references, int? partner, IEnumerable<string> acceptedTables)
+    /// <param name="plan">A plan with at least one execution of the request alone.</param>
+    /// <param name="partner">The index of the partner; null for a second copy.</param>
+    /// <param name="omitted">Changes that are left out, besides those of the accepted tables.</param>
+    public Expectation(RequestPlan plan, int? partner, params IReadOnlyList<Hint> omitted)
     {
-        RequestOutcome[] alone = [.. references.Where(static one => one.Trial.Partner is null).Select(static one => one.First)];
-        (Route, Alone) = (route, alone[0]);
-        Orders = Array.FindAll(references, one => one.Trial.Partner == partner && one.Second is not null);
-        _all = [.. references.SelectMany(OutcomesOf)];
-        Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
+        TrialResult[] references = [.. plan.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)];
+        TrialResult[] sequences = Array.FindAll(references, one => one.Trial.Partner == partner && one.Second is not null);
+        ILookup<bool, RequestOutcome> firsts =
+            references.ToLookup(static one => one.Trial.Kind == TrialKind.PartnerFirst, static one => one.First);
+        RequestOutcome[] alone = [.. firsts[false]], partnerAlone = [.. firsts[true]];
+        IEnumerable<IEnumerable<RequestOutcome>> seconds = sequences.GroupBy(static one => one.Trial.Kind, static one => one.Second!);
 
-        // A log that the route names is the purpose of the request.
-        var accepted = acceptedTables.ToHashSet(StringComparer.OrdinalIgnoreCase);
-        Reader = new EffectReader(alone, partner is null ? [] : [.. Orders.Select(static order => order.Second!)], table =>
-            !accepted.Overlaps([table, table.Split('.')[^1]]) && (!Conventions.IsLog(table) || Conventions.Mentions(route, table)));
+        _all = [.. references.SelectMany(OutcomesOf)];
+        (Plan, Alone) = (plan, alone[0]);
+        Orders = [.. sequences.DistinctBy(static one => one.Trial.Kind)];
+        Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
+        Answers = new AnswerReader(alone);
+        OtherAnswers = partnerAlone is [] ? Answers : new AnswerReader(partnerAlone);
+        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsOmitted);
         Once = Reader.Read(Alone);
+
+        bool IsOmitted(string subject, string? cell) =>
+            omitted.Any(hint => hint.Subject == subject && hint.Cell == cell)
+            || (cell is null && plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, subject)));
     }
 
-    public string Route { get; }
+    public RequestPlan Plan { get; }
 
     public RequestOutcome Alone { get; }
 
     public Effect Once { get; }
+
+    /// <summary>The effect of the first of the <see cref="Orders"/>, or <see cref="Once"/> if its second request is refused.</summary>
+    public Effect Twice => field ??= Orders is [var order, ..] && AcceptsSecond(order) ? Reader.Read(order.Second!) : Once;
+
+    /// <summary>The parts of all executions without faults.</summary>
+    public Effect Known => field ??= new(_all.SelectMany(outcome => Reader.Read(outcome).Parts));
 
     /// <summary>The sequences of two requests.</summary>
     public TrialResult[] Orders { get; }
 
     public EffectReader Reader { get; }
 
+    public AnswerReader Answers { get; }
+
+    /// <summary>The answers to the partner or the second copy.</summary>
+    public AnswerReader OtherAnswers { get; }
+
     /// <summary>False if the answer depends on state that is not restored.</summary>
     public bool Repeats { get; }
 
-    public bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
+    public bool IsQuery => Plan.IsQuery;
 
     public static RequestOutcome[] OutcomesOf(TrialResult trial) => trial.Second is { } second ? [trial.First, second] : [trial.First];
 
@@ -52,37 +71,22 @@ internal sealed class Expectation
     /// <summary>Whether something also happens without a fault.</summary>
     public bool Includes(Predicate<RequestOutcome> condition) => Array.Exists(_all, condition);
 
-    /// <summary>Names the tables of a verdict, and makes it a warning if the difference may be harmless or temporary.</summary>
-    /// <param name="verdict">The verdict.</param>
-    /// <param name="difference">What is wrong.</param>
-    /// <param name="fitsLog">Whether a table of attempts could differ in this way.</param>
-    public RequestVerdict Weigh(RequestVerdict verdict, Effect difference, bool fitsLog)
-    {
-        string[] tables = difference.Tables;
-        verdict = verdict with { Tables = tables };
-        if (fitsLog && tables is [_, ..] && difference.Parts.TrueForAll(static part => part.IsInsertion) && tables.All(MayBeLog))
-        {
-            string names = string.Join(", ", tables);
-            return verdict with { IsError = false, Cause = $"table {names}", Doubt = $"{names} only records attempts" };
-        }
+    public AnswerKind SecondAnswerOf(TrialResult order) =>
+        (order.Trial.Kind == TrialKind.PartnerFirst ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
 
-        return verdict.IsError && IsQuery ? verdict with { IsError = false, Doubt = "the changes of this query are optional" } : verdict;
+    /// <summary>Another flag in an answer is no refusal if the request has changed existing data, as a toggle does.</summary>
+    public bool AcceptsSecond(TrialResult order)
+    {
+        Effect first = Reader.Read(order.First), both = Reader.Read(order.Second!);
+        bool changesData = !first.Without(both).IsEmpty || both.Without(first).Where(static part => !part.IsInsertion).HasData;
+        AnswerKind answer = SecondAnswerOf(order);
+        return answer < AnswerKind.OtherFlag || (answer < AnswerKind.Error && changesData);
     }
 
     /// <summary>Whether only background work makes these changes, so that their number may depend on the time that has passed.</summary>
-    public bool IsBackground(Effect effect) => effect.Parts.DistinctBy(static part => part.Row?.Table ?? part.Place).All(part =>
+    public bool IsBackground(Effect effect) => !effect.IsEmpty && effect.Parts.DistinctBy(static part => part.Subject).All(part =>
     {
-        ObservedCall[] writers = [.. Alone.Calls.Where(call =>
-            part.Row is { } row ? call.Writes && Conventions.Mentions(call.Name, row.Table) : call.Effect == part.Place)];
+        ObservedCall[] writers = [.. Alone.Calls.Where(call => call.Effect == part.Subject || TableNames.IsWritten(part.Subject, call))];
         return writers is [_, ..] && Array.TrueForAll(writers, static call => call.Owner == CallOwners.Background);
     });
-
-    // Such a table accompanies the real effect. It only grows, has no amounts, and nothing reads it or refers to it.
-    private bool MayBeLog(string table) =>
-        !Conventions.Mentions(Route, table)
-        && (IsQuery || Once.IsEmpty || Once.Parts.Exists(part => part.Row?.Table != table))
-        && !Alone.Calls.Any(call => !call.Writes && Conventions.Mentions(call.Name, table))
-        && _all.SelectMany(static outcome => outcome.Rows).All(row => row.Table == table
-            ? row is { Kind: RowChangeKind.Inserted, IsReferenced: false } && !row.Columns.Any(static one => Conventions.IsAmount(one.Name))
-            : !row.Columns.Any(column => Conventions.Mentions(column.Name, table)));
 }

@@ -1,96 +1,80 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Effects;
+using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Judging;
 
-/// <summary>Judges the trials of one request by comparing them with its executions without faults.</summary>
-/// <param name="route">See <see cref="ObservedRequest.Route"/>.</param>
-/// <param name="references">See <see cref="RequestReport.References"/>.</param>
-/// <param name="isDirect">See <see cref="ObservedRequest.IsDirect"/>.</param>
-/// <param name="partners">See <see cref="RequestPlan.Partners"/>.</param>
-/// <param name="acceptedTables">The tables that are not compared.</param>
-internal sealed class RequestJudge(
-    string route, IReadOnlyList<TrialResult> references, bool isDirect, IReadOnlyList<RequestMessage> partners,
-    IEnumerable<string>? acceptedTables = null)
+/// <summary>Applies the rules to the trials of one request, and then the hints.</summary>
+/// <param name="plan">A plan with <see cref="RequestPlan.References"/>.</param>
+internal sealed class RequestJudge(RequestPlan plan)
 {
-    /// <summary>Says what cannot be judged.</summary>
-    public string? Note => Own switch
-    {
-        { Repeats: false } => $"The effects of {route} are not compared, because its answer depends on more than the rows.",
-        { Reader.Unsteady: [_, ..] names } => $"Not compared for {route}, because they vary without a fault: {string.Join(", ", names)}.",
-        _ => null,
-    };
+    private readonly Dictionary<int, Expectation> _pairs = [];
 
-    private Expectation? Own => field ??= Expect(partner: null);
+    public Expectation Expected { get; } = new(plan, partner: null);
 
     /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
     public bool IsIgnored(TrialResult trial)
     {
-        return trial is { HasStruck: true, Trial.IsBackground: false }
-            && trial.Trial.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError
-            && Own?.Alone is { } usual && trial.First.Status == usual.Status && Count(trial.First) <= Count(usual);
+        return trial is { Trial.IsBackground: false }
+            && trial.First.Calls.Any(static call => call.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
+            && trial.First.Status == Expected.Alone.Status
+            && Count(trial.First) <= Count(Expected.Alone);
 
         int Count(RequestOutcome outcome) => outcome.Calls.Count(call => call.Owner == CallOwners.Request && call.Name == trial.Trial.Call);
     }
 
+    /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
+    public bool NeedsRetry(TrialResult trial) =>
+        trial is { HasStruck: true, Second: null }
+        && Statuses.IsSuccess(trial.First.Status)
+        && new Evidence(Expected, trial, testFailure: null) is { Answer: >= AnswerKind.OtherText, Fault.Missing.IsEmpty: false };
+
     /// <summary>Returns the most serious verdict, or null if the trial shows nothing wrong.</summary>
     /// <param name="trial">The trial.</param>
-    /// <param name="testFailure">The message of a test that has received the trial's answer, and that passes without the fault.</param>
+    /// <param name="testFailure">See <see cref="Evidence.TestFailure"/>.</param>
     public RequestVerdict? Judge(TrialResult trial, string? testFailure = null)
     {
-        int? partner = trial.Trial.Partner;
-        if (!trial.HasStruck || (partner is null ? Own : Expect(partner)) is not { } expected)
+        if (!trial.HasStruck)
         {
             return null;
         }
 
-        RequestError[] errors = [.. Expectation.OutcomesOf(trial).SelectMany(static outcome => outcome.Errors)];
-        RequestError? unrelated = Array.Find(
-            errors, error => error.IsUnrelated && !expected.Includes(usual => usual.Errors.Any(one => one.Signature == error.Signature)));
-        RequestVerdict? verdict = JudgeProgress(expected, trial) ?? JudgeEffect(expected, trial, testFailure);
-        if (verdict is not { IsError: true } && unrelated is not null)
+        var evidence = new Evidence(ExpectationOf(trial.Trial.Partner), trial, testFailure);
+        (RequestRule rule, Judgement judgement) = RequestRules.Check(evidence);
+        if (judgement.IsError && FindExcuse(evidence, rule) is [_, ..] hints)
         {
-            verdict = RequestVerdict.Error(RequestRule.UnrelatedException);
+            judgement = judgement.Because(hints);
         }
 
-        RequestError? exception = verdict?.Rule switch
-        {
-            RequestRule.UnrelatedException => unrelated,
-            RequestRule.HostStops or RequestRule.OverlapStatus => errors.LastOrDefault(),
-            RequestRule.NoRecovery when trial.Second!.Errors is [var first, ..] => first,
-            _ => null,
-        };
-        string other = partners.ElementAtOrDefault(partner ?? -1)?.Route ?? route;
-        return verdict is null ? null : new VerdictText(expected, trial, other, isDirect).Explain(verdict, exception, testFailure);
+        return judgement.IsSound ? null : new VerdictText(evidence).Explain(rule, judgement);
     }
 
-    private static RequestVerdict? JudgeProgress(Expectation expected, TrialResult trial)
+    public Expectation ExpectationOf(int? partner) =>
+        partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
+
+    /// <summary>Returns the fewest hints without whose changes there is no error; none if the error remains.</summary>
+    private Hint[] FindExcuse(Evidence evidence, RequestRule rule)
     {
-        if (expected.Includes(static usual => usual.HasHostStopped || usual.Status == RequestOutcome.Hung))
+        Hint[] needed = Hints.For(evidence);
+        if (needed is [] || IsErrorWithout(needed))
         {
-            return null;
+            return rule is NoRecovery ? Hints.ForRetry(evidence) : [];
         }
 
-        return trial switch
+        foreach (Hint hint in needed)
         {
-            { First.HasHostStopped: true } or { Second.HasHostStopped: true } => RequestVerdict.Error(RequestRule.HostStops),
-            { First.Status: RequestOutcome.Hung } or { First.OtherStatus: RequestOutcome.Hung } => RequestVerdict.Error(RequestRule.Hang),
-            { Second.Status: RequestOutcome.Hung } => RequestVerdict.Error(RequestRule.NoRecovery),
-            _ => null,
-        };
-    }
-
-    private RequestVerdict? JudgeEffect(Expectation expected, TrialResult trial, string? testFailure)
-    {
-        if (!expected.CanCompare(trial))
-        {
-            return null;
+            Hint[] fewer = Array.FindAll(needed, other => other != hint);
+            needed = IsErrorWithout(fewer) ? needed : fewer;
         }
 
-        return trial.Trial.Kind == TrialKind.Overlap
-            ? new OverlapRules(expected, trial).Judge() : new FaultRules(expected, trial, isDirect).Judge(testFailure);
-    }
+        return needed;
 
-    private Expectation? Expect(int? partner) => !references.Any(static one => one.Trial.Partner is null) ? null
-        : new(route, [.. references.Where(one => (one.Trial.Partner ?? partner) == partner)], partner, acceptedTables ?? []);
+        bool IsErrorWithout(Hint[] hints)
+        {
+            var expected = new Expectation(plan, evidence.Trial.Trial.Partner, hints);
+            return RequestRules.Check(new Evidence(expected, evidence.Trial, evidence.TestFailure)).Judgement.IsError;
+        }
+    }
 }

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Judging.Rules;
+
 namespace SimGraph.Hosting.Model.Judging;
 
 /// <summary>What is wrong with a trial.</summary>
@@ -5,27 +7,28 @@ namespace SimGraph.Hosting.Model.Judging;
 /// <param name="IsError">False if the design may be sound.</param>
 internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 {
-    /// <summary>The rule in file names and causes.</summary>
-    public string Name => VerdictText.Of(Rule).Name;
+    /// <summary>See <see cref="RequestRule.FamilyOf"/>.</summary>
+    public string Name { get; init; } = Rule.Name;
 
     /// <summary>Equal for the trials that one repair corrects. It contains no values and no line numbers.</summary>
     public string Cause { get; init; } = string.Empty;
+
+    /// <summary>Further causes under which a baseline may list it.</summary>
+    public IReadOnlyList<string> OtherCauses { get; init; } = [];
 
     public string Title { get; init; } = string.Empty;
 
     /// <summary>The answers and the committed rows, with and without the fault.</summary>
     public string Explanation { get; init; } = string.Empty;
 
-    /// <summary>For a warning, the condition under which the design is sound. The explanation ends with it.</summary>
-    public string? Doubt { get; init; }
-
-    public string Repair => VerdictText.Of(Rule).Repair;
+    public string Repair => Rule.Repair;
 
     /// <summary>The tables whose rows are wrong.</summary>
     public IReadOnlyList<string> Tables { get; init; } = [];
 
-    public static RequestVerdict Error(RequestRule rule) => new(rule, IsError: true);
+    /// <summary>See <see cref="Judgement.DoubtfulTable"/>.</summary>
+    public string? DoubtfulTable { get; init; }
 
-    /// <summary>Returns a warning, or an error if there is no doubt.</summary>
-    public static RequestVerdict Unless(RequestRule rule, string? doubt) => new(rule, IsError: doubt is null) { Doubt = doubt };
+    /// <summary>Returns the cause of a warning about tables that may only record attempts.</summary>
+    public static string CauseOf(IEnumerable<string> tables) => $"table {string.Join(", ", tables)}";
 }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Model.Requests;
 
@@ -20,4 +21,7 @@ internal sealed record ObservedRequest(int Number, string Route)
     public RequestMessage? Message { get; init; }
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    /// <summary>Why it cannot have trials, or some of its traffic cannot.</summary>
+    public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 }

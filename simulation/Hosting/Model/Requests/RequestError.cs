@@ -8,4 +8,7 @@ internal sealed record RequestError(IReadOnlyList<string> Types, string Signatur
 {
     /// <summary>Whether it is a programming error, such as a null reference, and no report of the failed call.</summary>
     public bool IsUnrelated { get; init; }
+
+    /// <summary>The outermost of the user's methods that it has left; null if there is none.</summary>
+    public string? OutermostMethod { get; init; }
 }

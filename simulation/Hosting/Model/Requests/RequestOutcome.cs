@@ -24,6 +24,13 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The status of the other request of an overlap.</summary>
     public int? OtherStatus { get; init; }
 
+    public AnswerContent Answer { get; init; }
+
+    public AnswerContent OtherAnswer { get; init; }
+
+    /// <summary>The application's date and time at the end, in ticks of UTC.</summary>
+    public long ClockTicks { get; init; }
+
     public bool HasHostStopped { get; init; }
 
     /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>
@@ -36,8 +43,11 @@ internal sealed record RequestOutcome(int Status)
     public IReadOnlyList<RowChange> Rows { get; init; } = [];
 
     /// <summary>The messages and HTTP calls that may have changed another server, once for each idempotency key.</summary>
-    public IReadOnlyList<string> Effects { get; init; } = [];
+    public IReadOnlyList<ObservedCall> Effects { get; init; } = [];
 
     /// <summary>The step at which the request began.</summary>
     public long Step { get; init; }
+
+    /// <summary>Whether a request has no answer, or the host has stopped.</summary>
+    public bool IsFatal => HasHostStopped || Status == Hung || OtherStatus == Hung;
 }

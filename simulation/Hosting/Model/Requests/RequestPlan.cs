@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>
@@ -24,13 +26,24 @@ internal sealed record RequestPlan
     public TimeSpan Settling { get; init; }
 
     /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>
+    [JsonIgnore] // They contain whole rows with their secrets, so a replay executes them again.
     public IReadOnlyList<TrialResult> References { get; init; } = [];
+
+    /// <summary>Whether screening ends after its references.</summary>
+    [JsonIgnore]
+    public bool OmitsTrials { get; init; }
+
+    /// <summary>Whether the client repeats the request even after a successful status, because the body may report a failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Retries { get; init; }
 
     /// <summary>The route of the target, which a verdict names.</summary>
     public string Route { get; init; } = string.Empty;
 
     /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
+    internal bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
 
     /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
     public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with

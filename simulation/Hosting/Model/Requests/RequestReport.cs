@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Coverage;
+
 namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>What a run has observed for its <see cref="RequestPlan"/>.</summary>
@@ -10,8 +12,8 @@ internal sealed record RequestReport
     public IReadOnlyList<ObservedRequest> Requests { get; init; } = [];
 
     /// <summary>
-    /// From screening: <see cref="TrialKind.Once"/> twice, <see cref="TrialKind.Sequence"/>, and both orders with each partner that has
-    /// trials. The rows are restored in between, and sequences are not. A direct request has a single execution.
+    /// From screening: <see cref="TrialKind.Once"/>, and twice each: <see cref="TrialKind.Sequence"/>, and both orders with each partner
+    /// that has trials. The rows are restored in between, and sequences are not. A direct request has a single execution.
     /// </summary>
     public IReadOnlyList<TrialResult> References { get; init; } = [];
 
@@ -24,7 +26,7 @@ internal sealed record RequestReport
     public IReadOnlyList<RequestTrial> Remaining { get; init; } = [];
 
     /// <summary>Why screening has made no trials, if it knows.</summary>
-    public string? Obstacle { get; init; }
+    public CoverageGap? Obstacle { get; init; }
 
     /// <summary>How long the background work of the host needs to react to a request.</summary>
     public TimeSpan Settling { get; init; }
@@ -32,6 +34,9 @@ internal sealed record RequestReport
     /// <summary>Whether the test has received the successful answer of the trial, so that the verdict of the run is the test's.</summary>
     public bool HasTestContinued { get; init; }
 
-    /// <summary>Sentences about what could not be observed, such as a table that is too large.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
+    /// <summary>What could not be observed, such as a table that is too large.</summary>
+    public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
+
+    /// <summary>The tables, columns and calls that the outcomes omit, because the idle host changes them too.</summary>
+    public IReadOnlyList<IdleChange> IdleChanges { get; init; } = [];
 }

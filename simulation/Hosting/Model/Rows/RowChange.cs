@@ -5,6 +5,9 @@ namespace SimGraph.Hosting.Model.Rows;
 /// <param name="Key">The text of its primary key; empty if the table has none.</param>
 internal sealed record RowChange(string Table, string Key)
 {
+    /// <summary>The names of the columns of the key.</summary>
+    public string KeyName { get; init; } = string.Empty;
+
     public RowChangeKind Kind { get; init; }
 
     /// <summary>All columns of an inserted or deleted row, and the changed ones of an updated row.</summary>

@@ -47,6 +47,7 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
         return new RowChange(Name, string.Join('/', KeyOf(now ?? old!)))
         {
             Kind = kind,
+            KeyName = string.Join('/', Columns.Where(static column => column.IsKey).Select(static column => column.Name)),
             IsReferenced = IsReferenced,
             Columns = [.. columns.Where(column => kind != RowChangeKind.Updated || column.Old != column.New)],
         };

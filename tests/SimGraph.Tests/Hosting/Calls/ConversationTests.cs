@@ -104,7 +104,7 @@ public sealed class ConversationTests
         ObservedCall call = conversation.Describe(request, answer)!;
 
         string name = start.Split('?')[0].Replace("17", "*", StringComparison.Ordinal);
-        Assert.Equal(Enumerable.Repeat(name, effects), CallWatch.EffectsOf([call, call]));
+        Assert.Equal(Enumerable.Repeat(name, effects), CallWatch.EffectsOf([call, call]).Select(static one => one.Effect));
         AssertEndsOnlyWhenComplete(conversation, request, answer);
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
@@ -19,14 +20,14 @@ public sealed class FaultVerdictTests
     [InlineData("sound", $"499 {Transfer}", null)]
     [InlineData("sound", $"500 {Transfer}", "200 accounts#1:balance=100>40 accounts#2:balance=0>60")]
     [InlineData("sound", "200 ?", null)]
-    [InlineData("partial", $"500 {Debit}", $"200 {DebitedTwice}")]
-    [InlineData("partial", $"499 {Debit}", $"200 {DebitedTwice}")]
-    [InlineData("partial", $"500 {Debit}", $"409 {Debit}")]
-    [InlineData("partial?", $"500 {Debit}", $"200 {Transfer}")]
-    [InlineData("repeated", $"200 {DebitedTwice}", null)]
-    [InlineData("lost", $"200 {Debit}", null)]
-    [InlineData("lost", "200", null)]
-    [InlineData("status?", "404", $"200 {Transfer}")]
+    [InlineData("partial-write", $"500 {Debit}", $"200 {DebitedTwice}")]
+    [InlineData("partial-write", $"499 {Debit}", $"200 {DebitedTwice}")]
+    [InlineData("partial-write", $"500 {Debit}", $"409 {Debit}")]
+    [InlineData("partial-write?", $"500 {Debit}", $"200 {Transfer}")]
+    [InlineData("double-update", $"200 {DebitedTwice}", null)]
+    [InlineData("lost-write", $"200 {Debit}", null)]
+    [InlineData("lost-write", "200", null)]
+    [InlineData("wrong-status?", "404", $"200 {Transfer}")]
     [InlineData("hang", "0", null)]
     [InlineData("no-recovery", "500", "0")]
     [InlineData("no-recovery", "500", "500")]
@@ -37,59 +38,56 @@ public sealed class FaultVerdictTests
         Assert.Equal(verdict, new JudgedRequest($"200 {Transfer}").VerdictOf(Trial(first, retry)));
 
     [Theory]
-    [InlineData("repeated", "201 +reviews:id=1", "201 +reviews:id=2 +reviews:id=3", null)]
+    [InlineData("duplicate-row", "201 +reviews:id=1", "201 +reviews:id=2 +reviews:id=3", null)]
     [InlineData("sound", $"200 {Paid} /charges", "500 /charges", $"200 {Paid} /charges")]
-    [InlineData("sound", $"200 {Paid} +LoginAttempts", "500 +LoginAttempts", $"200 {Paid} +LoginAttempts +LoginAttempts")]
-    [InlineData("sound", $"200 {Paid} +app.audit_log", $"200 {Paid}", null)]
-    [InlineData("partial?", $"200 {Paid} +visits", "500 +visits", $"200 {Paid} +visits +visits")]
-    [InlineData("partial", $"200 {Paid} +outbox", $"500 {Paid}", $"409 {Paid}")]
-    [InlineData("partial", $"200 {Paid} +ledger:amount=5", "500 +ledger:amount=5", $"200 {Paid} +ledger:amount=5 +ledger:amount=5")]
-    [InlineData("partial", "200 +carts +lines:cart_id=1", "500 +carts", "200 +carts +carts +lines:cart_id=1")]
-    [InlineData("partial", $"200 {Paid} +checkouts", "500 +checkouts", $"200 {Paid} +checkouts +checkouts")]
-    [InlineData("sound", "200 +jobs:status=done", "502 +jobs:status=Failed", "200 +jobs:status=Failed +jobs:status=done")]
-    [InlineData("partial?", "200 +jobs:status=done", "500 +jobs:status=open", "200 +jobs:status=open +jobs:status=done")]
-    [InlineData("sound", "200 +jobs:retry_count=0", "200 +jobs:retry_count=1", null)]
-    [InlineData("sound", $"200 {Paid},version=1>2", $"200 {Paid},version=1>3", null)]
+    [InlineData("partial-write?", $"200 {Paid} +LoginAttempts", "500 +LoginAttempts", $"200 {Paid} +LoginAttempts +LoginAttempts")]
+    [InlineData("lost-write?", $"200 {Paid} +app.audit_log", $"200 {Paid}", null)]
+    [InlineData("partial-write?", $"200 {Paid} +visits", "500 +visits", $"200 {Paid} +visits +visits")]
+    [InlineData("partial-write", $"200 {Paid} +outbox", $"500 {Paid}", $"409 {Paid}")]
+    [InlineData("partial-write", $"200 {Paid} +ledger:amount=5", "500 +ledger:amount=5", $"200 {Paid} +ledger:amount=5 +ledger:amount=5")]
+    [InlineData("partial-write?", "200 +jobs:status=done", "500 +jobs:status=open", "200 +jobs:status=open +jobs:status=done")]
+    [InlineData("lost-write?", "200 +jobs:retry_count=0", "200 +jobs:retry_count=1", null)]
+    [InlineData("double-update?", $"200 {Paid},n=11>12", $"200 {Paid},n=11>13", null)]
     [InlineData("sound", $"302 {Paid}", "200", null)]
-    [InlineData("lost", "200 tokens#1:revoked=2030-01-01T10:00:00", "200", null)]
-    [InlineData("lost", "200 visits#1:start=2030-01-01T10:00:00>2030-01-02T10:00:00", "200", null)]
-    [InlineData("lost", $"200 {Paid}", $"200 {Paid} -tags#1", null)]
+    [InlineData("lost-write", "200 tokens#1:revoked=2030-01-01T10:00:00", "200", null)]
+    [InlineData("lost-write", "200 visits#1:start=2030-01-01T10:00:00>2030-01-02T10:00:00", "200", null)]
+    [InlineData("lost-write", $"200 {Paid}", $"200 {Paid} -tags#1", null)]
     public void Sound_designs_are_told_from_similar_bugs(string verdict, string once, string first, string? retry) =>
         Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(Trial(first, retry)));
 
     [Theory]
     [InlineData("id=1", "id=1", "id=3")]
     [InlineData("code=a", "code=b", "code=c")]
-    [InlineData("at=2030-01-01T10:00:00", "at=2030-01-01T10:00:00", "at=2030-01-01T10:00:07")]
-    [InlineData("created=1900000000", "created=1900000000", "created=1900000007")]
+    [InlineData("at=2030-01-01T10:00:00", "at=2030-01-01T10:00:01", "at=2030-01-01T10:00:07")]
+    [InlineData("created=1900000000", "created=1900000001", "created=1900000007")]
     public void Generated_values_are_not_compared(string once, string again, string trial)
     {
         var request = new JudgedRequest($"201 +users:{once}") { Again = $"201 +users:{again}" };
 
         Assert.Equal("sound", request.VerdictOf(Trial($"201 +users:{trial}")));
-        Assert.Equal("repeated", request.VerdictOf(Trial($"201 +users:{trial} +users:{trial}")));
+        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"201 +users:{trial} +users:{trial}")));
     }
 
     [Theory]
     [InlineData("sound", Transfer, "200")]
     [InlineData("sound", Transfer, "500")]
     [InlineData("sound", "+users:code=a", "200 +users:code=b")]
-    [InlineData("partial", Transfer, $"500 {Debit}")]
-    [InlineData("partial", Transfer, $"200 {Debit}")]
-    [InlineData("partial?", "-lines#1 -orders#1", "500 -lines#1")]
-    [InlineData("repeated", Transfer, $"200 {DebitedTwice}")]
+    [InlineData("partial-write", Transfer, $"500 {Debit}")]
+    [InlineData("partial-write", Transfer, $"200 {Debit}")]
+    [InlineData("partial-write?", "-lines#1 -orders#1", "500 -lines#1")]
+    [InlineData("double-update", Transfer, $"200 {DebitedTwice}")]
     public void A_method_is_judged_without_a_status(string verdict, string once, string first) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {once}") { IsDirect = true }.VerdictOf(Trial(first)));
 
     [Theory]
-    [InlineData("sound", "+outbox:sent=t,attempts=2 /mails")]
-    [InlineData("resent?", "+outbox:sent=t /mails /mails")]
-    [InlineData("lost?", "+outbox:sent=f")]
-    [InlineData("lost", "+outbox:sent=t")]
+    [InlineData("sound", "+outbox:sent=t /mails")]
+    [InlineData("duplicate-call?", "+outbox:sent=t /mails /mails")]
+    [InlineData("lost-write?", "+outbox:sent=f")]
+    [InlineData("lost-write", "+outbox:sent=t")]
     public void An_outbox_delivers_at_least_once(string verdict, string effect)
     {
         ObservedCall send = Call("POST /mails", ServerRole.Service, CallOwners.Background);
-        var request = new JudgedRequest($"200 {Paid} +outbox:sent=t,attempts=1 /mails")
+        var request = new JudgedRequest($"200 {Paid} +outbox:sent=t /mails")
         {
             Calls = [Call("INSERT INTO outbox"), send, Call("UPDATE outbox", owner: CallOwners.Background)],
         };
@@ -98,8 +96,8 @@ public sealed class FaultVerdictTests
     }
 
     [Theory]
-    [InlineData("ignored", "PUT /price", $"200 {Paid}", "DEL price")]
-    [InlineData("ignored", "PUT /price", $"200 {Paid}", "SET price")]
+    [InlineData("ignored-failure", "PUT /price", $"200 {Paid}", "DEL price")]
+    [InlineData("ignored-failure", "PUT /price", $"200 {Paid}", "SET price")]
     [InlineData("sound", "GET /price", "200", "SET price")]
     [InlineData("sound", "GET /price", "200", "GET price")]
     public void A_cache_may_be_empty_but_not_stale(string verdict, string route, string outcome, string command)
@@ -131,7 +129,7 @@ public sealed class FaultVerdictTests
     public void A_missing_idempotency_key_is_one_cause()
     {
         const string Double = $"{Paid} /charges /charges";
-        RequestJudge judge = new JudgedRequest($"200 {Paid} /charges").Judge;
+        RequestJudge judge = new JudgedRequest($"200 {Paid} /charges") { Twice = $"409 {Paid} /charges" }.Judge;
 
         Assert.All(
             [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Trial($"200/200 {Double}", kind: TrialKind.Overlap)],
@@ -145,19 +143,21 @@ public sealed class FaultVerdictTests
         TrialResult trial = Trial($"200 {Paid} +visits +visits");
 
         Assert.Equal("table visits", request.Judge.Judge(trial)!.Cause);
-        Assert.Equal("sound", (request with { Accepted = ["Visits"] }).VerdictOf(trial));
-        Assert.Equal("repeated", (request with { Calls = [Call("SELECT count(*) FROM visits")] }).VerdictOf(trial));
+        Assert.Equal("sound", (request with { Accepted = ["public.Visits"] }).VerdictOf(trial));
+        Assert.Equal("duplicate-row", (request with { Calls = [Call("SELECT count(*) FROM visits")] }).VerdictOf(trial));
     }
 
     [Theory]
-    [InlineData("409", "depends on more than the rows")]
-    [InlineData("200", "vary without a fault: orders")]
+    [InlineData("409", "depends on state outside the rows")]
+    [InlineData("200", "orders.paid is not compared")]
     public void What_does_not_repeat_is_noted_and_not_judged(string again, string note)
     {
         var request = new JudgedRequest($"200 {Paid}") { Again = again };
+        var log = new SweepLog(request.Route) { IsFinished = true };
+        log.AddOmissions(request.Judge.Expected, idle: []);
 
         Assert.Equal("sound", request.VerdictOf(Trial("200")));
-        Assert.Contains(note, request.Judge.Note, StringComparison.Ordinal);
+        Assert.Contains(note, Assert.Single(log.Coverage.Gaps).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -165,7 +165,7 @@ public sealed class FaultVerdictTests
     {
         RequestVerdict verdict = new JudgedRequest($"200 {Transfer}").Judge.Judge(Trial($"500 {Debit}", $"200 {DebitedTwice}"))!;
 
-        Assert.Equal("POST /checkout is applied in part if the database connection breaks", verdict.Title);
+        Assert.Equal("POST /checkout leaves a partial write if the database connection breaks", verdict.Title);
         Assert.Equal(
             """
             The answer is 500. Committed: accounts 1 balance -30. Without the fault: accounts 1 balance -30, accounts 2 balance +30.

@@ -13,13 +13,14 @@ public sealed class MessageVerdictTests
     private static readonly ObservedCall Deliver = Call("deliver paid", ServerRole.Broker, CallOwners.Background) with { Writes = false };
     private static readonly ObservedCall Consume = Call("UPDATE stock", ServerRole.Database, CallOwners.Background);
 
-    private static JudgedRequest Request => new($"200 {Whole}") { Calls = [Publish, Deliver, Consume] };
+    private static JudgedRequest Request =>
+        new($"200 {Whole}") { Twice = $"200 {Order} {Order} @paid @paid stock#1:items=9>7", Calls = [Publish, Deliver, Consume] };
 
     [Theory]
-    [InlineData("lost", $"200 {Order}", null)]
-    [InlineData("lost?", $"200 {Order} +outbox", null)]
-    [InlineData("partial", $"500 {Order}", $"200 {Order} {Whole}")]
-    [InlineData("partial?", "500 @paid", $"200 {Whole}")]
+    [InlineData("lost-write", $"200 {Order}", null)]
+    [InlineData("lost-write?", $"200 {Order} +outbox", null)]
+    [InlineData("partial-write", $"500 {Order}", $"200 {Order} {Whole}")]
+    [InlineData("partial-write?", "500 @paid", $"200 {Whole}")]
     [InlineData("sound", $"500 {Whole}", null)]
     public void A_commit_and_its_message_belong_together(string verdict, string first, string? retry) =>
         Assert.Equal(verdict, Request.VerdictOf(At(Trial(first, retry), Publish)));
@@ -27,10 +28,10 @@ public sealed class MessageVerdictTests
     [Theory]
     [InlineData("sound", $"200 {Whole}", true)]
     [InlineData("sound", $"200 {Whole} inbox#1:receive_count=1>2", true)]
-    [InlineData("redelivered", $"200 {Order} @paid stock#1:items=9>7", true)]
-    [InlineData("redelivered", $"200 {Order} @paid", true)]
-    [InlineData("redelivered", $"200 {Order} @paid stock#1:items=9>7", false)]
-    [InlineData("repeated", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", true)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid", true)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", false)]
+    [InlineData("double-update", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
     public void A_second_delivery_changes_nothing(string verdict, string first, bool isInjected)
     {
         TrialResult trial = isInjected ? At(Trial(first, kind: TrialKind.Redelivery), Deliver) : At(Trial(first), Publish);
@@ -44,8 +45,8 @@ public sealed class MessageVerdictTests
         ObservedCall relay = Publish with { Owner = CallOwners.Background }, delete = Consume with { Name = "DELETE FROM outbox" };
         JudgedRequest request = Request with { Calls = [relay, delete, Deliver, Consume] };
 
-        Assert.Equal("lost", request.VerdictOf(Followed(At(Trial($"200 {Order}"), relay), delete)));
-        Assert.Equal("lost?", request.VerdictOf(At(Trial($"200 {Order} +outbox"), relay)));
+        Assert.Equal("lost-write", request.VerdictOf(Followed(At(Trial($"200 {Order}"), relay), delete)));
+        Assert.Equal("lost-write?", request.VerdictOf(At(Trial($"200 {Order} +outbox"), relay)));
     }
 
     private static TrialResult Followed(TrialResult trial, params ObservedCall[] calls) =>

@@ -14,28 +14,28 @@ public sealed class OverlapVerdictTests
     [InlineData("sound", $"200 {One}", $"200 {Two}", $"200/200 {Two}")]
     [InlineData("sound", $"200 {One}", $"200 {Two}", $"409/200 {One}")]
     [InlineData("sound", $"200 {One}", $"200 {Two}", "409/409")]
-    [InlineData("overlap", $"200 {One}", $"200 {Two}", $"200/200 {One}")]
-    [InlineData("overlap", $"200 {One}", $"409 {One}", $"200/200 {Two}")]
-    [InlineData("overlap?", "200 +follows", "200", "200/200 +follows")]
-    [InlineData("overlap", "200 +follows", "200", "200/200 +follows +follows")]
-    [InlineData("overlap?", "200 -follows#1", "200 -follows#1 +follows", "200/200 -follows#1")]
-    [InlineData("overlap", "200 -jobs#1", "200 -jobs#1 -jobs#2", "200/200 -jobs#1")]
+    [InlineData("lost-update", $"200 {One}", $"200 {Two}", $"200/200 {One}")]
+    [InlineData("double-update", $"200 {One}", $"409 {One}", $"200/200 {Two}")]
+    [InlineData("write-skew?", "200 +follows", "200", "200/200 +follows")]
+    [InlineData("write-skew", "200 +follows", "200", "200/200 +follows +follows")]
+    [InlineData("write-skew?", "200 -follows#1", "200 -follows#1 +follows", "200/200 -follows#1")]
+    [InlineData("write-skew", "200 -jobs#1", "200 -jobs#1 -jobs#2", "200/200 -jobs#1")]
     [InlineData("hang", $"200 {One}", $"200 {Two}", $"200/0 {One}")]
-    [InlineData("overlap", "201 +contracts", "409 +contracts", "201/201 +contracts +contracts")]
-    [InlineData("overlap", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
-    [InlineData("overlap-status?", "201 +users", "409 +users", "500/201 +users")]
-    [InlineData("overlap-status?", $"200 {Shipped}", $"409 {Shipped}", $"200/200 {Shipped}")]
+    [InlineData("duplicate-row", "201 +contracts", "409 +contracts", "201/201 +contracts +contracts")]
+    [InlineData("duplicate-row", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
+    [InlineData("unhandled-conflict?", "201 +users", "409 +users", "500/201 +users")]
+    [InlineData("unhandled-conflict?", $"200 {Shipped}", $"409 {Shipped}", $"200/200 {Shipped}")]
     [InlineData("sound", "204 -users#1", "404 -users#1", "204/204 -users#1")]
-    [InlineData("sound", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
+    [InlineData("duplicate-row?", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
     public void Two_copies_equal_a_sequence(string verdict, string once, string twice, string overlap) =>
         Assert.Equal(verdict, new JudgedRequest(once) { Twice = twice }.VerdictOf(Trial(overlap, kind: TrialKind.Overlap)));
 
     [Theory]
     [InlineData("sound", "40001")]
-    [InlineData("overlap-status?", "40P01")]
+    [InlineData("unhandled-conflict?", "40P01")]
     public void A_serializable_transaction_may_be_refused(string verdict, string code)
     {
-        ObservedCall commit = Call("COMMIT") with { IsError = true, Answer = $"error {code}" };
+        ObservedCall commit = Call("COMMIT") with { IsError = true, IsSerializationFailure = code == "40001" };
         var request = new JudgedRequest($"200 {One}") { Twice = $"200 {Two}" };
 
         Assert.Equal(verdict, request.VerdictOf(At(Trial($"500/200 {One}", kind: TrialKind.Overlap), commit)));
@@ -44,8 +44,8 @@ public sealed class OverlapVerdictTests
     [Theory]
     [InlineData("sound", $"200/409 {Shipped}")]
     [InlineData("sound", $"409/200 {Cancelled} /refunds")]
-    [InlineData("overlap", $"200/200 {Shipped}")]
-    [InlineData("overlap", $"200/409 {Shipped} /refunds")]
+    [InlineData("write-skew", $"200/200 {Shipped}")]
+    [InlineData("write-skew", $"200/409 {Shipped} /refunds")]
     public void Of_two_requests_that_exclude_each_other_one_succeeds(string verdict, string overlap)
     {
         JudgedRequest request = Pair($"200 {Shipped}", $"409 {Shipped}", $"200 {Cancelled} /refunds", $"409 {Cancelled} /refunds");
@@ -62,6 +62,8 @@ public sealed class OverlapVerdictTests
     {
         const string Both = "200 stock#1:count=5>14";
         JudgedRequest request = Pair($"200 {One}", $"{Both} +lots:code=a", "200 stock#1:count=5>15 +lots:code=b", $"{Both} +lots:code=b");
+        TrialResult again = Trial($"200 {One}", $"{Both} +lots:code=c", TrialKind.Sequence, partner: 0);
+        request = request with { Orders = [.. request.Orders, again] };
 
         Assert.Equal(cause, request.Judge.Judge(Trial(overlap, kind: TrialKind.Overlap, partner: 0))?.Cause);
     }

@@ -18,7 +18,7 @@ public sealed class TrialListTests
     public void Each_call_gets_only_its_possible_faults_and_overlaps_with_each_partner()
     {
         ObservedCall poll = Update with { Name = "SELECT", Owner = CallOwners.Background };
-        var reference = new RequestOutcome(200) { Calls = [poll, Update, poll], Effects = ["POST /charges"] };
+        var reference = new RequestOutcome(200) { Calls = [poll, Update, poll], Effects = [new("POST /charges", "")] };
 
         Assert.Equal(
             [

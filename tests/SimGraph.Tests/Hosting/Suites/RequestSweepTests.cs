@@ -37,7 +37,7 @@ public sealed class RequestSweepTests
             [(null, false), (null, false), (1, false), (1, true), (0, false)],
             suite.Runs.Select(static run => (run.Requests!.Target, run.Requests.Trial is not null)));
         Assert.Matches(
-            @"(?s)error: POST /transfers is applied in part.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
+            @"(?s)error: POST /transfers leaves a partial write.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
             + @"of 2 of 3 routes: 4 trials in 3 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
             TextOf(report));
         Assert.Contains(Transfer, Assert.Single(TestOutcome.Of(report), static row => row.HasFailed).Failures[0].Summary);
@@ -85,7 +85,7 @@ public sealed class RequestSweepTests
         SuiteReport report = Suite(Half, Half).Explore(new SuiteOptions { InjectsFaults = true, Time = TimeSpan.FromMilliseconds(40) });
 
         Assert.Single(report.Findings);
-        Assert.Equal(["GET /balance"], report.Sweep!.Unfinished);
+        Assert.Equal(["GET /balance"], from one in report.Sweep!.Coverage where one.Gaps is not [] select one.Route);
         Assert.All(report.Tests, static test => Assert.Equal(1, test.Runs));
     }
 

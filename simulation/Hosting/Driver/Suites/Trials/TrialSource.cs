@@ -72,7 +72,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         Requests = _stage == Stage.Sweeping ? (Sweeps.Finished, Sweeps.Count) : null,
         Slow =
         [
-            .. _running.Where(run => run is { Tests.Tests: [_], Trial: not RequestSweep } && run.WarmAge >= RunPatience.Slow + startUp)
+            .. _running.Where(run => run is { Tests.Tests: [_], Trial: not SweepTrial } && run.WarmAge >= RunPatience.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
     };
@@ -133,7 +133,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         {
             Separate(shared);
         }
-        else if (tried.Trial is RequestSweep ? result.Verdict == TestVerdict.Request : result.IsFailure)
+        else if (tried.Trial is SweepTrial ? result.Verdict == TestVerdict.Request : result.IsFailure)
         {
             _failing.Add(result.Test);
             if (result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))

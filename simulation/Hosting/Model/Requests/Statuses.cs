@@ -1,6 +1,4 @@
-using SimGraph.Hosting.Model.Requests;
-
-namespace SimGraph.Hosting.Model.Judging;
+namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>What an HTTP status means to a client.</summary>
 internal static class Statuses
@@ -8,6 +6,8 @@ internal static class Statuses
     public const int NotFound = 404;
 
     public static bool IsSuccess(int status) => status is > RequestOutcome.Hung and < 400;
+
+    public static bool IsRedirection(int status) => status is >= 300 and < 400;
 
     public static bool IsServerError(int status) => status >= 500;
 

@@ -1,0 +1,225 @@
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Judging.Rules;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Requests;
+
+/// <summary>
+/// The way from the requests of tests to findings:
+/// <list type="number">
+/// <item><see cref="Select"/> the distinct requests.</item>
+/// <item><see cref="Screen"/> all trials of a request in one run, which is cheap but restores only the rows in between.</item>
+/// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
+/// <item><see cref="Explain"/> the confirmed trials of all requests by the fewest causes.</item>
+/// </list>
+/// A sweep executes nothing itself. It yields one run at a time, and continues when that has its result.
+/// </summary>
+internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partners, IReadOnlyList<string> acceptedTables)
+{
+    private const int ScreeningsMax = 16;
+    private const int AttemptsPerCause = 3;
+
+    private readonly List<(string Cause, bool IsError)> _attempts = [];
+    private TestMethod[] _tests = [target.Test];
+
+    public SweepLog Log { get; } = new(target.Request.Route);
+
+    /// <summary>The trials of background work that its first run has planned.</summary>
+    public IReadOnlyList<RequestTrial> Background { get; private set; } = [];
+
+    public static IEnumerable<RequestSweep> Select(RequestTargets targets, IReadOnlyList<string> acceptedTables) =>
+        targets.Distinct().Select(target => new RequestSweep(target, targets.PartnersOf(target), acceptedTables));
+
+    /// <summary>Screens again after each trial that has damaged the process, and confirms the suspects in between.</summary>
+    /// <param name="skipped">The trials that another sweep has.</param>
+    public IEnumerable<SweepRun> Screen(IReadOnlyList<RequestTrial> skipped)
+    {
+        RequestPlan? plan = FirstPlan() with { Skipped = skipped };
+        for (int round = 1; plan is not null; round++)
+        {
+            var screening = new SweepRun(_tests, plan);
+            yield return screening;
+            if (round == 1 && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
+            {
+                _tests = [.. target.Predecessors, target.Test];
+                yield return screening = new SweepRun(_tests, plan);
+            }
+
+            Log.Add(screening.Result.Requests?.Gaps ?? []);
+            if (ObstacleOf(screening.Result) is { } obstacle)
+            {
+                Log.Add(obstacle);
+                break;
+            }
+
+            RequestReport report = screening.Result.Requests!;
+            RequestTrial[] done = [.. report.Trials.Select(static one => one.Trial)];
+            if (round == 1)
+            {
+                // Another request may send another kind of message through the same queue.
+                Background = [.. done.Concat(report.Remaining).Where(static one => one.IsBackground && one.Kind != TrialKind.Redelivery)];
+            }
+
+            RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
+            Suspect[] suspects = [.. Judge(plan, report), .. unscreened.Select(trial => new Suspect(plan.Confirming(trial, report)))];
+            foreach (SweepRun run in suspects.Where(IsWorthARun).SelectMany(Confirm))
+            {
+                yield return run;
+            }
+
+            bool hasMore = unscreened.Length < report.Remaining.Count;
+            plan = hasMore ? plan with { Skipped = [.. plan.Skipped, .. done, .. unscreened], Settling = report.Settling } : null;
+        }
+
+        Log.IsFinished = true;
+    }
+
+    private IEnumerable<SweepRun> Confirm(Suspect suspect)
+    {
+        var own = new SweepRun(_tests, suspect.Plan);
+        yield return own;
+        Log.Add(own.Result.Requests?.Gaps ?? []);
+        if (own.Result.Verdict == TestVerdict.CollectionRace)
+        {
+            Log.Count(suspect.Plan.Trial!, own.Result.Signature);
+            Log.Confirmed.Add(own);
+            yield break;
+        }
+
+        if (own.Result.Requests?.Trials is not [{ HasStruck: true } observed, ..])
+        {
+            Log.Add(own.Result.Requests?.Trials is [_, ..] ? RequestGaps.NotStruck : GapOf(own.Result));
+            yield break;
+        }
+
+        Log.Count(observed, own.Result.RequestVerdict);
+        if (own.Result.RequestVerdict is not { } verdict || Log.IsConfirmed(verdict))
+        {
+            yield break;
+        }
+
+        // The wait for background work can fail an assertion too, so the test must pass after that wait without the fault.
+        if (verdict.Rule is IgnoredFailure)
+        {
+            var control = new SweepRun(_tests, suspect.Plan with { Trial = new(TrialKind.Once) });
+            yield return control;
+            if (!control.Result.HasPassed)
+            {
+                Log.Add(RequestGaps.TestFailsAfterWait(target.Test.Name));
+                yield break;
+            }
+        }
+
+        Log.Confirmed.Add(own);
+    }
+
+    public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSweep> sweeps) =>
+        from sweep in sweeps
+        from run in sweep.Log.Confirmed
+        where !sweeps.SelectMany(static other => other.Log.Confirmed).Any(copies => Implies(copies, run))
+        orderby !run.IsError
+        group (Sweep: sweep, Run: run) by run.Result.Signature into cause
+        let first = cause.First()
+        select new RequestFinding(first.Run, first.Sweep.PartnerIn(first.Run), [.. cause.Select(static one => one.Sweep.Log).Distinct()]);
+
+    // A request that loses the update of its own copy also loses that of any other request.
+    private static bool Implies(SweepRun copies, SweepRun pair) =>
+        pair is { Plan.Trial.Partner: { } partner, Result.RequestVerdict: { } verdict }
+        && copies is { Plan.Trial: { Kind: TrialKind.Overlap, Partner: null }, Result.RequestVerdict: { } own }
+        && (copies.Plan.Route == pair.Plan.Route || copies.Plan.Route == pair.Plan.Partners[partner].Route)
+        && (own.IsError || !verdict.IsError)
+        && own.Name == verdict.Name
+        && verdict.Tables.All(own.Tables.Contains);
+
+    /// <summary>Returns the remaining trials that need runs of their own.</summary>
+    private static IEnumerable<RequestTrial> Unscreenable(SweepRun screening, int round)
+    {
+        // If faults damage the process again and again, screening saves nothing.
+        RequestReport report = screening.Result.Requests!;
+        if (screening.Plan.IsDirect || round == ScreeningsMax)
+        {
+            return report.Remaining;
+        }
+
+        bool wasUnderWay = report.Trials is [] || screening.Result.Verdict is not (TestVerdict.Passed or TestVerdict.Leak);
+        return report.Remaining.Take(wasUnderWay ? 1 : 0);
+    }
+
+    private RequestPlan FirstPlan() => new()
+    {
+        Target = target.Request.Number,
+        IsDirect = target.Request.IsDirect,
+        Route = target.Request.Route,
+        AcceptedTables = acceptedTables,
+        Partners = [.. partners.Select(static one => one.Request.Message! with { Route = one.Request.Route })],
+    };
+
+    private TestMethod? PartnerIn(SweepRun run) => run.Plan.Trial!.Partner is { } index ? partners[index].Test : null;
+
+    private CoverageGap? ObstacleOf(TestRunResult screening) => screening.Requests switch
+    {
+        { Obstacle: { } obstacle } => obstacle,
+        { References: [var first, ..] } and not { Trials: [], Remaining: [] } when target.IsRepeatedBy(first.First) => null,
+        _ => GapOf(screening),
+    };
+
+    private CoverageGap GapOf(TestRunResult failed) =>
+        failed.Message is [] ? RequestGaps.OtherRequest(target.Test.Name) : RequestGaps.RunFailed(target.Test.Name, failed.Message);
+
+    /// <summary>Returns the suspects among the screened trials, the errors first.</summary>
+    private IEnumerable<Suspect> Judge(RequestPlan plan, RequestReport report)
+    {
+        var judge = new RequestJudge(plan with { References = report.References });
+        foreach (int? partner in report.References.Select(static one => one.Trial.Partner).Distinct())
+        {
+            Log.AddOmissions(judge.ExpectationOf(partner), report.IdleChanges);
+        }
+
+        List<Suspect> suspects = [];
+        foreach (TrialResult result in report.Trials)
+        {
+            RequestVerdict? verdict = judge.Judge(result);
+            RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = judge.NeedsRetry(result) };
+            if (result.HasStruck)
+            {
+                Log.Count(result, verdict);
+            }
+
+            // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.
+            if (verdict is not null || !result.HasStruck || own.Retries || judge.IsIgnored(result))
+            {
+                suspects.Add(new Suspect(own, own.Retries && verdict?.IsError != true ? null : verdict));
+            }
+        }
+
+        return suspects.OrderBy(static suspect => suspect.Expected?.IsError != true);
+    }
+
+    private bool IsWorthARun(Suspect suspect)
+    {
+        if (suspect.Expected is not { } verdict)
+        {
+            return true;
+        }
+
+        if (Log.IsConfirmed(verdict))
+        {
+            return false;
+        }
+
+        _attempts.Add((verdict.Cause, verdict.IsError));
+        if (_attempts.Count(attempt => attempt == _attempts[^1]) > AttemptsPerCause)
+        {
+            Log.Add(RequestGaps.Unconfirmed);
+            return false;
+        }
+
+        return true;
+    }
+
+    /// <param name="Plan">The plan of its own run.</param>
+    /// <param name="Expected">The verdict of screening; null if only the own run can give one.</param>
+    private sealed record Suspect(RequestPlan Plan, RequestVerdict? Expected = null);
+}

@@ -1,0 +1,44 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Requests;
+
+/// <summary>A successful request of a passing test.</summary>
+internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Request)
+{
+    /// <summary>The tests that have run before it, on the same servers.</summary>
+    public IReadOnlyList<TestMethod> Predecessors { get; init; } = [];
+
+    /// <summary>Whether it may write. Its executions decide whether it does.</summary>
+    public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);
+
+    public HashSet<string> Tables { get; } = TablesOf(Request.Calls);
+
+    public HashSet<string> WrittenTables { get; } = new(Request.Calls.SelectMany(TableNames.WrittenBy), StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether it writes through a function, whose tables no statement names.</summary>
+    public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.HasRows);
+
+    /// <summary>Its distinct calls. One that a loop repeats counts twice, because a fault can strike between the two.</summary>
+    public (string Call, bool IsRepeated)[] Shape { get; } =
+        [.. Request.Calls.GroupBy(OutlineOf).SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0)))];
+
+    // Filters, lists of columns and values vary with the input, but do not change what a fault can do.
+    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\(|(?<=\S )SET\b)[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Details { get; }
+
+    /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
+    public bool IsRepeatedBy(RequestOutcome outcome) =>
+        outcome.Status == Request.Status
+        && (Predecessors is [] || Tables.Count == 0
+            || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
+
+    private static string OutlineOf(ObservedCall call) =>
+        string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
+
+    private static HashSet<string> TablesOf(IEnumerable<ObservedCall> calls) =>
+        new(calls.SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))), StringComparer.OrdinalIgnoreCase);
+}

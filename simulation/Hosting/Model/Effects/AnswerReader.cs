@@ -1,0 +1,66 @@
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Effects;
+
+/// <summary>Learns from executions without faults what a successful answer to a request looks like.</summary>
+internal sealed class AnswerReader
+{
+    private const string Body = "body";
+
+    private readonly Masks _masks = new();
+    private readonly int _status;
+    private readonly Cell[][] _usual;
+
+    public AnswerReader(RequestOutcome[] alone)
+    {
+        _status = alone[0].Status;
+        _masks.Learn(alone.Select(static one => CellsOf(one.Answer).Select(static cell => (cell.Name, cell.New))));
+        _usual = Array.ConvertAll(alone, one => Read(one.Answer));
+    }
+
+    public AnswerKind KindOf(int status, AnswerContent answer)
+    {
+        if (status != _status && !Statuses.IsSuccess(status))
+        {
+            return AnswerKind.Error;
+        }
+
+        if (Statuses.IsRedirection(_status) && !Statuses.IsRedirection(status))
+        {
+            return AnswerKind.Refusal;
+        }
+
+        Cell[] cells = Read(answer);
+        AnswerKind kind = _usual.Min(usual => Compare(cells, usual));
+        return status != _status && kind < AnswerKind.OtherText ? AnswerKind.OtherText : kind;
+    }
+
+    /// <summary>Lists what is new in an answer.</summary>
+    public string Describe(AnswerContent answer) => EffectText.Of(Except(Read(answer), _usual[0]), _usual[0]);
+
+    private static IEnumerable<Cell> CellsOf(AnswerContent answer) =>
+        Documents.Compare("location", null, answer.Location).Concat(Documents.Compare(Body, null, answer.Body));
+
+    private static Cell[] Except(Cell[] cells, Cell[] others) =>
+        [.. cells.ExceptBy(others.Select(static cell => (cell.Name, cell.Compared)), static cell => (cell.Name, cell.Compared))];
+
+    private static AnswerKind Compare(Cell[] cells, Cell[] usual)
+    {
+        Cell[] added = Except(cells, usual), missing = Except(usual, cells);
+        if (Array.Exists(added, static cell => cell.Name == cell.Path && bool.TryParse(cell.New, out _)))
+        {
+            return added.Length == 1 && missing.Length <= 1 ? AnswerKind.OtherFlag : AnswerKind.Refusal;
+        }
+
+        if (Array.Exists(added, static cell => Values.NumberOf(cell.New) is null))
+        {
+            return AnswerKind.OtherText;
+        }
+
+        bool isOpaque = Array.Exists(cells, static cell => cell is { Name: Body, Mask: Mask.All });
+        return added is [] && missing is [] && !isOpaque ? AnswerKind.Usual : AnswerKind.OtherData;
+    }
+
+    private Cell[] Read(AnswerContent answer) =>
+        [.. CellsOf(answer).Select(cell => cell with { Mask = _masks.At(cell.Name) ?? Mask.Times })];
+}

@@ -1,0 +1,108 @@
+using System.Globalization;
+using SimGraph.Hosting.Model.Rows;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Model.Effects;
+
+/// <summary>Describes an effect in a part of a sentence. Only here are its values shortened, and its secrets hidden.</summary>
+internal static class EffectText
+{
+    private const int PartsMax = 5;
+    private const int CellsMax = 3;
+    private const int ValueLengthMax = 24;
+    private const int KeyEndLength = 8;
+    private const int ContextLength = 10;
+
+    /// <param name="effect">The effect.</param>
+    /// <param name="other">What it is compared with. Where text is omitted, the differences remain.</param>
+    public static string Of(Effect effect, Effect other)
+    {
+        Effect difference = effect.DifferenceTo(other);
+        string[] texts =
+        [
+            .. effect.Parts.OrderBy(part => effect.Parts.Count > PartsMax && !difference.At(part).Any())
+                .GroupBy(static part => (object?)part.Row ?? part, ReferenceEqualityComparer.Instance)
+                .CountBy(row => Describe([.. row], other))
+                .Select(static one => one.Value > 1 ? $"{one.Value} × {one.Key}" : one.Key),
+        ];
+        string? rest = texts.Length > PartsMax ? $" and {texts.Length - PartsMax} more" : null;
+        return texts is [] ? "nothing" : string.Join(", ", texts.Take(PartsMax)) + rest;
+    }
+
+    /// <summary>Lists cells in parentheses, after a space. Those that differ from the others come first.</summary>
+    public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others) =>
+        Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => Describe(cell, others)));
+
+    private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>
+        others.Any(other => other.Path == cell.Path && other.Compared == cell.Compared);
+
+    private static string Listed(IEnumerable<string> texts)
+    {
+        string[] first = [.. texts.Take(CellsMax + 1).Select(static (text, index) => index < CellsMax ? text : "...")];
+        return first is [] ? string.Empty : $" ({string.Join(", ", first)})";
+    }
+
+    /// <summary>Describes a call, or the parts of one row.</summary>
+    private static string Describe(EffectPart[] parts, Effect other)
+    {
+        EffectPart part = parts[0];
+        Cell[] others = CellsAt(part, other);
+        if (part.Call is { } call)
+        {
+            string name = part.IsMessage ? $"a message to {MessageText.Line(call.Address ?? call.Name)}" : $"the call {part.Subject}";
+            return name + Of(part.Cells.Where(cell => others is not [] && !IsAmong(cell, others)), others);
+        }
+
+        if (part.IsInsertion)
+        {
+            bool IsShown(Cell cell) => cell.Mask == Mask.None || (others is not [] && !IsAmong(cell, others));
+            return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others)}";
+        }
+
+        string row = $"{part.Subject} {KeyOf(part.Row!)}".TrimEnd();
+        IEnumerable<string> updates = parts.Select(one => Describe(one.Cells[0], CellsAt(one, other)));
+        return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
+    }
+
+    private static Cell[] CellsAt(EffectPart part, Effect other) => [.. other.At(part).Take(PartsMax).SelectMany(static one => one.Cells)];
+
+    // The first digits of a GUID may be a time, which many rows share.
+    private static string KeyOf(RowChange row) => row switch
+    {
+        _ when Secrets.AreMentionedIn(row.KeyName) => Secrets.Mask,
+        { Key.Length: > ValueLengthMax } => $"…{MessageText.Line(row.Key[^KeyEndLength..])}",
+        _ => MessageText.Line(row.Key),
+    };
+
+    private static string Describe(Cell cell, IReadOnlyList<Cell> others)
+    {
+        if (cell.New is not { } value)
+        {
+            return $"{cell.Path} cleared";
+        }
+
+        // The growth of a secret number reveals it only if it began at zero.
+        bool isSecret = Secrets.AreMentionedIn(cell.Name);
+        bool revealsSecret = isSecret && Values.NumberOf(cell.Old) == 0 && value.Length > CellsMax;
+        if (Values.NumberOf(value) is not null && Values.GrowthOf(cell) is { } growth && !revealsSecret)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"{cell.Path} {(growth < 0 ? null : "+")}{growth}");
+        }
+
+        if (isSecret || cell.Compared == Masks.Apply(Mask.All, value))
+        {
+            return $"{cell.Path} set";
+        }
+
+        Cell? other = others.FirstOrDefault(one => one.Path == cell.Path && one.Compared != cell.Compared);
+        return $"{cell.Path} = {Excerpt(Secrets.Hide(cell.Compared!), Secrets.Hide(other?.Compared ?? string.Empty))}";
+    }
+
+    /// <summary>Shortens a value to the part in which it begins to differ from another.</summary>
+    private static string Excerpt(string value, string other)
+    {
+        int start = value.AsSpan().CommonPrefixLength(other) - ContextLength;
+        return value.Length <= ValueLengthMax || start <= 0 ? MessageText.Line(value, ValueLengthMax)
+            : $"…{MessageText.Line(value[start..], ValueLengthMax)}";
+    }
+}

@@ -1,0 +1,58 @@
+using SimGraph.Hosting.Model.Effects;
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Judging;
+
+/// <summary>What one rule says about a trial: it is sound, an error, or a warning with the condition under which it is sound.</summary>
+internal sealed record Judgement
+{
+    private Judgement()
+    {
+    }
+
+    public static Judgement Sound => new() { IsSound = true };
+
+    public bool IsSound { get; private init; }
+
+    public bool IsError => !IsSound && Condition is null;
+
+    /// <summary>Continues "This is sound if".</summary>
+    public string? Condition { get; private init; }
+
+    /// <summary>The changes that are wrong.</summary>
+    public Effect Difference { get; private init; } = Effect.None;
+
+    public RequestError? Exception { get; init; }
+
+    /// <summary>Identifies a cause that many routes share; null if the cause lies in the route.</summary>
+    public string? SharedCause { get; init; }
+
+    /// <summary>The table whose acceptance in the baseline removes the warning.</summary>
+    public string? DoubtfulTable { get; private init; }
+
+    public static Judgement Error(Effect? difference = null) => new() { Difference = difference ?? Effect.None };
+
+    public static Judgement Warning(string condition, Effect? difference = null) => Error(difference) with { Condition = condition };
+
+    /// <summary>Lowers an error to a warning if there is a doubt. The first doubt gives the condition.</summary>
+    public Judgement Unless(bool isDoubtful, string condition) => IsError && isDoubtful ? this with { Condition = condition } : this;
+
+    /// <summary>Lowers it to one warning for all routes that write the tables of the difference.</summary>
+    public Judgement UnlessLog(bool mayBeLog) =>
+        mayBeLog ? AboutTables(Difference.Tables, $"{string.Join(", ", Difference.Tables)} only records attempts") : this;
+
+    /// <summary>Lowers it to a warning that quotes the hints.</summary>
+    public Judgement Because(IReadOnlyList<Hint> hints)
+    {
+        string condition = $"{string.Join(" and ", hints.Select(static hint => hint.Meaning))}. It is a warning only because of the name";
+        return hints.All(static hint => hint.IsTable) ? AboutTables([.. hints.Select(static hint => hint.Subject)], condition)
+            : this with { Condition = condition };
+    }
+
+    private Judgement AboutTables(string[] tables, string condition) => this with
+    {
+        Condition = condition,
+        SharedCause = RequestVerdict.CauseOf(tables),
+        DoubtfulTable = tables is [var only] ? only : null,
+    };
+}

@@ -1,0 +1,28 @@
+using SimGraph.Hosting.Model.Effects;
+
+namespace SimGraph.Hosting.Model.Judging;
+
+/// <summary>Finds the signs that an application deliberately keeps a part of a request that has failed.</summary>
+internal static class Remains
+{
+    public static Judgement Weigh(Judgement judgement, Evidence evidence, FaultEvidence fault) => judgement
+        .Unless(!fault.Unusual.Calls.Plus(fault.Duplicates.Calls).IsEmpty, "the additional call compensates for the others")
+        .Unless(
+            fault.MarksFailure && !fault.Effect.Has(static part => part.Growth is not null || part.IsDeletion),
+            "what the error handler has written cancels the other changes")
+        .Unless(
+            fault.Unusual.Has(part => part.IsInsertion && fault.Missing.At(part).Any(usual => HasOtherState(part, usual))),
+            "other work completes or removes the rows that are left in this state")
+        .Unless(
+            fault.Missing.IsEmpty && !fault.Unusual.Has(static part => part.IsDeletion), "the additional changes only record the failure")
+        .Unless(evidence.Answer != AnswerKind.Error && evidence.MayBeOptional, "the failed call is optional");
+
+    /// <summary>Whether a new row shows that it is unfinished: by a label, or by nothing but a timestamp.</summary>
+    private static bool HasOtherState(EffectPart row, EffectPart usual)
+    {
+        ILookup<string, Cell> cells = row.Cells.ToLookup(static cell => cell.Path);
+        Cell[] differing = [.. usual.Cells.Where(cell => !cell.IsTimestamp && cells[cell.Path].All(own => own.Compared != cell.Compared))];
+        return differing is []
+            || differing.Any(cell => Values.MayBeLabel(cell.New) && cells[cell.Path].Any(static own => Values.MayBeLabel(own.New)));
+    }
+}

@@ -1,0 +1,75 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Effects;
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Judging.Rules;
+
+internal sealed class LostWrite : RequestRule
+{
+    public override string Name => "lost-write";
+
+    public override string Claim => "A request that reports success has its whole effect.";
+
+    public override string Predicate => "reports success but has a lost write";
+
+    public override string Repair => "Report the failure to the caller, or keep the work in a table until it has succeeded.";
+
+    public override string FamilyOf(Evidence evidence) => "lost";
+
+    public override Judgement Check(Evidence evidence)
+    {
+        // The remains of a request that may have failed are a partial write.
+        if (evidence.Fault is not { HasFailed: false } fault || evidence.IsDirect
+            || (fault.MayHaveFailed && (!fault.Effect.IsEmpty || fault.MarksFailure)))
+        {
+            return Judgement.Sound;
+        }
+
+        // A worker may note a failed attempt in the row of work that it then finishes.
+        Effect missing = evidence.IsBackground ? fault.Missing.Beyond(fault.Notes) : fault.Missing;
+        missing = missing.Where(part => !fault.Unusual.At(part).Any(own => OnlyAddsTimestamps(own, part)));
+        bool deletes = fault.Unusual.Has(static part => part.IsDeletion);
+        if (missing.IsEmpty && !deletes)
+        {
+            return Judgement.Sound;
+        }
+
+        Effect difference = missing.Plus(fault.Unusual);
+        bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(static part => part.Growth is not null);
+        return Judgement.Error(difference)
+            .Unless(MayBeCompletedLater(evidence, fault, missing), "later background work completes it")
+            .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
+            .Unless(evidence is { IsBackground: false, Answer: not AnswerKind.Usual }, "the answer reports the failure")
+            .Unless(onlyValuesDiffer, "both values are valid")
+            .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
+            .UnlessLog(!fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
+    }
+
+    private static bool OnlyAddsTimestamps(EffectPart row, EffectPart usual) =>
+        row.Cells.Count > usual.Cells.Count && new Effect([row]).WithoutTimestamps().Is(new Effect([usual]).WithoutTimestamps());
+
+    private static bool MayBeCompletedLater(Evidence evidence, FaultEvidence fault, Effect missing)
+    {
+        bool leavesTrace = !fault.Unusual.IsEmpty || !fault.Notes.IsEmpty;
+        if (evidence.IsBackground)
+        {
+            return leavesTrace || !IsMarkedAsDone(evidence, missing);
+        }
+
+        return evidence.Expected.IsBackground(missing) || (leavesTrace && evidence.Struck?.Protocol.Role == ServerRole.Broker);
+    }
+
+    // If the rows say that the work is done, nothing will send the call again. The changes of its consumers are then missing too.
+    private static bool IsMarkedAsDone(Evidence evidence, Effect missing)
+    {
+        ObservedCall[] marks =
+            [.. evidence.Expected.Alone.Calls.Where(static call => call is { Owner: CallOwners.Background, Writes: true })];
+        if (missing.Rows.IsEmpty)
+        {
+            return marks.Any(static call => call.Protocol.Role is ServerRole.Database or ServerRole.Cache);
+        }
+
+        return missing.Has(part => part.IsMessage && part.Subject == evidence.Struck?.Name)
+            && evidence.CallsAfterFault.Any(call => TableNames.WrittenBy(call).Any() && marks.Any(mark => mark.Name == call.Name));
+    }
+}

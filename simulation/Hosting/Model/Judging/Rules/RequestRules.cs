@@ -1,0 +1,35 @@
+namespace SimGraph.Hosting.Model.Judging.Rules;
+
+/// <summary>All rules. If a trial breaks several, the first error counts, or else the first warning.</summary>
+internal static class RequestRules
+{
+    public static IReadOnlyList<RequestRule> All { get; } =
+    [
+        new HostStops(),
+        new Hang(),
+        new DuplicateDelivery(),
+        new NoRecovery(),
+        new LostUpdate(),
+        new DoubleUpdate(),
+        new DuplicateRow(),
+        new DuplicateCall(),
+        new PartialWrite(),
+        new LostWrite(),
+        new WriteSkew(),
+        new UnhandledConflict(),
+        new IgnoredFailure(),
+        new UnrelatedException(),
+        new WrongStatus(),
+    ];
+
+    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
+        All.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
+            .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound));
+
+    // HTTP lets clients repeat or omit a query, so its changes cannot be essential.
+    private static Judgement Check(RequestRule rule, Evidence evidence)
+    {
+        Judgement judgement = rule.Check(evidence);
+        return judgement.Unless(evidence.Expected.IsQuery && !judgement.Difference.IsEmpty, "the changes of this query are optional");
+    }
+}

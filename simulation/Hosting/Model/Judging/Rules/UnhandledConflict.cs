@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Judging.Rules;
+
+internal sealed class UnhandledConflict : RequestRule
+{
+    public override string Name => "unhandled-conflict";
+
+    public override string Claim => "Overlapping requests get the answers of one after the other, or a deliberate refusal.";
+
+    public override string Predicate => "has an unhandled conflict";
+
+    public override string Repair =>
+        "Check the number of changed rows, catch the conflict, and answer as for a second request or with 409.";
+
+    public override string FamilyOf(Evidence evidence) => "overlap-status";
+
+    public override Judgement Check(Evidence evidence)
+    {
+        if (evidence.Overlap is not { Difference.IsEmpty: true } overlap)
+        {
+            return Judgement.Sound;
+        }
+
+        // Two deletions of one row may both succeed.
+        int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
+        if (overlap.AcceptsTooMany && !usual.Contains(Statuses.NotFound))
+        {
+            return Judgement.Warning("both clients may believe that they were first");
+        }
+
+        RequestOutcome both = evidence.Trial.First;
+        int[] statuses = [both.Status, both.OtherStatus ?? both.Status];
+        bool fails = statuses.Except(usual).Any(static status => Statuses.IsServerError(status) && !Statuses.InvitesRetry(status));
+        return fails && !both.Calls.Any(static call => call.IsSerializationFailure)
+            ? Judgement.Warning("clients repeat a failed request") with { Exception = evidence.Errors.LastOrDefault() }
+            : Judgement.Sound;
+    }
+}

@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
+
+namespace SimGraph.Hosting.Model.Judging;
+
+/// <summary>Finds the tables that statements and baselines name. The meaning of a name plays no part.</summary>
+internal static partial class TableNames
+{
+    private const string Identifier = """(?:"(?<name>[^"]+)"|`(?<name>[^`]+)`|\[(?<name>[^\]]+)\]|(?<name>\w+))""";
+    private const string Table = @"\s+(?:ONLY\s+)?(?:" + Identifier + @"\.)*" + Identifier;
+    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    [GeneratedRegex(@"\b(?:FROM|JOIN)" + Table, Options)]
+    private static partial Regex Source { get; }
+
+    [GeneratedRegex(@"\b(?:INTO|(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM|COPY)" + Table, Options)]
+    private static partial Regex Target { get; }
+
+    public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
+
+    /// <summary>Triggers and functions may write further tables.</summary>
+    public static IEnumerable<string> WrittenBy(ObservedCall call) => Find(Target, call);
+
+    public static bool IsRead(string table, ObservedCall call) => ReadBy(call).Any(name => Matches(name, table));
+
+    public static bool IsWritten(string table, ObservedCall call) => WrittenBy(call).Any(name => Matches(name, table));
+
+    /// <summary>Compares in any case, and with the schemas only if both names have one.</summary>
+    public static bool Matches(string name, string table)
+    {
+        IEnumerable<string> parts = Enumerable.Reverse(name.Split('.')).Select(static part => part.Trim('"', '`'));
+        return parts.Zip(Enumerable.Reverse(table.Split('.')), StringComparer.OrdinalIgnoreCase.Equals).All(static isEqual => isEqual);
+    }
+
+    private static IEnumerable<string> Find(Regex clause, ObservedCall call) =>
+        call.Statements.SelectMany(statement => clause.Matches(statement)).Select(static match => match.Groups["name"].Value);
+}

@@ -1,0 +1,115 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
+using Xunit;
+using static SimGraph.Tests.Hosting.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Hosting.Judging;
+
+/// <summary>Executions decide what a value, an answer or a write after a failure means.</summary>
+public sealed class EvidenceTests
+{
+    private const string One = "stock#1:count=50>49", Two = "stock#1:count=50>48";
+
+    [Theory]
+    [InlineData("lost-write", "200 ~{'ok':true;'id':9}")]
+    [InlineData("lost-write?", "200 ~{'ok':true}")]
+    [InlineData("lost-write?", "200 ~fallido")]
+    [InlineData("sound", "200 ~{'ok':false}")]
+    [InlineData("partial-write", $"200 ~{{'ok':false}} {One}")]
+    public void The_body_of_an_answer_may_report_a_failure(string verdict, string first)
+    {
+        var request = new JudgedRequest($"200 ~{{'ok':true;'id':1}} {One} +a") { Again = $"200 ~{{'ok':true;'id':2}} {One} +a" };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial(first)));
+    }
+
+    [Theory]
+    [InlineData("lost-update", "true", "true")]
+    [InlineData("sound", "true", "false")]
+    [InlineData("lost-update?", "true", "besetzt")]
+    [InlineData("lost-update", "false", "false")]
+    public void The_body_of_an_answer_may_refuse_an_overlap(string verdict, string inSequence, string inOverlap)
+    {
+        var request = new JudgedRequest($"200 ~true {One}") { Twice = $"200 ~{inSequence} {Two}" };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 ~true ~{inOverlap} {One}", kind: TrialKind.Overlap)));
+    }
+
+    [Theory]
+    [InlineData("sound", "INSERT INTO pagos", "+pagos:estado=fallido")]
+    [InlineData("partial-write?", "ROLLBACK", "+pagos:estado=fallido")]
+    [InlineData("partial-write", "INSERT INTO pagos", $"+pagos:estado=fallido {One}")]
+    [InlineData("partial-write", "UPDATE stock", "stock#1:count=50>51")]
+    public void An_error_handler_may_note_the_failure_but_must_keep_amounts(string verdict, string afterFault, string remains)
+    {
+        var request = new JudgedRequest($"200 +pagos:estado=ok {One}");
+
+        Assert.Equal(verdict, request.VerdictOf(At(Trial($"503 {remains}"), Call("POST /bank", ServerRole.Service), Call(afterFault))));
+    }
+
+    [Theory]
+    [InlineData("2040-01-01T00:00:00", "2040-01-31T00:00:00", "2040-01-31T00:00:00", "2040-03-01T00:00:00")]
+    [InlineData("2020-01-01T00:00:00", "2030-01-31T10:00:00", "2030-01-31T10:00:01", "2030-03-02T10:00:05")]
+    [InlineData("a", "a|10:00:00", "a|10:00:01", "a|10:00:05|10:00:06")]
+    [InlineData("{'n':[]}", "{'n':[7];'r':'x'}", "{'r':'y';'n':[7]}", "{'n':[7;7];'r':'z'}")]
+    [InlineData(@"\x5b315d", @"\x5b322c315d", @"\x5b322c315d", @"\x5b332c315d")]
+    public void A_time_a_text_or_a_document_can_be_changed_twice(string old, string once, string again, string twice)
+    {
+        string change = $"200 t#1:c={old}>";
+        var request = new JudgedRequest(change + once) { Again = change + again, Twice = change + twice };
+
+        Assert.Equal("sound", request.VerdictOf(Trial(change + again)));
+        Assert.StartsWith("double-update", request.VerdictOf(Trial(change + twice)), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("duplicate-call", "/api", "{'query':'{a}'}")]
+    [InlineData("duplicate-call?", "/graphql", "{'query':'{a}'}")]
+    [InlineData("duplicate-call", "/graphql", "{'query':'mutation{a}'}")]
+    public void The_path_of_a_call_is_only_a_hint(string verdict, string path, string body) =>
+        Assert.Equal(verdict, new JudgedRequest($"200 {path}:{body}").VerdictOf(Trial($"200 {path}:{body} {path}:{body}")));
+
+    [Fact]
+    public void A_message_with_another_body_is_another_effect() =>
+        Assert.Contains("body.n = 0", new JudgedRequest("200 @paid:{'n':5}").Judge.Judge(Trial("200 @paid:{'n':0}"))!.Explanation);
+
+    [Fact]
+    public void A_row_whose_key_another_row_has_is_no_log()
+    {
+        var request = new JudgedRequest("200 +carts#1 +lines:cart=1") { Again = "200 +carts#2 +lines:cart=2" };
+
+        Assert.Equal("partial-write", request.VerdictOf(Trial("500 +carts#3", "200 +carts#3 +carts#4 +lines:cart=4")));
+    }
+
+    [Fact]
+    public void A_retry_shows_that_the_mark_against_a_second_request_is_missing()
+    {
+        var request = new JudgedRequest($"200 {One}") { Twice = $"409 {One}" };
+
+        Assert.Equal("sound", request.VerdictOf(Trial($"500 {One}", $"409 {One}")));
+        Assert.Equal("partial-write", request.VerdictOf(Trial($"500 {One}", $"200 {Two}")));
+    }
+
+    [Theory]
+    [InlineData("users#1:password=sesame>hunter2")]
+    [InlineData("+users:data={'apiKey':'hunter2'}")]
+    [InlineData("+users:url=pg://u:hunter2@db")]
+    public void A_secret_is_compared_but_not_shown(string change)
+    {
+        RequestVerdict? verdict = new JudgedRequest($"200 {change}").Judge.Judge(Trial($"200 {change.Replace('2', '3')}"));
+
+        Assert.NotNull(verdict);
+        Assert.DoesNotContain("hunter", verdict.Explanation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_heartbeat_hides_only_its_own_column()
+    {
+        IdleChange[] idle = IdleChange.In(Trial("200 nodes#1:beat=1>2 +pings").First);
+
+        RequestOutcome rest = IdleChange.Remove(idle, Trial("200 nodes#1:beat=1>9,load=1>2 +pings").First);
+
+        Assert.Equal("load", Assert.Single(Assert.Single(rest.Rows).Columns).Name);
+    }
+}
