@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
@@ -114,6 +115,12 @@ internal sealed class Baseline
         BaselineLine line = BaselineLine.Parse(text) ?? throw new UsageException(
             $"{place}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, separated by tabs; "
             + "or 'table NAME', 'route METHOD /PATH', 'rule NAME' or 'rule NAME METHOD /PATH'");
+        string[] rules = [.. RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal)];
+        if (line.Rule is { } name && !rules.Contains(name))
+        {
+            throw new UsageException($"{place}: there is no rule '{SafeText.Printable(name)}'; there are: {string.Join(", ", rules)}");
+        }
+
         return line;
     }
 }

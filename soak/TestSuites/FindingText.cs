@@ -40,7 +40,7 @@ internal static class FindingText
         return result.RequestVerdict is not { } verdict ? finding : finding with
         {
             Violation = violation with { Name = verdict.Cause, Detail = null },
-            Rule = verdict.Name,
+            Rule = verdict.Rule.Name,
             Routes = found.Routes,
         };
     }
@@ -110,8 +110,9 @@ internal static class FindingText
     [
         .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
+        $"Rule: {verdict.Rule.Name}. {verdict.Rule.Claim}",
         .. TestText.Lines($"Repair: {verdict.Repair}", linesMax),
-        .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding)}", 1),
+        .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding, verdict)}", 1),
         .. TestText.Lines($"Test: {finding.Test}", 1),
     ];
 
@@ -123,9 +124,16 @@ internal static class FindingText
         .. new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines(),
     ];
 
-    private static string AcceptanceOf(TestFinding finding) =>
-        finding.Result.RequestVerdict is { Tables: [var table] } verdict && verdict.Cause == $"table {table}"
-            ? verdict.Cause : $"route {finding.Run.Requests!.Route}";
+    private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)
+    {
+        if (verdict.DoubtfulTable is { } table)
+        {
+            return $"table {table}";
+        }
+
+        string? others = finding.Routes.Count > 1 ? " # and such a line for each further route" : null;
+        return $"rule {verdict.Rule.Name} {finding.Run.Requests!.Route}{others}";
+    }
 
     private static IEnumerable<string> Conditions(TestFinding finding)
     {

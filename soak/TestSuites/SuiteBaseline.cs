@@ -12,7 +12,7 @@ internal static class SuiteBaseline
     public static SuiteReport Apply(Baseline baseline, SuiteReport report)
     {
         Finding[] findings = [.. report.Findings.Select(FindingText.Describe)];
-        IEnumerable<BaselineLine> unused = baseline.Unused(findings, baseline.Tables);
+        IEnumerable<BaselineLine> unused = baseline.Unused(findings, report.Sweep?.UsedAcceptedTables ?? []);
         return report with
         {
             Findings = [.. report.Findings.Zip(findings, (found, finding) => found with { IsAccepted = baseline.Accepts(finding) })],

@@ -54,7 +54,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private FixAnswer SweepRequest(CancellationToken cancellation)
     {
-        SuiteReport report = Explore(options with { InjectsFaults = true, OnlySweeps = true, Seeds = 0 }, cancellation);
+        SuiteOptions sweep = options with { InjectsFaults = true, OnlySweeps = true, Seeds = 0, Routes = _before.Routes };
+        SuiteReport report = Explore(sweep, cancellation);
         IReadOnlyList<RouteCoverage> coverage = report.Sweep!.Coverage;
         IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];

@@ -1,9 +1,6 @@
-using SimGraph.Hosting.Model.Suites;
-
 namespace SimGraph.Hosting.Driver.Requests;
 
 /// <summary>One cause, whichever requests have shown it.</summary>
 /// <param name="Shown">The run that has confirmed it.</param>
-/// <param name="Partner">The test that has supplied the other request of an overlap.</param>
 /// <param name="Sweeps">The sweeps that have found it.</param>
-internal sealed record RequestFinding(SweepRun Shown, TestMethod? Partner, IReadOnlyList<SweepLog> Sweeps);
+internal sealed record RequestFinding(SweepRun Shown, IReadOnlyList<SweepLog> Sweeps);

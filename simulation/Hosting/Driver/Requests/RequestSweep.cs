@@ -122,7 +122,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         orderby !run.IsError
         group (Sweep: sweep, Run: run) by run.Result.Signature into cause
         let first = cause.First()
-        select new RequestFinding(first.Run, first.Sweep.PartnerIn(first.Run), [.. cause.Select(static one => one.Sweep.Log).Distinct()]);
+        select new RequestFinding(first.Run, [.. cause.Select(static one => one.Sweep.Log).Distinct()]);
 
     // A request that loses the update of its own copy also loses that of any other request.
     private static bool Implies(SweepRun copies, SweepRun pair) =>
@@ -153,10 +153,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         IsDirect = target.Request.IsDirect,
         Route = target.Request.Route,
         AcceptedTables = acceptedTables,
-        Partners = [.. partners.Select(static one => one.Request.Message! with { Route = one.Request.Route })],
+        Partners = [.. partners.Select(static one => one.ToPartner())],
     };
-
-    private TestMethod? PartnerIn(SweepRun run) => run.Plan.Trial!.Partner is { } index ? partners[index].Test : null;
 
     private CoverageGap? ObstacleOf(TestRunResult screening) => screening.Requests switch
     {

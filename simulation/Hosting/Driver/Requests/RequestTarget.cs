@@ -30,6 +30,12 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\(|(?<=\S )SET\b)[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Details { get; }
 
+    public RequestMessage ToPartner() => Request.Message! with
+    {
+        Route = Request.Route,
+        Origin = new([.. Predecessors.Append(Test).Select(static test => test.Name)], Request.Number),
+    };
+
     /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
     public bool IsRepeatedBy(RequestOutcome outcome) =>
         outcome.Status == Request.Status

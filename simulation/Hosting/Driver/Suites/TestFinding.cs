@@ -44,9 +44,6 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The routes whose sweeps have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
-    /// <summary>The test that has supplied the second request of an overlap; null if there is none, or it is a copy.</summary>
-    public TestMethod? Partner { get; init; }
-
     /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
     public IReadOnlyList<string> Prerequisites { get; init; } = [];
 
@@ -78,7 +75,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public string Test => Result.Test ?? (Run.Tests is [.., { } last] ? last.Name : Finding.AnySubject);
 
     /// <summary>Its signature, followed by those that count as the same finding.</summary>
-    public IReadOnlyList<string> Signatures => [Result.Signature];
+    public IReadOnlyList<string> Signatures => [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? []];
 
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 

@@ -23,8 +23,8 @@ public sealed class RequestSweepTests
     private static readonly ObservedCall Read = Call("SELECT * FROM accounts");
     private static readonly ObservedCall Update = Call("UPDATE accounts") with { Writes = true };
     private static readonly RequestOutcome Whole = new(200) { Calls = [Read, Update, Update], Rows = [Row("1", "70"), Row("2", "130")] };
-    private static readonly RequestOutcome Half = new(500) { Calls = [Update, Lost(Update)], Rows = [Row("1", "70")] };
-    private static readonly RequestOutcome Nothing = Half with { Rows = [] };
+    internal static readonly RequestOutcome Half = new(500) { Calls = [Update, Lost(Update)], Rows = [Row("1", "70")] };
+    internal static readonly RequestOutcome Nothing = Half with { Rows = [] };
 
     [Fact]
     public void Each_distinct_request_is_screened_once_and_each_cause_confirmed_once_whatever_the_time()
@@ -128,7 +128,7 @@ public sealed class RequestSweepTests
         return output.ToString();
     }
 
-    private static ScriptedSuite Suite(RequestOutcome screened, RequestOutcome confirmed, Predicate<RequestTrial>? fails = null) =>
+    internal static ScriptedSuite Suite(RequestOutcome screened, RequestOutcome confirmed, Predicate<RequestTrial>? fails = null) =>
         new([Test("Bank.Pays"), Test("Bank.Refunds")], run => RequestResults.Judge(run, run.Requests switch
         {
             { Trial: { } trial } => (fails?.Invoke(trial) == true ? Failed(run.Tests[0]) : Passed) with

@@ -74,6 +74,7 @@ public sealed class TestOutputsTests : IDisposable
     [InlineData("# SimGraph baseline 2\n", 1)]
     [InlineData(Header + "\n<<<<<<< HEAD\n", 3)]
     [InlineData(Header + "Shop\tCart.A\tfatal\tFailed\n", 2)]
+    [InlineData(Header + "rule lost-updates POST /a\n", 2)]
     public void A_malformed_baseline_is_an_error_and_is_not_overwritten(string text, int line)
     {
         File.WriteAllText(BaselinePath, text);
@@ -91,6 +92,14 @@ public sealed class TestOutputsTests : IDisposable
         File.WriteAllText(BaselinePath, Header);
         Assert.Throws<UsageException>(() => Open("--baseline", BaselinePath, "--junit", BaselinePath));
         Assert.Equal(Header, File.ReadAllText(BaselinePath));
+    }
+
+    [Fact]
+    public void A_write_that_fails_leaves_no_temporary_file()
+    {
+        Directory.CreateDirectory(BaselinePath);
+        Assert.Throws<UsageException>(() => new Baseline().Write(BaselinePath));
+        Assert.Empty(_folder.GetFiles());
     }
 
     [Fact]

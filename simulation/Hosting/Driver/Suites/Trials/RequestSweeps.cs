@@ -64,7 +64,6 @@ internal sealed class RequestSweeps
             Failures = found.Sweeps.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
             Runs = found.Sweeps.Sum(static log => log.Tried.Count),
             Routes = [.. found.Sweeps.Select(static log => log.Route).Distinct()],
-            Partner = found.Partner,
         };
 
     public SweepTotals Totals() => new()

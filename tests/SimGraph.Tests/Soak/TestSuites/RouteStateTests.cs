@@ -1,0 +1,57 @@
+using System.Xml.Linq;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
+using Xunit;
+
+namespace SimGraph.Tests.Soak.TestSuites;
+
+public sealed class RouteStateTests
+{
+    [Fact]
+    public void Only_a_checked_route_passes_and_routes_with_the_same_gap_are_listed_together()
+    {
+        SuiteReport report = ReportWith(GapKind.NotTried);
+        XElement routes = XElement.Parse(JUnitReport.Write(TestOutcome.Of(report))).Elements().Last();
+
+        Assert.Contains(
+            "Routes: 1 checked, 2 partly checked, 1 not reached.\nPartly checked (2 routes): POST /b, POST /c\n  Why.\n  How.\n",
+            TextOf(report), StringComparison.Ordinal);
+        Assert.Equal(
+            [null, "partly checked: Why. How.", "partly checked: Why. How.", "not reached: no test has sent it a request"],
+            routes.Elements().Select(static route => route.Element("skipped")?.Attribute("message")?.Value));
+        Assert.Contains("orders.id", routes.Elements().First().Value, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(nameof(GapKind.NotCompared), "incomplete", 0, "1 test")]
+    [InlineData(nameof(GapKind.Unreadable), "error", 7, "Inconclusive: the rows of 2 routes")]
+    [InlineData(nameof(GapKind.Unfinished), "warning", 0, "Incomplete: ")]
+    [InlineData(nameof(GapKind.Unfinished), "incomplete", 7, "Incomplete: ")]
+    public void A_gap_decides_the_exit_code_and_the_last_line_even_in_a_shard(string kind, string failOn, int exitCode, string last)
+    {
+        SuiteReport report = ReportWith(Enum.Parse<GapKind>(kind));
+        report = report with { IsShard = true, MustBeComplete = FailOnArgument.Parse(failOn).Incomplete };
+
+        Assert.Equal(exitCode, TestCommand.ExitCodeOf(report));
+        Assert.StartsWith(last, TextOf(report).TrimEnd().Split('\n')[^1], StringComparison.Ordinal);
+    }
+
+    private static SuiteReport ReportWith(GapKind kind)
+    {
+        var whole = new RouteCoverage("POST /a") { IsReached = true, Trials = 1, Generated = ["orders.id"] };
+        RouteCoverage part = whole with { Route = "POST /b", Gaps = [new(kind, "Why.", "How.")] };
+        var sweep = new SweepTotals { Trials = 3, Coverage = [whole, part, part with { Route = "POST /c" }, new("POST /d")] };
+        return TestOutputsTests.Report(TestOutputsTests.Finding("Pays")) with { Findings = [], Sweep = sweep };
+    }
+
+    private static string TextOf(SuiteReport report)
+    {
+        using var output = new StringWriter { NewLine = "\n" };
+        SuiteView.Write(report, Terminal.Of(output, output, isInteractive: false, CancellationToken.None));
+        return output.ToString();
+    }
+}
