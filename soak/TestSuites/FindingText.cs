@@ -110,8 +110,7 @@ internal static class FindingText
     [
         .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
-        $"Rule: {verdict.Rule.Name}. {verdict.Rule.Claim}",
-        .. TestText.Lines($"Repair: {verdict.Repair}", linesMax),
+        .. verdict.Advice,
         .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding, verdict)}", 1),
         .. TestText.Lines($"Test: {finding.Test}", 1),
     ];

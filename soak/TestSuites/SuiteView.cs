@@ -130,7 +130,7 @@ internal static class SuiteView
         int tried = listed.Sum(static faults => faults.Tried), aimed = listed.Sum(static faults => faults.Aimed);
         int drawn = listed.Sum(static faults => faults.Runs) - listed.Length - tried;
         output.WriteLine($"Faults in {listed.Count(static faults => faults.Aimed > 0)} of {Quantity.Count(tests.Count, "test")}: "
-            + $"{tried} of {aimed} lost requests and answers were tried, and random faults in {Quantity.Count(drawn, "run")}.");
+            + $"{tried} of {aimed} faults at calls were tried, and random faults in {Quantity.Count(drawn, "run")}.");
     }
 
     /// <summary>One object that is never disposed can outlive every test of a class.</summary>

@@ -50,11 +50,13 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void Functions_COPY_multiplexing_and_TLS_get_the_faults_that_are_possible()
     {
-        RequestReport multiplexed = Screen("Multiplexing");
+        RequestReport multiplexed = Screen("Multiplexing"), encrypted = Screen("Tls");
 
         Assert.Equal("RequestLost 0, RequestLost 1, AnswerLost 1, AnswerLost 1, TransientError 0", RowsAfterFailures(Screen("Functions")));
         Assert.Equal("RequestLost 0, RequestLost 0, AnswerLost 0, AnswerLost 1", RowsAfterFailures(Screen("Copy")));
-        Assert.Equal("RequestLost 0, AnswerLost 1", RowsAfterFailures(Screen("Tls")));
+        Assert.Equal("RequestLost 0, AnswerLost 1", RowsAfterFailures(encrypted));
+        Assert.Contains("TLS", Assert.Single(encrypted.Gaps).Reason, StringComparison.Ordinal);
+        Assert.Empty(multiplexed.Gaps);
         Assert.Equal("RequestLost 0, AnswerLost 1, TransientError 0", RowsAfterFailures(multiplexed));
         Assert.Equal(
             [(CallOwners.Request, "SqlRoute.cs"), (CallOwners.Other, "SqlRoute.cs")],
@@ -66,6 +68,15 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
         static string RowsAfterFailures(RequestReport report) => string.Join(", ", report.Trials
             .Where(static one => one.Trial.Kind == TrialKind.Failure)
             .Select(static one => one.First.Status == 500 ? $"{one.Trial.Fault} {one.First.Rows.Count}" : $"status {one.First.Status}"));
+    }
+
+    [Fact]
+    public void Calls_that_cannot_get_a_fault_are_gaps()
+    {
+        string reasons = string.Join('\n', Run("Gaps", new() { Target = 0 }).Gaps.Select(static gap => gap.Reason));
+
+        Assert.Contains("share one connection", reasons, StringComparison.Ordinal);
+        Assert.Contains("not decoded", reasons, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -44,7 +44,7 @@ internal static class RequestResults
             RequestVerdict = verdict,
             Test = run.Tests[^1].Name,
             Signature = verdict.Cause,
-            Message = $"{verdict.Title}\n{verdict.Explanation}\nRepair: {verdict.Repair}",
+            Message = string.Join('\n', [verdict.Title, verdict.Explanation, .. verdict.Advice]),
             Step = trial.First.Step,
             ExceptionType = null,
             IsHarmless = false,

@@ -21,7 +21,8 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>The answers and the committed rows, with and without the fault.</summary>
     public string Explanation { get; init; } = string.Empty;
 
-    public string Repair => Rule.Repair;
+    /// <summary>The lines that name its rule and its repair.</summary>
+    public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Rule.Repair}"];
 
     /// <summary>The tables whose rows are wrong.</summary>
     public IReadOnlyList<string> Tables { get; init; } = [];

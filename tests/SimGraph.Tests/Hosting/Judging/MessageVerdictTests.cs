@@ -31,7 +31,7 @@ public sealed class MessageVerdictTests
     [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", true)]
     [InlineData("duplicate-delivery", $"200 {Order} @paid", true)]
     [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", false)]
-    [InlineData("double-update", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
+    [InlineData("duplicate-row", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
     public void A_second_delivery_changes_nothing(string verdict, string first, bool isInjected)
     {
         TrialResult trial = isInjected ? At(Trial(first, kind: TrialKind.Redelivery), Deliver) : At(Trial(first), Publish);

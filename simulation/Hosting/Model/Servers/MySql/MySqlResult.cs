@@ -76,7 +76,8 @@ internal sealed class MySqlResult
         if (Failure is not null)
         {
             // The message may quote values of the statement.
-            return new(false, end, MessageText.Line(hasSecrets ? Failure.Split('\'', '"')[0] : Failure)) { IsError = true, SqlState = _state };
+            string message = hasSecrets ? Failure.Split('\'', '"')[0] : Failure;
+            return new(false, end, MessageText.Line(message)) { IsError = true, SqlState = _state };
         }
 
         if (Columns is [])
