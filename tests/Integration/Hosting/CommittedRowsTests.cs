@@ -30,6 +30,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
             ["Deleted search_terms : cast(x'610062' as text)", "Inserted created 1: 1>widened", "Inserted archive : 4"],
             "virtual table", "attached database scratch", "table dropped", "table widened"),
         ["SchemaTests.NewDatabase"] = new(["Inserted created : 1"]),
+        ["SchemaTests.Maintenance"] = new(["Deleted stock : 1", "Inserted accepted : 2"], "table wide", "table fresh"),
         ["SchemaTests.Template"] = new(["Unknown  : "], "The rows on db could not be compared"),
         ["LoginTests.Cleartext"] = new(["Inserted visits : 1"]),
         ["LoginTests.Md5"] = new(["Inserted visits : 1"]),
@@ -53,7 +54,8 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         Assert.All(Cases.Keys, name =>
         {
             TestMethod test = tests.Single(one => one.Name.EndsWith(name, StringComparison.Ordinal));
-            var run = new TestRun([test], TestRun.QuietSeed) { Requests = new() { Target = 0 }, IsDescribed = name == "LoginTests.Md5" };
+            var plan = new RequestPlan { Target = 0, AcceptedTables = ["accepted"] };
+            var run = new TestRun([test], TestRun.QuietSeed) { Requests = plan, IsDescribed = name == "LoginTests.Md5" };
             TestRunResult result = assembly.Run(run, cancellation);
 
             Assert.True(result.Requests is { References: [_, ..] }, result.Message);

@@ -53,6 +53,24 @@ public sealed class SchemaTests
         }
     });
 
+    /// <summary>The index waits for older snapshots, and the trigger would also fire when rows are restored.</summary>
+    [Fact]
+    public async Task Maintenance()
+    {
+        await SqlRoute.ExecuteAsync(SqlRoute.Postgres, """
+            CREATE TABLE stock AS SELECT 1 AS id; CREATE TABLE moves (id int) PARTITION BY LIST (id);
+            CREATE TABLE accepted PARTITION OF moves DEFAULT; CREATE TABLE wide AS SELECT generate_series(1, 8000) AS id;
+            CREATE MATERIALIZED VIEW idle AS TABLE stock; CREATE MATERIALIZED VIEW fresh AS TABLE stock; CREATE UNIQUE INDEX ON fresh (id);
+            CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO moves VALUES (2); RETURN NULL; END';
+            CREATE TRIGGER note AFTER INSERT OR DELETE ON stock EXECUTE FUNCTION note(); ALTER TABLE stock ENABLE ALWAYS TRIGGER note
+            """);
+        await SqlRoute.PostAsync(static async () =>
+        {
+            await SqlRoute.ExecuteAsync(SqlRoute.Postgres, "CREATE INDEX CONCURRENTLY IF NOT EXISTS by_id ON stock (id)");
+            await SqlRoute.ExecuteAsync(SqlRoute.Postgres, "DELETE FROM stock; REFRESH MATERIALIZED VIEW CONCURRENTLY fresh");
+        });
+    }
+
     [Fact]
     public Task Template() =>
         SqlRoute.PostAsync($"{SqlRoute.Postgres};Database=template1", "CREATE TABLE visits (id int)", "INSERT INTO visits VALUES (1)");

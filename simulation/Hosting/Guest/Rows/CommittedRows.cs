@@ -37,6 +37,7 @@ internal sealed class CommittedRows
     {
         _sqlite.Writes.Restart(_sqlite);
         _calls.OpeningDatabase = () => _used.MarkNew(Add);
+        _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
         _used.MarkNew(Add);
     }
 
@@ -80,6 +81,7 @@ internal sealed class CommittedRows
     public void Close()
     {
         _calls.OpeningDatabase = null;
+        _calls.Sending = null;
         _databases.ForEach(static database => database.Close());
         _databases.Clear();
     }

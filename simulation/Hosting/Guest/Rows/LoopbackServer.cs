@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Simulation.Kernel;
 
@@ -11,6 +12,9 @@ internal sealed class LoopbackServer(HostedProcess process, Machine machine, int
     public string Name => machine.Name;
 
     public IReadOnlyDictionary<string, string> Variables => variables;
+
+    public bool IsAccepted(string table) =>
+        Compute(() => process.Tests!.Run.Requests!.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table)));
 
     public IServerLink Connect() => new LoopbackLink(process, machine, port);
 

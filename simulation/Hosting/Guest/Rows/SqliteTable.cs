@@ -126,7 +126,8 @@ internal sealed class SqliteTable(SqliteSession session, TableLayout layout, boo
             return Count($"(select 1 from {layout.Sql} limit 1)") == Math.Min(_markedCount, 1);
         }
 
-        return Count(layout.Sql) == _markedCount + _after.Count - _before.Count;
+        // An index may need a collation that only the connections of the program have.
+        return Count($"{layout.Sql} not indexed") == _markedCount + _after.Count - _before.Count;
     }
 
     private void Subtract(List<string> marked, List<string[]> current) => (_before, _after) = Caller.Unsimulated(() =>

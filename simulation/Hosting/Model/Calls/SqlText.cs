@@ -60,10 +60,16 @@ internal static partial class SqlText
     public static bool MayWrite(string shape) =>
         Changes(shape) || Commits(shape) || CallsFunction(shape) || shape.StartsWith("EXECUTE", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Whether it locks existing rows. It may lock several, also through foreign keys, so it can deadlock by itself.</summary>
+    /// <summary>Whether it may lock several existing rows, also through foreign keys or a procedure, and so deadlock by itself.</summary>
     public static bool LocksRows(string shape) => RowLock.IsMatch(shape);
 
-    public static bool ReadsTable(string shape) => shape.Contains(" FROM ", StringComparison.OrdinalIgnoreCase);
+    public static bool ReadsTable(string shape) => From.IsMatch(shape);
+
+    /// <summary>Whether a statement has an identifier, with or without quotes.</summary>
+    public static bool Mentions(string shape, string name) => Regex.IsMatch(shape, $@"(?<!\w){Regex.Escape(name)}(?!\w)", Options);
+
+    [GeneratedRegex(@"\bFROM\b", Options)]
+    private static partial Regex From { get; }
 
     [GeneratedRegex(@"^(?>\s+|--[^\n]*|/\*.*?\*/)+", Options)]
     private static partial Regex LeadingComments { get; }
@@ -111,6 +117,7 @@ internal static partial class SqlText
     private static partial Regex Commit { get; }
 
     [GeneratedRegex(
-        @"^(?:WITH\b.*[()] ?)?(?:UPDATE|DELETE|MERGE)\b|\b(?:FOR|DO|KEY) (?:UPDATE|SHARE)\b(?!.*(?:SKIP LOCKED|NOWAIT))", Options)]
+        @"^(?:WITH\b.*[()] ?)?(?:UPDATE|DELETE|MERGE)\b|^(?:CALL|DO)\b|\b(?:FOR|DO|KEY) (?:UPDATE|SHARE)\b(?!.*(?:SKIP LOCKED|NOWAIT))",
+        Options)]
     private static partial Regex RowLock { get; }
 }

@@ -16,6 +16,9 @@ internal interface IDatabaseServer
         .Select(static variable => variable.Value)
         .Append(string.Empty).Distinct().ToArray());
 
+    /// <summary>Whether the baseline names a table.</summary>
+    bool IsAccepted(string table);
+
     IServerLink Connect();
 
     /// <summary>Runs code that hashes text or loads assemblies, which would otherwise influence the run. It must not block.</summary>

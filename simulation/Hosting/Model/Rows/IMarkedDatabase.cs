@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Calls;
+
 namespace SimGraph.Hosting.Model.Rows;
 
 /// <summary>The committed rows of one database. Its methods block, and throw <see cref="DatabaseException"/>.</summary>
@@ -10,6 +12,11 @@ internal interface IMarkedDatabase
 
     /// <summary>Remembers the current rows. Returns false if the database does not exist, or has no rows of its own.</summary>
     bool Mark();
+
+    /// <summary>Receives each call of the application to any server, before it is sent. It neither blocks nor throws.</summary>
+    void OnSending(ObservedCall call)
+    {
+    }
 
     List<RowChange> ReadChanges();
 

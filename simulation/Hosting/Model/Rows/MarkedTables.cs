@@ -23,6 +23,13 @@ internal sealed class MarkedTables<T>(RowGaps gaps)
 
     public void OmitLarge(T table, string limit) => Omit(table.Layout, $"it has more than {limit}", "Let the test start with fewer rows.");
 
+    /// <summary>Stops comparing some tables, because of a statement that changes the schema.</summary>
+    public void OmitAll(Predicate<T> isLost, string cause)
+    {
+        Compared.FindAll(isLost).ForEach(table => Omit(table.Layout, cause, SchemaRemedy));
+        Compared = Compared.FindAll(table => !isLost(table));
+    }
+
     /// <summary>Receives all tables after a change of the schema.</summary>
     public void Follow(List<T> current)
     {

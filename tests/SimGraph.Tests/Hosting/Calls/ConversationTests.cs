@@ -44,6 +44,8 @@ public sealed class ConversationTests
     [InlineData(null, "SELECT n FROM t FOR UPDATE SKIP LOCKED")]
     [InlineData(null, "COMMIT", "BEGIN", Update)]
     [InlineData("40P01", Update)]
+    [InlineData("40P01", "CALL transfer($1)")]
+    [InlineData("40001", "select*from\"t\"", Serializable, Insert)]
     [InlineData("40P01", "SELECT n FROM t FOR UPDATE", "BEGIN")]
     [InlineData("40P01", Insert, "BEGIN", Update)]
     [InlineData("40001", Update, "BEGIN TRANSACTION ISOLATION LEVEL REPEATABLE READ")]

@@ -6,6 +6,12 @@ namespace SimGraph.Hosting.Model.Servers.MySql;
 /// <param name="database">The application's database, whose tables need no qualified names in reports.</param>
 internal sealed class MySqlCatalog(string database)
 {
+    /// <summary>Selects the names of the stored functions that may write. The server does not check what a function declares.</summary>
+    public const string WritingFunctions = """
+        select routine_name from information_schema.routines where routine_type = 'FUNCTION' and routine_schema not in ('mysql', 'sys')
+          and coalesce(lower(routine_definition) regexp 'insert|update|delete|replace|call', true) order by 1
+        """;
+
     private const string IsOwn = "table_schema not in ('mysql', 'sys', 'information_schema', 'performance_schema')";
     private const string Counters = "show global status where variable_name regexp '^Com_(create|alter|drop|rename)_(table|db)$'";
 

@@ -1,7 +1,9 @@
 // InnoDB does not show the versions of rows. So the mark is a copy, and a digest of each block of rows shows what must be read again.
 
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Rows;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 
@@ -22,6 +24,7 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
     private readonly MarkedTables<MySqlTable> _tables = new(gaps);
     private readonly MySqlCatalog _catalog = new(login.Database);
     private MySqlSession? _session;
+    private List<string> _functions = [];
     private bool _lacksRoot;
 
     public string Name => server.Name;
@@ -45,6 +48,7 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
         _session ??= MySqlLogin.TryOpen(server, login.User)
             ?? throw new DatabaseException("its server accepts none of the passwords in its environment") { Remedy = LoginRemedy };
         Session.Query(Settings);
+        _functions = Session.Query(MySqlCatalog.WritingFunctions).ConvertAll(static row => row[0]!);
         foreach (MySqlTable table in _catalog.ReadIfChanged(Session)!)
         {
             if (Session.Query($"select 1 from {table.Layout.Sql} limit {RowBudget.CopiedRowsMax}, 1") is [])
@@ -60,6 +64,21 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
         InTransaction(Refresh);
         _tables.Compared.ForEach(static table => table.Mark());
         return true;
+    }
+
+    public void OnSending(ObservedCall call)
+    {
+        if (call.Server != Name || call.Faults.Contains(MachineFaultKind.TransientError))
+        {
+            return;
+        }
+
+        if (server.Compute(() => _functions.Find(IsCalled)) is { } function)
+        {
+            gaps.Add(GapKind.NotTried, $"The stored function {function} may write, but gets no deadlock.", "Call it from a procedure.");
+        }
+
+        bool IsCalled(string name) => call.Statements.Any(shape => SqlText.CallsFunction(shape) && SqlText.Mentions(shape, name));
     }
 
     public List<RowChange> ReadChanges()

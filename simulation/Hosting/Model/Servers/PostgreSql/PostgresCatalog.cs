@@ -12,6 +12,14 @@ internal static class PostgresCatalog
           (select sum(xmin::text::bigint) from pg_attribute where attrelid >= 16384))
         """;
 
+    /// <summary>Selects the statements that disable and enable each trigger that fires even in the session of a replica.</summary>
+    public const string ReplicaTriggers = """
+        select format('alter table only %s disable trigger %I;', tgrelid::regclass, tgname),
+          format('alter table only %s enable %s trigger %I;',
+            tgrelid::regclass, case tgenabled when 'A' then 'always' else 'replica' end, tgname)
+        from pg_trigger where tgenabled in ('A', 'R') and (select relkind from pg_class where oid = tgrelid) = 'r'
+        """;
+
     private const string Tables = """
         select c.oid, c.oid::regclass, relkind, inhparent, relfilenode, pg_relation_size(c.oid),
           coalesce(pg_relation_size(nullif(reltoastrelid, 0)), 0), c.oid in (select confrelid from pg_constraint)
@@ -29,8 +37,11 @@ internal static class PostgresCatalog
         where relkind in ('r', 'p') and (adbin is null or coalesce(to_json(a) ->> 'attgenerated', '') = '') order by attnum
         """;
 
-    /// <summary>A partition has the name and the columns of its partitioned table, because a generated value may select it.</summary>
-    public static List<PostgresTable> Read(PostgresSession session, RowGaps gaps)
+    /// <summary>
+    /// A partition has the columns of its partitioned table, because a generated value may select it. It has that table's name too, unless
+    /// the baseline accepts its own.
+    /// </summary>
+    public static List<PostgresTable> Read(PostgresSession session, RowGaps gaps, Predicate<string> isAccepted)
     {
         List<Relation> relations = session.Query(Tables).ConvertAll(static row => new Relation(
             Id: row[0]!, Sql: row[1]!, Kind: row[2]!, Parent: row[3], File: row[4]!,
@@ -49,7 +60,7 @@ internal static class PostgresCatalog
         PostgresTable TableOf(Relation relation)
         {
             Relation root = RootOf(relation.Id)!;
-            var layout = new TableLayout(root.Name, relation.Sql, root.IsReferenced);
+            var layout = new TableLayout(isAccepted(relation.Name) ? relation.Name : root.Name, relation.Sql, root.IsReferenced);
             foreach (string?[] row in columns.Where(row => row[0] == root.Id))
             {
                 layout.Columns.Add(new TableColumn(row[1]!, IsKey: row[2] == "t", IsSerial: row[3] == "t", RootOf(row[4])?.Name));

@@ -1,14 +1,16 @@
 // No trigger is added. One session keeps the snapshot of the mark, and another sees the present. Each version of a row carries the
 // transactions that have created and ended it, so the server sends only the versions that have changed since the mark. Small tables are
-// also copied, in case a request truncates them.
+// also copied, in case a request truncates them or needs the sessions to end.
 
 using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>The committed rows of a PostgreSQL database.</summary>
-internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, RowGaps gaps) : IMarkedDatabase
+internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin login, RowGaps gaps) : IMarkedDatabase
 {
     // The server reads each table once for the mark.
     private const int TableMebibytesMax = 16;
@@ -19,10 +21,17 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
     private readonly MarkedTables<PostgresTable> _tables = new(gaps);
     private PostgresSession? _past, _present;
     private string? _markAge, _comparedSnapshot, _catalogVersion;
+    private bool _isInUse;
 
     public string Name => login.Database;
 
-    private PostgresSession Present => _present!;
+    private PostgresSession Present => _present ??= new PostgresLogin(server, login).Open();
+
+    [GeneratedRegex(@"^(?:CREATE|REINDEX|ALTER TABLE)\b.* CONCURRENTLY\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex AwaitsSnapshots { get; }
+
+    [GeneratedRegex(@"^(?:CREATE|ALTER|DROP) DATABASE\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex AwaitsSessions { get; }
 
     public bool Adopt(DatabaseLogin other) => other.Database == Name;
 
@@ -37,7 +46,7 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
         long oldestTransaction = long.Parse(_comparedSnapshot.Split(':')[0], CultureInfo.InvariantCulture);
         _markAge = $"age('{unchecked((uint)oldestTransaction)}'::xid)";
         _catalogVersion = Present.Query(PostgresCatalog.Version)[0][0];
-        PostgresCatalog.Read(Present, gaps).ForEach(MarkTable);
+        PostgresCatalog.Read(Present, gaps, server.IsAccepted).ForEach(MarkTable);
         if (!_tables.Compared.Exists(static table => table.IsInSnapshot))
         {
             Present.Query("rollback");
@@ -55,6 +64,19 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
         }
 
         return true;
+    }
+
+    public void OnSending(ObservedCall call)
+    {
+        if (_isInUse || call.Server != server.Name || !server.Compute(() => call.Statements.Any(IsBlockedBySessions)))
+        {
+            return;
+        }
+
+        Close();
+        (_past, _present, _comparedSnapshot) = (null, null, null);
+        _tables.OmitAll(static table => table.Copy is null, "it has no copy, and a request waits for the end of all snapshots");
+        _tables.Compared.ForEach(static table => table.IsInSnapshot = false);
     }
 
     public List<RowChange> ReadChanges()
@@ -92,6 +114,9 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
         _past?.Close();
         _present?.Close();
     }
+
+    private bool IsBlockedBySessions(string shape) =>
+        AwaitsSnapshots.IsMatch(shape) || (AwaitsSessions.IsMatch(shape) && SqlText.Mentions(shape, Name));
 
     private bool TryConnect()
     {
@@ -134,12 +159,21 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
     private string Undo()
     {
         string statements = server.Compute(() => string.Concat(_tables.Compared.Select(static table => table.Undo())));
-        return statements is [] ? statements : $"set local session_replication_role = replica; {statements}";
+        if (statements is [])
+        {
+            return statements;
+        }
+
+        List<string?[]> triggers = Present.Query(PostgresCatalog.ReplicaTriggers);
+        string disable = string.Concat(triggers.Select(static row => row[0]));
+        string enable = string.Concat(triggers.Select(static row => row[1]));
+        return $"set local session_replication_role = replica; {disable}{statements}{enable}";
     }
 
     /// <summary>Updates the changes of all tables, and executes further statements in the same transaction.</summary>
     private void CompareAnd(Func<string> statements)
     {
+        _isInUse = true;
         try
         {
             string? snapshot = Present.Query(Begin)[0][0];
@@ -154,9 +188,13 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
         }
         catch (DatabaseException failure) when (failure.Code is not null)
         {
-            Present.Query("rollback");
+            _present?.Query("rollback");
             _past?.Query("rollback to mark");
             throw;
+        }
+        finally
+        {
+            _isInUse = false;
         }
     }
 
@@ -165,8 +203,12 @@ internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, 
         string?[] state = Present.Query($"{PostgresCatalog.Version}, exists(select from pg_largeobject_metadata)")[0];
         if (state[0] != _catalogVersion)
         {
-            _tables.Follow(PostgresCatalog.Read(Present, gaps));
+            _tables.Follow(PostgresCatalog.Read(Present, gaps, server.IsAccepted));
             _catalogVersion = state[0];
+
+            // Each refresh updates the view's entry in the catalog.
+            Present.Query($"select relname from pg_class where relkind = 'm' and age(xmin) <= {_markAge} order by oid")
+                .ForEach(row => gaps.AddTable(row[0]!, "it is a materialized view, which cannot be restored"));
         }
 
         if (state[1] == "t")
