@@ -54,6 +54,7 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
 
         Assert.Equal("RequestLost 0, RequestLost 1, AnswerLost 1, AnswerLost 1, TransientError 0", RowsAfterFailures(Screen("Functions")));
         Assert.Equal("RequestLost 0, RequestLost 0, AnswerLost 0, AnswerLost 1", RowsAfterFailures(Screen("Copy")));
+        Assert.EndsWith("TransientError 0, TransientError 1", RowsAfterFailures(Screen("LongStatements")), StringComparison.Ordinal);
         Assert.Equal("RequestLost 0, AnswerLost 1", RowsAfterFailures(encrypted));
         Assert.Contains("TLS", Assert.Single(encrypted.Gaps).Reason, StringComparison.Ordinal);
         Assert.Empty(multiplexed.Gaps);

@@ -26,6 +26,19 @@ public sealed class ClientCallTests
         });
     }
 
+    /// <summary>Npgsql sends each statement in several writes.</summary>
+    [Fact]
+    public async Task LongStatements()
+    {
+        string text = new('x', 20_000);
+        await ExecuteAsync(Postgres, $"CREATE FUNCTION store(text) RETURNS void LANGUAGE sql AS '{Update}'");
+        await PostAsync(async () =>
+        {
+            await ExecuteAsync(Postgres, $"SELECT store('{text}')");
+            await ExecuteAsync(Postgres, $"{Update} AND '{text}' <> ''");
+        });
+    }
+
     [Fact]
     public Task Copy() => PostAsync(static async () =>
     {

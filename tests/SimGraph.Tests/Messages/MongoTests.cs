@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Text;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Servers.MongoDb;
+using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Tests.Messages.Conversation;
 
@@ -53,6 +55,18 @@ public sealed class MongoTests
     public void A_rare_value_is_followed_by_the_next_field(int type, string value, string text) => Assert.Equal(
         [$"find a {{x: {text}, y: \"b\"}}"],
         new Conversation().Client(Message(1, 0, $"{Text("find", "a")}{(char)type}x\0{Hex(value)}{Text("y", "b")}")).Lines);
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(2, false)]
+    public void Only_an_acknowledged_write_has_an_answer_to_await_or_lose(int flags, bool hasAnswer)
+    {
+        var conversation = new MongoConversation();
+        byte[] request = Encoding.Latin1.GetBytes(Message(1, 0, Text("delete", "a"), flags: flags));
+
+        Assert.Equal(hasAnswer, conversation.ExpectsAnswer(request));
+        Assert.Equal(hasAnswer, conversation.Describe(request, [])!.Faults.Contains(MachineFaultKind.AnswerLost));
+    }
 
     internal static Conversation Commands()
     {

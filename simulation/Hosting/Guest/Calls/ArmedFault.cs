@@ -15,7 +15,7 @@ internal sealed class ArmedFault
 
         void Strike()
         {
-            if (injector.Sending!.Call.MaySuffer(fault.Kind))
+            if (injector.Sending!.MaySuffer(fault.Kind))
             {
                 _end = injector.Player.Inject(fault);
             }

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Calls;
 
@@ -20,6 +21,13 @@ internal sealed class RoundTrip
     /// <summary>Whether the server receives a request that fails, in place of the refused one.</summary>
     public bool FailsInServer { get; set; }
 
+    /// <summary>Whether an earlier request had no answer when this one began.</summary>
+    public bool FollowsOthers { get; set; }
+
+    /// <summary>Whether it is SQL from which trials may be listed, and so far allows no transient error.</summary>
+    public bool MayNeedRefusal => Call is { IsLogged: true, Fault: null, Call.Protocol.HasRows: true }
+        && !Call.Call.Faults.Contains(MachineFaultKind.TransientError);
+
     public bool IsRefused => Call?.ActionOn(CallPart.Request) == CallAction.Refuse;
 
     public bool LosesAnswer => Call?.ActionOn(CallPart.Answer) == CallAction.Lose;
@@ -30,6 +38,13 @@ internal sealed class RoundTrip
     public ReadOnlySpan<byte> Sent => CollectionsMarshal.AsSpan(Request);
 
     public ReadOnlySpan<byte> Received => CollectionsMarshal.AsSpan(Answer);
+
+    /// <summary>Returns what takes the place of the latest write; null if the altered request differs in an earlier one.</summary>
+    public byte[]? UnsentPartOf(byte[] altered, ReadOnlySpan<byte> latest)
+    {
+        ReadOnlySpan<byte> earlier = Sent[..^latest.Length];
+        return altered.AsSpan().StartsWith(earlier) ? altered[earlier.Length..] : null;
+    }
 
     /// <summary>Returns the answer that is meant for the client.</summary>
     public byte[] Complete(Conversation conversation, byte[] answer)

@@ -92,6 +92,15 @@ internal sealed class RoundTrips
         {
             Begin(trip);
         }
+        else
+        {
+            ExtendFaults(trip);
+        }
+
+        if (trip.IsSent && !Caller.Unsimulated(() => _conversation.ExpectsAnswer(trip.Sent)))
+        {
+            Finish(trip, []);
+        }
 
         switch (trip.Call?.ActionOn(CallPart.Request))
         {
@@ -105,7 +114,7 @@ internal sealed class RoundTrips
             case CallAction.Refuse:
                 return Refuse(trip, bytes, isFirst);
             default:
-                return isFirst && TryProbe(trip);
+                return TryProbe(trip, bytes);
         }
     }
 
@@ -116,7 +125,7 @@ internal sealed class RoundTrips
     private void Begin(RoundTrip trip)
     {
         // A refusal would overtake the answers to earlier requests. What a driver sends by itself may have no answer.
-        bool followsOthers = _unanswered.Exists(earlier => _conversation.Protocol.IsPipelined || earlier.Call is not null);
+        trip.FollowsOthers = _unanswered.Exists(earlier => _conversation.Protocol.IsPipelined || earlier.Call is not null);
         if (!_conversation.Protocol.IsPipelined)
         {
             _unanswered.Clear();
@@ -129,8 +138,9 @@ internal sealed class RoundTrips
 
         if (Caller.Unsimulated(() => _conversation.Describe(trip.Sent, [])) is { } call)
         {
-            call = followsOthers ? call with { Faults = CallFault.OfRoundTrip(canBeRefused: false), HidesWrites = false } : call;
-            trip.Call = _connection.Begin(call, trip.Sent);
+            call = trip.FollowsOthers ? call with { Faults = CallFault.OfRoundTrip(canBeRefused: false), HidesWrites = false } : call;
+            bool mayFailLater = trip is { IsSent: false, FollowsOthers: false } && _conversation.CanFailAfterFirstWrite;
+            trip.Call = _connection.Begin(call, trip.Sent, mayFailLater);
             if (_conversation.IsEncrypted && call.Writes)
             {
                 _connection.AddGap(CallGaps.EncryptedAnswers, trip.Call);
@@ -140,22 +150,44 @@ internal sealed class RoundTrips
         _unanswered.Add(trip);
     }
 
-    private bool TryProbe(RoundTrip trip)
+    // A long call takes several writes, and any of them may complete the first statement that can be refused.
+    private void ExtendFaults(RoundTrip trip)
+    {
+        if (trip is not { FollowsOthers: false, Probe: null, MayNeedRefusal: true, Call: { } running }
+            || Caller.Unsimulated(() => _conversation.Describe(trip.Sent, [])) is not { } longer)
+        {
+            return;
+        }
+
+        if (_conversation.CanFailAfterFirstWrite)
+        {
+            running.Call = running.Call with { Faults = longer.Faults, HidesWrites = longer.HidesWrites };
+        }
+        else if (longer.Faults.Count > running.Call.Faults.Count)
+        {
+            _connection.AddGap(CallGaps.NotRefused, running);
+        }
+    }
+
+    private bool TryProbe(RoundTrip trip, ReadOnlySpan<byte> bytes)
     {
         if (_connection.Client.Watch is not { ProbesWrites: true }
-            || trip.Call is not { IsLogged: true, Fault: null, Call.HidesWrites: true })
+            || trip is not { Probe: null, MayNeedRefusal: true, Call.Call.HidesWrites: true })
         {
             return false;
         }
 
         IWriteProbe? probe = Caller.Unsimulated(() => _conversation.ProbeWrites(trip.Sent));
-        if (probe is null || probe.Request.Length > _connection.ClientEnd.Outgoing.Room)
+        if (probe is null || trip.UnsentPartOf(probe.Request, bytes) is not { } rest || rest.Length > _connection.ClientEnd.Outgoing.Room)
         {
+            _connection.AddGap(CallGaps.NotRefused, trip.Call);
             return false;
         }
 
+        // The probe counts the messages of the answer from its beginning.
+        probe.Filter(trip.Received);
         trip.Probe = probe;
-        Send(_connection.ClientEnd, probe.Request);
+        Send(_connection.ClientEnd, rest);
         return true;
     }
 
@@ -164,17 +196,26 @@ internal sealed class RoundTrips
         if (isFirst)
         {
             _connection.Client.Report(trip.Call!);
-            if (Caller.Unsimulated(() => _conversation.MakeFail(trip.Sent)) is { } failing)
-            {
-                trip.FailsInServer = true;
-                Send(_connection.ClientEnd, failing);
-                return true;
-            }
         }
 
         if (trip.FailsInServer)
         {
             return false;
+        }
+
+        if (Caller.Unsimulated(() => _conversation.MakeFail(trip.Sent)) is { } failing)
+        {
+            trip.FailsInServer = !trip.Sent.SequenceEqual(failing);
+            if (trip.UnsentPartOf(failing, bytes) is { } rest)
+            {
+                Send(_connection.ClientEnd, rest);
+            }
+            else
+            {
+                Reset(_connection.ClientEnd, bytes);
+            }
+
+            return true;
         }
 
         _connection.ClientEnd.Outgoing.Discard(bytes);

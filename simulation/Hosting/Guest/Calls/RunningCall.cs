@@ -23,6 +23,9 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     /// <summary>At most <see cref="ConnectionTurns.HeadBytes"/> of its first write.</summary>
     public byte[] Head { get; init; } = [];
 
+    /// <summary>Whether further writes follow, which may have a statement that can be refused.</summary>
+    public bool MayFailLater { get; init; }
+
     public ObservedCall Call { get; set; } = call;
 
     public CallFault? Fault { get; private set; }
@@ -37,6 +40,8 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
 
     /// <summary>What <see cref="HostedEvent.Containing"/> searches.</summary>
     public string Content => field ??= Encoding.UTF8.GetString(Head) + (IsDecoded ? $"\n{Call.Name}\n{Call.Text}" : null);
+
+    public bool MaySuffer(MachineFaultKind kind) => Call.MaySuffer(kind) || (MayFailLater && kind == MachineFaultKind.TransientError);
 
     public CallAction? ActionOn(CallPart part) => Fault?.Part == part ? Fault.Action : null;
 

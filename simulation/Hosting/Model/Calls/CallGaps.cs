@@ -20,6 +20,11 @@ internal static class CallGaps
     public static CoverageGap TooLarge(string server) => new(
         GapKind.NotTried, $"A call to {server} is too large to be followed to its answer.", "Give the test less data.");
 
+    public static CoverageGap NotRefused(string server) => new(
+        GapKind.NotTried,
+        $"A call to {server} gets no transient error, because it is too large or has several transactions.",
+        "Give the test less data, or smaller batches.");
+
     public static CoverageGap Undecoded(string server) => new(
         GapKind.NotTried, $"Calls to {server} get no faults, because their protocol is not decoded.", UseSystem);
 

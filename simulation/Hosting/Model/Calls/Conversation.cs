@@ -17,6 +17,9 @@ internal abstract class Conversation
     /// <summary>Set when the rest of the connection cannot be decoded. It receives the name of the server.</summary>
     public Func<string, CoverageGap>? Obstacle { get; protected set; }
 
+    /// <summary>Whether <see cref="MakeFail"/> keeps all that precedes the failing statement, which may not have begun yet.</summary>
+    public virtual bool CanFailAfterFirstWrite => false;
+
     /// <summary>Whether the first bytes of a client belong to this protocol.</summary>
     public abstract bool Recognizes(ReadOnlySpan<byte> first);
 
@@ -28,6 +31,8 @@ internal abstract class Conversation
 
     /// <summary>Whether the client has sent all that the server needs in order to answer.</summary>
     public abstract bool IsComplete(ReadOnlySpan<byte> request);
+
+    public virtual bool ExpectsAnswer(ReadOnlySpan<byte> request) => true;
 
     /// <summary>Returns where the answer to a request ends, or null if more of it follows.</summary>
     public abstract int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);

@@ -20,6 +20,8 @@ internal sealed class MongoConversation : Conversation
     public override bool IsComplete(ReadOnlySpan<byte> request) =>
         request.Length > sizeof(int) && request.Length >= BitConverter.ToInt32(request);
 
+    public override bool ExpectsAnswer(ReadOnlySpan<byte> request) => _protocol.Read(request, []) is not [.., { IsOneWay: true }];
+
     public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => IsComplete(answer) ? answer.Length : null;
 
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
@@ -33,7 +35,9 @@ internal sealed class MongoConversation : Conversation
         return Combine([name], messages, [0]) with
         {
             Writes = command.Command is "insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction",
-            Faults = CallFault.OfRoundTrip(canBeRefused: false),
+            Faults = command.IsOneWay
+                ? CallFault.With(CallPart.Request, CallAction.Lose, CallAction.Hold)
+                : CallFault.OfRoundTrip(canBeRefused: false),
         };
     }
 

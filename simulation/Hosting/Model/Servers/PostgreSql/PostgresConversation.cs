@@ -25,6 +25,8 @@ internal sealed class PostgresConversation : Conversation
 
     public override CallProtocol Protocol => Traits;
 
+    public override bool CanFailAfterFirstWrite => !IsEncrypted;
+
     private static ReadOnlySpan<byte> TlsRequest => [0, 0, 0, 8, 4, 210, 22, 47];
 
     public override bool Recognizes(ReadOnlySpan<byte> first) => new PostgresProtocol().Read(first, []) is not null;
@@ -109,7 +111,10 @@ internal sealed class PostgresConversation : Conversation
 
     public override byte[] MakeFail(ReadOnlySpan<byte> request)
     {
-        (int start, int end, _) = VictimOf(request);
+        if (VictimOf(request) is not var (start, end, _))
+        {
+            return [.. request];
+        }
 
         // A COMMIT that fails also ends its transaction.
         return request[start] == 'Q' ? [.. request[..start], .. PostgresFrames.Create('Q', "ROLLBACK\0"), .. request[end..]]
@@ -118,7 +123,11 @@ internal sealed class PostgresConversation : Conversation
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        (int victim, _, string error) = VictimOf(request);
+        if (VictimOf(request) is not var (victim, _, error))
+        {
+            return [.. answer];
+        }
+
         char replaced = request[victim] == 'Q' ? 'C' : 'E';
         (_, int start, int end) = PostgresFrames.In(answer).FindLast(frame => frame.Type == replaced);
         return end == 0 ? [.. answer]
@@ -177,7 +186,7 @@ internal sealed class PostgresConversation : Conversation
         return [.. statements];
     }
 
-    private (int Start, int End, string Error) VictimOf(ReadOnlySpan<byte> request)
+    private (int Start, int End, string Error)? VictimOf(ReadOnlySpan<byte> request)
     {
         Statement[] statements = Decode(request, [], out _);
         if (FindVictim(statements) is { } victim)
@@ -185,8 +194,7 @@ internal sealed class PostgresConversation : Conversation
             return victim;
         }
 
-        (_, int start, int end) = FunctionCallsIn(statements)[0].Execution;
-        return (start, end, Deadlock);
+        return FunctionCallsIn(statements) is [var first, ..] ? (first.Execution.Start, first.Execution.End, Deadlock) : null;
     }
 
     private List<Statement> FunctionCallsIn(Statement[] statements) =>
