@@ -30,7 +30,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         Assert.Matches(@"error: POST /transfers leaves a partial write.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
         Assert.Matches(@"error: Account.DepositAsync .*(twice|duplicate row).*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);
         Assert.Matches(@"(?s)error: \S+\.Retries_without_an_application fails .*Actual: +60.*happened.*FAULT.*UPDATE.* repro ", report);
-        Assert.Matches(@"(?s)reaches \(1 route\): GET /untested.*Faults in 1 of 4 tests: (\d+) of \1 lost .*: 3 errors, 0 warn", report);
+        Assert.Matches(@"(?s)reaches \(1 route\): GET /untested.*Faults in 1 of 4 tests: (\d+) of \1 faults .*: 3 errors, 0 warn", report);
         string request = await _tool.RunAsync(2, "repro", "artifacts/post-transfers-partial.simgraph", "--no-events");
         Assert.Contains("every step is as recorded", request, StringComparison.Ordinal);
 
