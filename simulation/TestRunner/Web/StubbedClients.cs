@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text;
 using Microsoft.Extensions.Http;
@@ -43,6 +44,18 @@ internal sealed class StubbedClients(Func<string, byte[]?, StubCall> begin) : IH
             return [.. Encoding.UTF8.GetBytes(head), .. "\r\n"u8, .. body];
         }
 
+        // A stream may have no end, and can be read only once.
+        private static async Task<string> PeekAsync(HttpContent content, CancellationToken cancellation)
+        {
+            using var copy = new MemoryStream();
+            if (content is ByteArrayContent or JsonContent)
+            {
+                await content.CopyToAsync(copy, cancellation).ConfigureAwait(false);
+            }
+
+            return Encoding.UTF8.GetString(copy.ToArray());
+        }
+
         private static async Task TransmitAsync(Task transmission, CancellationToken cancellation)
         {
             try
@@ -72,8 +85,10 @@ internal sealed class StubbedClients(Func<string, byte[]?, StubCall> begin) : IH
                 ? new((HttpStatusCode)status) { RequestMessage = request }
                 : await stub().ConfigureAwait(false);
 
+            string body = await PeekAsync(response.Content, cancellation).ConfigureAwait(false);
+
             // A lost response is not disposed, because a stub may return the same one again.
-            await TransmitAsync(call.Answer((int)response.StatusCode), cancellation).ConfigureAwait(false);
+            await TransmitAsync(call.Answer((int)response.StatusCode, body), cancellation).ConfigureAwait(false);
             return response;
         }
     }

@@ -41,6 +41,14 @@ internal sealed partial class Http1Protocol : IProtocol
         return (words[0], words[1], ReadContent(ref reader, hasBody: true, endsWithConnection: false, bodyBytesMax: int.MaxValue));
     }
 
+    /// <summary>Returns the content of an answer with a body. It is neither shortened nor masked.</summary>
+    public static HttpContent ReadWholeAnswer(ReadOnlySpan<byte> answer)
+    {
+        var reader = new ByteReader(answer);
+        reader.Line();
+        return ReadContent(ref reader, hasBody: true, endsWithConnection: true, bodyBytesMax: int.MaxValue);
+    }
+
     private static void ReadAnswers(ReadOnlySpan<byte> server, List<string> requests, List<ProtocolMessage> messages)
     {
         var reader = new ByteReader(server);

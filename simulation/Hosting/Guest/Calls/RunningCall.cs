@@ -85,6 +85,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Effect = whole.Effect,
         Address = whole.Address,
         Body = whole.Body,
+        Result = whole.Result,
         IdempotencyKey = whole.IdempotencyKey,
     };
 

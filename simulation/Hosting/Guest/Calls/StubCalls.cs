@@ -23,7 +23,7 @@ internal sealed class StubCalls(CallWatch watch)
         if (request is null || !watch.Origins.MayOwn || Describe(request, string.Empty) is not { } call
             || watch.Add(call with { Server = server, Effect = null }) is not { } entry)
         {
-            return (Task.FromResult<int?>(null), static _ => Task.CompletedTask);
+            return (Task.FromResult<int?>(null), static (_, _) => Task.CompletedTask);
         }
 
         if (entry.Fault is not null)
@@ -33,9 +33,9 @@ internal sealed class StubCalls(CallWatch watch)
 
         return (TransmitAsync(entry, CallPart.Request), AnswerAsync);
 
-        Task AnswerAsync(int status)
+        Task AnswerAsync(int status, string body)
         {
-            entry.Complete(Describe(request, $"HTTP/1.1 {status}\r\n\r\n"));
+            entry.Complete(Describe(request, $"HTTP/1.1 {status}\r\n\r\n{body}"));
             return TransmitAsync(entry, CallPart.Answer);
         }
     }

@@ -48,6 +48,7 @@ internal sealed partial class HttpConversation : Conversation
             Effect = call.IsError ? null : name,
             Address = target,
             Body = body.ToString(),
+            Result = ResultIn(answer),
             IsIdempotent = method is "PUT" or "DELETE",
             IdempotencyKey = method is "PUT" or "DELETE" ? $"{target} {body.Hash}" : KeyIn(request),
         };
@@ -63,6 +64,18 @@ internal sealed partial class HttpConversation : Conversation
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) =>
         [.. "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"u8];
+
+    private static string? ResultIn(ReadOnlySpan<byte> answer)
+    {
+        if (!answer.StartsWith("HTTP/1.1 200"u8))
+        {
+            return null;
+        }
+
+        var body = new CallBody();
+        body.Add(Http1Protocol.ReadWholeAnswer(answer).Body);
+        return body.ToString();
+    }
 
     private static string? KeyIn(ReadOnlySpan<byte> request)
     {

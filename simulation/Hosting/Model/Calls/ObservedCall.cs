@@ -70,6 +70,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The whole body of such a call, with its secrets. A hash stands for one that is binary or very large.</summary>
     public string? Body { get; init; }
 
+    /// <summary>The whole body of the answer to such a call, if its status is 200.</summary>
+    public string? Result { get; init; }
+
     /// <summary>Whether its protocol allows sending it again, as HTTP does for PUT.</summary>
     public bool IsIdempotent { get; init; }
 

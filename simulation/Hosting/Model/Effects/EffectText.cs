@@ -60,7 +60,8 @@ internal static class EffectText
         }
 
         string row = $"{part.Subject} {KeyOf(part.Row!)}".TrimEnd();
-        IEnumerable<string> updates = parts.Select(one => Describe(one.Cells[0], CellsAt(one, other)));
+        IEnumerable<string> updates = parts.OrderBy(one => parts.Length > CellsMax && other.Contains(one))
+            .Select(one => Describe(one.Cells[0], CellsAt(one, other)));
         return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
     }
 

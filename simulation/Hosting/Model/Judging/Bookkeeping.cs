@@ -6,6 +6,12 @@ namespace SimGraph.Hosting.Model.Judging;
 internal static class Bookkeeping
 {
     public const string WriteCounter = "the number that differs only counts writes or attempts";
+    public const string OptionalTimestamp = "no decision depends on the missing timestamp";
+
+    /// <summary>Whether all parts are timestamps beside the real effect, in columns that no condition of the request tests.</summary>
+    public static bool OnlyStamps(Expectation expected, Effect difference) =>
+        expected.Once.HasData
+        && difference.HasOnly(part => part.IsTimestamp && !expected.Alone.Calls.Any(call => TableNames.IsTested(part.Cells[0].Name, call)));
 
     /// <summary>Whether all parts are new rows of tables that accompany the real effect, only grow, and are never used.</summary>
     public static bool MayBeLog(Expectation expected, Effect difference) =>

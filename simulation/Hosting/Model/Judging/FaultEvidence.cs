@@ -26,6 +26,8 @@ internal sealed class FaultEvidence
         Doubled = Effect.Without(Once).Without(Effect.Beyond(Once)).Where(IsDoubled);
         Unusual = Effect.Without(Once).Without(Duplicates).Without(Doubled);
         Missing = Once.Without(Effect).Beyond(Doubled);
+        Refunds = Missing.Has(part => part.Growth is not null && !evidence.Committed.At(part).Any()
+            && handling.Any(call => TableNames.IsWritten(part.Subject, call)));
     }
 
     /// <summary>Whether the client has been notified of a failure.</summary>
@@ -53,6 +55,9 @@ internal sealed class FaultEvidence
     public Effect Unusual { get; }
 
     public Effect Missing { get; }
+
+    /// <summary>Whether an error handler has changed an amount back.</summary>
+    public bool Refunds { get; }
 
     /// <summary>Whether the notes are in the tables of the usual effect, and not merely in a log of errors.</summary>
     public bool MarksFailure => Notes.Tables.Intersect(Once.Tables).Any();

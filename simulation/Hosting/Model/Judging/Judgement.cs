@@ -44,7 +44,8 @@ internal sealed record Judgement
     /// <summary>Lowers it to a warning that quotes the hints.</summary>
     public Judgement Because(IReadOnlyList<Hint> hints)
     {
-        string condition = $"{string.Join(" and ", hints.Select(static hint => hint.Meaning))}. It is a warning only because of the name";
+        string condition = string.Join(" and ", hints.Select(static hint => hint.Meaning))
+            + (hints.Any(static hint => hint.IsName) ? ". It is a warning only because of the name" : null);
         return hints.All(static hint => hint.IsTable) ? AboutTables([.. hints.Select(static hint => hint.Subject)], condition)
             : this with { Condition = condition };
     }

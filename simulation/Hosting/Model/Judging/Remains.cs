@@ -8,7 +8,7 @@ internal static class Remains
     public static Judgement Weigh(Judgement judgement, Evidence evidence, FaultEvidence fault) => judgement
         .Unless(!fault.Unusual.Calls.Plus(fault.Duplicates.Calls).IsEmpty, "the additional call compensates for the others")
         .Unless(
-            fault.MarksFailure && !fault.Effect.Has(static part => part.Growth is not null || part.IsDeletion),
+            fault.MarksFailure && !fault.Effect.Has(part => part.Growth is not null || part.IsDeletion || (part.IsCall && fault.Refunds)),
             "what the error handler has written cancels the other changes")
         .Unless(
             fault.Unusual.Has(part => part.IsInsertion && fault.Missing.At(part).Any(usual => HasOtherState(part, usual))),

@@ -57,7 +57,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Returns the fewest hints without whose changes there is no error; none if the error remains.</summary>
     private Hint[] FindExcuse(Evidence evidence, RequestRule rule)
     {
-        Hint[] needed = Hints.For(evidence);
+        Hint[] needed = [.. Hints.For(evidence), .. Lookups.In(evidence.Expected)];
         if (needed is [] || IsErrorWithout(needed))
         {
             return rule is NoRecovery ? Hints.ForRetry(evidence) : [];

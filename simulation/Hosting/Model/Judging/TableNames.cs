@@ -16,6 +16,9 @@ internal static partial class TableNames
     [GeneratedRegex(@"\b(?:INTO|(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM|COPY)" + Table, Options)]
     private static partial Regex Target { get; }
 
+    [GeneratedRegex(Identifier + @"\s+IS\s+(?:NOT\s+)?NULL", Options)]
+    private static partial Regex NullTest { get; }
+
     public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
 
     /// <summary>Triggers and functions may write further tables.</summary>
@@ -24,6 +27,9 @@ internal static partial class TableNames
     public static bool IsRead(string table, ObservedCall call) => ReadBy(call).Any(name => Matches(name, table));
 
     public static bool IsWritten(string table, ObservedCall call) => WrittenBy(call).Any(name => Matches(name, table));
+
+    /// <summary>Whether a statement asks if a column is null.</summary>
+    public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));
 
     /// <summary>Compares in any case, and with the schemas only if both names have one.</summary>
     public static bool Matches(string name, string table)

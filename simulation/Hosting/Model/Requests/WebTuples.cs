@@ -19,5 +19,5 @@ global using WebArrival = (
     System.Threading.CancellationToken HostStopping);
 
 // An HTTP call whose handler a test has replaced. Sent returns null when the handler may run, or the status that answers in its place.
-// Answer receives the status, and ends when that reaches the client. Both fail with an IOException if the connection breaks.
-global using StubCall = (System.Threading.Tasks.Task<int?> Sent, System.Func<int, System.Threading.Tasks.Task> Answer);
+// Answer receives the status and the body, and ends when they arrive. Both fail with an IOException if the connection breaks.
+global using StubCall = (System.Threading.Tasks.Task<int?> Sent, System.Func<int, string, System.Threading.Tasks.Task> Answer);

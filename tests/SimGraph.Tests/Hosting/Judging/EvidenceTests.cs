@@ -112,4 +112,52 @@ public sealed class EvidenceTests
 
         Assert.Equal("load", Assert.Single(Assert.Single(rest.Rows).Columns).Name);
     }
+
+    [Theory]
+    [InlineData("duplicate-call?", "{'lat':50.06}")]
+    [InlineData("duplicate-call?", "['a';'b']")]
+    [InlineData("duplicate-call", "{'fee':0.30;'id':'r1'}")]
+    [InlineData("duplicate-call", "{'sum':9.50;'ok':true}")]
+    public void The_result_of_a_call_may_show_a_lookup(string verdict, string result)
+    {
+        string call = $"/x:{{'sum':9.5}}>{result}", once = $"200 +t:a=50.06,b=r1 {call}";
+
+        Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(Trial($"{once} {call}")));
+    }
+
+    [Theory]
+    [InlineData("stored-fallback?", "GET /register")]
+    [InlineData("sound", "POST /bank")]
+    public void A_failed_read_is_not_stored(string verdict, string call)
+    {
+        TrialResult trial = At(Trial("200 ~false t#1:valid=f"), Call(call, ServerRole.Service), Call("UPDATE t"));
+
+        Assert.Equal(verdict, new JudgedRequest("200 ~true t#1:valid=t").VerdictOf(trial));
+    }
+
+    [Theory]
+    [InlineData("partial-write", "UPDATE stock")]
+    [InlineData("partial-write?", "COMMIT")]
+    public void A_refund_does_not_cancel_a_call_that_has_arrived(string verdict, string afterFault)
+    {
+        const string Remains = "+pagos:estado=fallido /bank";
+        TrialResult trial = At(
+            Trial($"502 {Remains}", $"409 {Remains}"), Call("POST /bank", ServerRole.Service), Call("UPDATE pagos"), Call(afterFault));
+
+        Assert.Equal(verdict, new JudgedRequest($"200 +pagos:estado=ok {One} /bank").VerdictOf(trial));
+    }
+
+    [Theory]
+    [InlineData("lost-write?", "SELECT 1 FROM t")]
+    [InlineData("lost-write", "SELECT 1 FROM t WHERE t.\"At\" IS NULL")]
+    public void A_missing_timestamp_is_an_error_if_a_condition_tests_it(string verdict, string query)
+    {
+        var request = new JudgedRequest($"200 {One} t#1:At={Now}:00:00") { Again = $"200 {One} t#1:At={Now}:00:01", Calls = [Call(query)] };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200 {One}")));
+    }
+
+    [Fact]
+    public void A_failed_replacement_keeps_the_old_row() =>
+        Assert.Equal("partial-write", new JudgedRequest($"200 {One}").VerdictOf(Trial("500 -stock#1", $"200 {One}")));
 }

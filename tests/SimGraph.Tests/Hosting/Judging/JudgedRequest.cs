@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Hosting.Judging;
 /// <summary>
 /// Builds trials from text. An outcome is a status, or two with a slash, and then its changes: <c>+table:column=value,...</c>,
 /// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
-/// unknown rows. A call may have <c>:body</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
+/// unknown rows. A call may have <c>:body>result</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
 /// </summary>
 internal sealed record JudgedRequest(string Once)
 {
@@ -98,11 +98,11 @@ internal sealed record JudgedRequest(string Once)
 
     private static ObservedCall Sent(string text)
     {
-        string[] parts = Json(text).Split(':', 2);
+        string[] parts = Json(text).Split('>')[0].Split(':', 2);
         ObservedCall call = parts[0] is ['@', .. var queue]
             ? Call($"publish {queue}", ServerRole.Broker)
             : Call($"POST {parts[0]}", ServerRole.Service);
-        return call with { Effect = call.Name, Body = parts.ElementAtOrDefault(1) };
+        return call with { Effect = call.Name, Body = parts.ElementAtOrDefault(1), Result = Json(text).Split('>').ElementAtOrDefault(1) };
     }
 
     private static RowChange Row(string text)

@@ -42,6 +42,7 @@ internal sealed class LostWrite : RequestRule
             .Unless(evidence is { IsBackground: false, Answer: not AnswerKind.Usual }, "the answer reports the failure")
             .Unless(onlyValuesDiffer, "both values are valid")
             .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
+            .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
             .UnlessLog(!fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
     }
 

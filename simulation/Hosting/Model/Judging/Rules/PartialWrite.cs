@@ -30,7 +30,10 @@ internal sealed class PartialWrite : RequestRule
 
         if (fault.Retried?.Is(evidence.Once) == true || (fault.MarksFailure && !fault.Effect.HasData))
         {
-            return JudgeTemporary(evidence, fault.Effect.WithoutTimestamps());
+            // A row that exists both before and after the request is gone.
+            return fault.Unusual.Has(static part => part.IsDeletion)
+                ? Judgement.Error(fault.Unusual)
+                : JudgeTemporary(evidence, fault.Effect.WithoutTimestamps());
         }
 
         Effect difference = fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Effect;
@@ -41,6 +44,7 @@ internal sealed class PartialWrite : RequestRule
         return Remains.Weigh(Judgement.Error(difference), evidence, fault)
             .Unless(mayBeRepeatable, "the caller repeats it")
             .Unless(Bookkeeping.CountsWrites(evidence.Expected, difference), Bookkeeping.WriteCounter)
+            .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
             .UnlessLog(isCompleted && Bookkeeping.MayBeLog(evidence.Expected, difference));
     }
 

@@ -15,6 +15,7 @@ internal static class RequestRules
         new DuplicateCall(),
         new PartialWrite(),
         new LostWrite(),
+        new StoredFallback(),
         new WriteSkew(),
         new UnhandledConflict(),
         new IgnoredFailure(),
