@@ -188,7 +188,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
             // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.
             if (verdict is not null || !result.HasStruck || own.Retries || judge.IsIgnored(result))
             {
-                suspects.Add(new Suspect(own, own.Retries && verdict?.IsError != true ? null : verdict));
+                bool mayBeWorse = (own.Retries && verdict?.IsError != true) || verdict?.Rule is FallbackValue;
+                suspects.Add(new Suspect(own, mayBeWorse ? null : verdict));
             }
         }
 

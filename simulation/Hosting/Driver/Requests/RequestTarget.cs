@@ -26,8 +26,8 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     public (string Call, bool IsRepeated)[] Shape { get; } =
         [.. Request.Calls.GroupBy(OutlineOf).SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0)))];
 
-    // Filters, lists of columns and values vary with the input, but do not change what a fault can do.
-    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\(|(?<=\S )SET\b)[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    // Filters and lists of values vary with the input, but do not change what a fault can do. The assignments of an update do.
+    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\()[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Details { get; }
 
     public RequestMessage ToPartner() => Request.Message! with

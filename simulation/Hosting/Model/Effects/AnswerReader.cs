@@ -18,6 +18,9 @@ internal sealed class AnswerReader
         _usual = Array.ConvertAll(alone, one => Read(one.Answer));
     }
 
+    /// <summary>Whether each answer has a new value, such as a token.</summary>
+    public bool IssuesValue => Array.Exists(_usual[0], IsIssued);
+
     public AnswerKind KindOf(int status, AnswerContent answer)
     {
         if (status != _status && !Statuses.IsSuccess(status))
@@ -36,7 +39,20 @@ internal sealed class AnswerReader
     }
 
     /// <summary>Lists what is new in an answer.</summary>
-    public string Describe(AnswerContent answer) => EffectText.Of(Except(Read(answer), _usual[0]), _usual[0]);
+    public string Describe(AnswerContent answer) => EffectText.Of(NewsIn(answer), _usual[0]);
+
+    public Cell[] NewsIn(AnswerContent answer) => Except(Read(answer), _usual[0]);
+
+    public bool LacksData(AnswerContent answer) => Array.TrueForAll(_usual, usual => Except(usual, Read(answer)) is not []);
+
+    /// <summary>Whether an answer without a fault has this new value.</summary>
+    public bool Issues(string? value) => Array.Exists(_usual[0], cell => IsIssued(cell) && cell.New == value);
+
+    /// <summary>Pairs the members of two answers, except those of lists.</summary>
+    public IEnumerable<(Cell First, Cell Second)> Pair(AnswerContent first, AnswerContent second) =>
+        from one in Read(first) join other in Read(second) on one.Name equals other.Path select (one, other);
+
+    public static bool IsIssued(Cell cell) => cell.Mask != Mask.None && Values.TimeOf(cell.New) is null;
 
     private static IEnumerable<Cell> CellsOf(AnswerContent answer) =>
         Documents.Compare("location", null, answer.Location).Concat(Documents.Compare(Body, null, answer.Body));

@@ -20,8 +20,11 @@ internal sealed record Cell(string Name, string? Old, string? New)
     /// <summary>Whether the new value is the current time.</summary>
     public bool IsTimestamp { get; init; }
 
+    /// <summary>See <see cref="Deadlines.Describe"/>.</summary>
+    public string? Deadline { get; init; }
+
     /// <summary>The new value as it is compared.</summary>
-    public string? Compared => Masks.Apply(Mask, New);
+    public string? Compared => Deadline ?? Masks.Apply(Mask, New);
 
     /// <summary>Whether its number names a row, and so is no amount.</summary>
     public bool IsKey => Column is { IsSerial: true } or { References: not null };

@@ -11,12 +11,15 @@ internal sealed class EffectReader
     private readonly HashSet<(string Name, RowChangeKind? Kind)> _unsteady = [];
     private readonly Masks _keys = new();
     private readonly Masks _values = new();
+    private readonly Deadlines _deadlines = new();
+    private readonly HashSet<string> _keptTouches = [];
     private readonly Func<string, string?, bool> _isOmitted;
     private readonly bool _hasSingleExecution;
 
     /// <param name="groups">The executions without faults. Those of a group have sent the same requests.</param>
     /// <param name="isOmitted">Receives a table or a call, and the name of a cell or null for all cells.</param>
-    public EffectReader(IReadOnlyList<RequestOutcome[]> groups, Func<string, string?, bool> isOmitted)
+    /// <param name="command">An execution of the request alone; null for a query.</param>
+    public EffectReader(IReadOnlyList<RequestOutcome[]> groups, Func<string, string?, bool> isOmitted, RequestOutcome? command)
     {
         _isOmitted = isOmitted;
         _hasSingleExecution = groups.All(static group => group.Length == 1);
@@ -28,6 +31,13 @@ internal sealed class EffectReader
         foreach (RequestOutcome[] group in groups)
         {
             _values.Learn(group.Select(ValuesOf));
+            Array.ForEach(group, LearnDeadlines);
+        }
+
+        // If a request only replaces a time, that is its purpose.
+        if (command is not null && ReadAll(command).IsEmpty)
+        {
+            _keptTouches.UnionWith(ValuesOf(command).Select(static one => one.Place));
         }
 
         foreach (RequestOutcome[] group in groups)
@@ -55,7 +65,7 @@ internal sealed class EffectReader
     public IEnumerable<string> GeneratedIn(RequestOutcome outcome) =>
         from change in MaskedChangesOf(outcome)
         from cell in change.Cells
-        where cell.Mask != Mask.None
+        where cell.Mask != Mask.None && cell.Deadline is null
         select $"{change.Subject}.{cell.Name}";
 
     private static string KindOf(RowChange row) => $"{row.Kind} {row.Table}";
@@ -69,15 +79,26 @@ internal sealed class EffectReader
         return cell.IsTimestamp ? wasTime || Values.NumberOf(cell.Old) > 0 : wasTime && Masks.Apply(cell.Mask, cell.Old) == cell.Compared;
     }
 
-    private static IEnumerable<EffectPart> PartsOf(Change change)
+    private IEnumerable<EffectPart> PartsOf(Change change)
     {
         if (change.Row is { Kind: RowChangeKind.Updated })
         {
-            return change.Cells.Where(static cell => !IsTouch(cell))
+            return change.Cells.Where(cell => !IsTouch(cell) || _keptTouches.Contains(PlaceOf(change, cell)))
                 .Select(cell => new EffectPart(change.Subject, PlaceOf(change, cell), [cell]) { Row = change.Row });
         }
 
         return [new EffectPart(change.Subject, change.Place, [.. change.Cells]) { Row = change.Row, Call = change.Call }];
+    }
+
+    // SQLite gives the same numbers again after a restore, so executions do not reveal that they are generated.
+    private static Func<Cell, bool> NamesNewRowOf(RequestOutcome outcome)
+    {
+        var keys = outcome.Rows
+            .Where(static row => row.Kind == RowChangeKind.Inserted)
+            .Where(static row => row.Columns.Any(static column => column.IsSerial) || Guid.TryParse(row.Key, out _))
+            .Select(static row => ((string?)row.Table, (string?)row.Key))
+            .ToHashSet();
+        return cell => cell.Column is { } column && (column.IsSerial || keys.Contains((column.References, cell.New)));
     }
 
     private static IEnumerable<Cell> CellsOf(ColumnChange column) =>
@@ -109,26 +130,42 @@ internal sealed class EffectReader
         where !_isOmitted(change.Subject, null)
         select change with { Cells = change.Cells.Where(cell => !_isOmitted(change.Subject, cell.Name)) };
 
-    private IEnumerable<(string, string?)> ValuesOf(RequestOutcome outcome) =>
-        ChangesOf(outcome).SelectMany(static change => change.Cells, static (change, cell) => (PlaceOf(change, cell), cell.New));
+    // A reference to a new row says nothing about the references to existing rows in the same column.
+    private IEnumerable<(string Place, string? Value)> ValuesOf(RequestOutcome outcome)
+    {
+        Func<Cell, bool> namesNewRow = NamesNewRowOf(outcome);
+        return from change in ChangesOf(outcome)
+               from cell in change.Cells
+               where !namesNewRow(cell)
+               select (PlaceOf(change, cell), cell.New);
+    }
+
+    private void LearnDeadlines(RequestOutcome outcome)
+    {
+        foreach ((string place, string? value) in ValuesOf(outcome).Where(one => _values.At(one.Place) != Mask.None))
+        {
+            _deadlines.Learn(place, Values.SecondsUntil(value, outcome.ClockTicks));
+        }
+    }
 
     private Effect ReadAll(RequestOutcome outcome) => new(MaskedChangesOf(outcome).SelectMany(PartsOf));
 
     private IEnumerable<Change> MaskedChangesOf(RequestOutcome outcome)
     {
-        // SQLite gives the same numbers again after a restore, so executions do not reveal that they are generated.
-        var serials = outcome.Rows
-            .Where(static row => row.Kind == RowChangeKind.Inserted && row.Columns.Any(static column => column.IsSerial))
-            .Select(static row => ((string?)row.Table, (string?)row.Key))
-            .ToHashSet();
+        Func<Cell, bool> namesNewRow = NamesNewRowOf(outcome);
         return ChangesOf(outcome).Select(change => change with { Cells = change.Cells.Select(cell => Masked(change, cell)) });
 
         Cell Masked(Change change, Cell cell)
         {
-            bool isSerial = cell.Column is { } column && (column.IsSerial || serials.Contains((column.References, cell.New)));
-            bool isNow = Values.IsNear(cell.New, outcome.ClockTicks);
-            Mask mask = isSerial ? Mask.All : _values.At(PlaceOf(change, cell)) ?? Guess(change, cell);
-            return isNow && mask != Mask.None ? cell with { Mask = Mask.All, IsTimestamp = true } : cell with { Mask = mask };
+            string place = PlaceOf(change, cell);
+            Mask mask = namesNewRow(cell) ? Mask.All : _values.At(place) ?? Guess(change, cell);
+            decimal? seconds = mask == Mask.None ? null : Values.SecondsUntil(cell.New, outcome.ClockTicks);
+            if (change.Row?.Kind == RowChangeKind.Updated && _deadlines.Describe(place, seconds) is { } deadline)
+            {
+                return cell with { Mask = mask, Deadline = deadline };
+            }
+
+            return Values.IsNear(seconds) ? cell with { Mask = Mask.All, IsTimestamp = true } : cell with { Mask = mask };
         }
     }
 

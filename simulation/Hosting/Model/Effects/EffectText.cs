@@ -12,6 +12,7 @@ internal static class EffectText
     private const int ValueLengthMax = 24;
     private const int KeyEndLength = 8;
     private const int ContextLength = 10;
+    private const int SecretLengthMin = 6;
 
     /// <param name="effect">The effect.</param>
     /// <param name="other">What it is compared with. Where text is omitted, the differences remain.</param>
@@ -30,8 +31,8 @@ internal static class EffectText
     }
 
     /// <summary>Lists cells in parentheses, after a space. Those that differ from the others come first.</summary>
-    public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others) =>
-        Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => Describe(cell, others)));
+    public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others, bool hidesText = false) =>
+        Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => Describe(cell, others, hidesText)));
 
     private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>
         others.Any(other => other.Path == cell.Path && other.Compared == cell.Compared);
@@ -47,23 +48,29 @@ internal static class EffectText
     {
         EffectPart part = parts[0];
         Cell[] others = CellsAt(part, other);
+        bool hidesText = MentionsSecret(part);
         if (part.Call is { } call)
         {
             string name = part.IsMessage ? $"a message to {MessageText.Line(call.Address ?? call.Name)}" : $"the call {part.Subject}";
-            return name + Of(part.Cells.Where(cell => others is not [] && !IsAmong(cell, others)), others);
+            return name + Of(part.Cells.Where(cell => others is not [] && !IsAmong(cell, others)), others, hidesText);
         }
 
         if (part.IsInsertion)
         {
             bool IsShown(Cell cell) => cell.Mask == Mask.None || (others is not [] && !IsAmong(cell, others));
-            return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others)}";
+            return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others, hidesText)}";
         }
 
         string row = $"{part.Subject} {KeyOf(part.Row!)}".TrimEnd();
         IEnumerable<string> updates = parts.OrderBy(one => parts.Length > CellsMax && other.Contains(one))
-            .Select(one => Describe(one.Cells[0], CellsAt(one, other)));
+            .Select(one => Describe(one.Cells[0], CellsAt(one, other), hidesText));
         return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
     }
+
+    // In a table of settings, one value is the name of another.
+    private static bool MentionsSecret(EffectPart part) =>
+        Secrets.AreMentionedIn(part.Subject) || Secrets.AreMentionedIn(part.Row?.Key)
+        || part.Cells.Any(static cell => Secrets.AreMentionedIn(cell.New));
 
     private static Cell[] CellsAt(EffectPart part, Effect other) => [.. other.At(part).Take(PartsMax).SelectMany(static one => one.Cells)];
 
@@ -71,11 +78,12 @@ internal static class EffectText
     private static string KeyOf(RowChange row) => row switch
     {
         _ when Secrets.AreMentionedIn(row.KeyName) => Secrets.Mask,
+        { Key.Length: >= SecretLengthMin } when Secrets.AreMentionedIn(row.Table) => Secrets.Mask,
         { Key.Length: > ValueLengthMax } => $"…{MessageText.Line(row.Key[^KeyEndLength..])}",
         _ => MessageText.Line(row.Key),
     };
 
-    private static string Describe(Cell cell, IReadOnlyList<Cell> others)
+    private static string Describe(Cell cell, IReadOnlyList<Cell> others, bool hidesText)
     {
         if (cell.New is not { } value)
         {
@@ -83,7 +91,7 @@ internal static class EffectText
         }
 
         // The growth of a secret number reveals it only if it began at zero.
-        bool isSecret = Secrets.AreMentionedIn(cell.Name);
+        bool isSecret = Secrets.AreMentionedIn(cell.Name) || (hidesText && value.Length >= SecretLengthMin);
         bool revealsSecret = isSecret && Values.NumberOf(cell.Old) == 0 && value.Length > CellsMax;
         if (Values.NumberOf(value) is not null && Values.GrowthOf(cell) is { } growth && !revealsSecret)
         {

@@ -8,7 +8,7 @@ internal static class Values
     private const int CodeMax = 9;
 
     // Wide enough for the local time of any zone.
-    private const long NearTicks = 15 * TimeSpan.TicksPerHour;
+    private const long NearSeconds = 15 * TimeSpan.SecondsPerHour;
 
     public static decimal? NumberOf(string? text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) && Math.Abs(number) < long.MaxValue
@@ -23,18 +23,20 @@ internal static class Values
     public static bool MayBeLabel(string? text) =>
         NumberOf(text) is { } number ? number is >= -1 and <= CodeMax && number.Scale == 0 : text is not null;
 
-    /// <summary>Whether it is about the current time: as text, as ticks, or in seconds to microseconds since 1970.</summary>
-    public static bool IsNear(string? text, long nowTicks)
+    /// <summary>Returns how far it is from now, as a time in text, in ticks, or in seconds to microseconds since 1970.</summary>
+    public static decimal? SecondsUntil(string? text, long nowTicks)
     {
-        if (NumberOf(text) is not { } number)
+        decimal? ticks = TimeOf(text)?.UtcTicks;
+        if (NumberOf(text) is { } number)
         {
-            return TimeOf(text) is { } time && Math.Abs(time.UtcTicks - nowTicks) < NearTicks;
+            long[] units = [TimeSpan.TicksPerSecond, TimeSpan.TicksPerMillisecond, TimeSpan.TicksPerMicrosecond];
+            ticks = units.Select(unit => DateTime.UnixEpoch.Ticks + (number * unit)).Append(number).MinBy(one => Math.Abs(one - nowTicks));
         }
 
-        long[] units = [TimeSpan.TicksPerSecond, TimeSpan.TicksPerMillisecond, TimeSpan.TicksPerMicrosecond];
-        IEnumerable<decimal> readings = units.Select(unit => DateTime.UnixEpoch.Ticks + (number * unit)).Append(number);
-        return readings.Any(ticks => Math.Abs(ticks - nowTicks) < NearTicks);
+        return (ticks - nowTicks) / TimeSpan.TicksPerSecond;
     }
+
+    public static bool IsNear(decimal? seconds) => seconds is > -NearSeconds and < NearSeconds;
 
     /// <summary>Returns by how much a number has grown, or by how many ticks a time has.</summary>
     public static decimal? GrowthOf(Cell cell) => cell.Mask != Mask.None || cell.IsKey ? null

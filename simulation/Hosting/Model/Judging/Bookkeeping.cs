@@ -7,10 +7,18 @@ internal static class Bookkeeping
 {
     public const string WriteCounter = "the number that differs only counts writes or attempts";
     public const string OptionalTimestamp = "no decision depends on the missing timestamp";
+    public const string LaterCleanup = "a later request deletes the expired rows";
+
+    /// <summary>Whether all parts delete rows by their age, beside the real effect. The next such statement catches up.</summary>
+    public static bool IsCleanup(Expectation expected, Effect missing) =>
+        expected.Once.Without(missing).HasData
+        && missing.HasOnly(part => part.IsDeletion
+            && part.Row!.Columns.Any(column => Values.TimeOf(column.Old) is not null
+                && expected.Alone.Calls.Any(call => TableNames.IsWritten(part.Subject, call) && TableNames.IsLimited(column.Name, call))));
 
     /// <summary>Whether all parts are timestamps beside the real effect, in columns that no condition of the request tests.</summary>
     public static bool OnlyStamps(Expectation expected, Effect difference) =>
-        expected.Once.HasData
+        (expected.Once.HasData || expected.Answers.IssuesValue)
         && difference.HasOnly(part => part.IsTimestamp && !expected.Alone.Calls.Any(call => TableNames.IsTested(part.Cells[0].Name, call)));
 
     /// <summary>Whether all parts are new rows of tables that accompany the real effect, only grow, and are never used.</summary>
@@ -41,7 +49,9 @@ internal static class Bookkeeping
         var keys = expected.Alone.Rows.Where(row => row.Table == table).Select(static row => (string?)row.Key).ToHashSet();
         bool isReferenced = expected.Once.Has(part => part.Subject != table
             && part.Cells.Any(cell => cell is { IsKey: false, Mask: not Mask.None } && keys.Contains(cell.New)));
+        bool isReturned = keys.Any(key => expected.Answers.Issues(key) && expected.Alone.Rows.Count(row => row.Key == key) == 1);
         return !isReferenced
+            && !isReturned
             && !expected.Alone.Calls.Any(call => !call.Writes && TableNames.IsRead(table, call))
             && !expected.Known.Has(part =>
                 part.Subject == table && (!part.IsInsertion || part.Row!.IsReferenced || HasAmount(expected, part)));

@@ -28,7 +28,7 @@ internal sealed class Expectation
         Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
         Answers = new AnswerReader(alone);
         OtherAnswers = partnerAlone is [] ? Answers : new AnswerReader(partnerAlone);
-        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsOmitted);
+        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsOmitted, IsQuery ? null : Alone);
         Once = Reader.Read(Alone);
 
         bool IsOmitted(string subject, string? cell) =>
@@ -89,4 +89,13 @@ internal sealed class Expectation
         ObservedCall[] writers = [.. Alone.Calls.Where(call => call.Effect == part.Subject || TableNames.IsWritten(part.Subject, call))];
         return writers is [_, ..] && Array.TrueForAll(writers, static call => call.Owner == CallOwners.Background);
     });
+
+    /// <summary>Whether a number grows. If a second copy writes the same number again, it is only set, as a duration is.</summary>
+    public bool IsAmount(EffectPart part)
+    {
+        bool isRewritten = Orders is [var order] && AcceptsSecond(order) && Once.At(part).Any(Twice.Contains)
+            && !Once.At(part).Any(usual => part.Growth == 2 * usual.Growth)
+            && order.Second!.Calls.Any(call => TableNames.IsWritten(part.Subject, call));
+        return part.Growth is not null && !isRewritten;
+    }
 }

@@ -59,7 +59,7 @@ internal sealed class OverlapEvidence
         !IsPair && Committed.Is(_evidence.Once) && _evidence.Once.HasData && Committed.WithoutTimestamps().Is(allowed.WithoutTimestamps())
             ? Effect.None : Committed.DifferenceTo(allowed);
 
-    private bool IsNovel(EffectPart part) => !part.IsDeletion && !Expected.Known.Contains(part) && part.Growth is null;
+    private bool IsNovel(EffectPart part) => !part.IsDeletion && !Expected.Known.Contains(part) && !Expected.IsAmount(part);
 
     private bool OnlyValuesDiffer() => Surplus.HasOnly(IsNovel) && Surplus.Beyond(Missing).IsEmpty && Missing.Beyond(Surplus).IsEmpty;
 

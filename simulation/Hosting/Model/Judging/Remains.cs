@@ -1,3 +1,4 @@
+using System.Net;
 using SimGraph.Hosting.Model.Effects;
 
 namespace SimGraph.Hosting.Model.Judging;
@@ -15,6 +16,11 @@ internal static class Remains
             "other work completes or removes the rows that are left in this state")
         .Unless(
             fault.Missing.IsEmpty && !fault.Unusual.Has(static part => part.IsDeletion), "the additional changes only record the failure")
+        .Unless(
+            fault.Unusual.Has(static part => part is { IsUpdate: true, Cells: [{ Deadline: not null }] })
+            && fault.Effect.HasOnly(static part => part is { IsUpdate: true, Growth: null }),
+            "this is a lease that expires")
+        .Unless(ReportsParts(evidence), "the client repeats only the parts that the answer reports as failed")
         .Unless(evidence.Answer != AnswerKind.Error && evidence.MayBeOptional, "the failed call is optional");
 
     /// <summary>Whether a new row shows that it is unfinished: by a label, or by nothing but a timestamp.</summary>
@@ -25,4 +31,9 @@ internal static class Remains
         return differing is []
             || differing.Any(cell => Values.MayBeLabel(cell.New) && cells[cell.Path].Any(static own => Values.MayBeLabel(own.New)));
     }
+
+    private static bool ReportsParts(Evidence evidence) =>
+        (HttpStatusCode)evidence.Trial.First.Status is HttpStatusCode.Created or HttpStatusCode.MultiStatus
+        || (evidence.Answer == AnswerKind.OtherText
+            && evidence.Expected.Answers.NewsIn(evidence.Trial.First.Answer).Any(static cell => cell.Name != cell.Path));
 }

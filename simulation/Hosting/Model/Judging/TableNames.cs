@@ -3,7 +3,7 @@ using SimGraph.Hosting.Model.Calls;
 
 namespace SimGraph.Hosting.Model.Judging;
 
-/// <summary>Finds the tables that statements and baselines name. The meaning of a name plays no part.</summary>
+/// <summary>Finds the tables and columns that statements and baselines name. The meaning of a name plays no part.</summary>
 internal static partial class TableNames
 {
     private const string Identifier = """(?:"(?<name>[^"]+)"|`(?<name>[^`]+)`|\[(?<name>[^\]]+)\]|(?<name>\w+))""";
@@ -19,6 +19,9 @@ internal static partial class TableNames
     [GeneratedRegex(Identifier + @"\s+IS\s+(?:NOT\s+)?NULL", Options)]
     private static partial Regex NullTest { get; }
 
+    [GeneratedRegex(Identifier + @"\s*<(?!>)", Options)]
+    private static partial Regex UpperLimit { get; }
+
     public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
 
     /// <summary>Triggers and functions may write further tables.</summary>
@@ -30,6 +33,9 @@ internal static partial class TableNames
 
     /// <summary>Whether a statement asks if a column is null.</summary>
     public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));
+
+    /// <summary>Whether a statement asks if a column is below a value.</summary>
+    public static bool IsLimited(string column, ObservedCall call) => Find(UpperLimit, call).Any(name => Matches(name, column));
 
     /// <summary>Compares in any case, and with the schemas only if both names have one.</summary>
     public static bool Matches(string name, string table)

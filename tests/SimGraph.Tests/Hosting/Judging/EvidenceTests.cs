@@ -95,6 +95,9 @@ public sealed class EvidenceTests
     [InlineData("users#1:password=sesame>hunter2")]
     [InlineData("+users:data={'apiKey':'hunter2'}")]
     [InlineData("+users:url=pg://u:hunter2@db")]
+    [InlineData("+api_keys:value=hunter2")]
+    [InlineData("settings#smtp_password:value=a>hunter2")]
+    [InlineData("+settings:name=smtp_password,value=hunter2")]
     public void A_secret_is_compared_but_not_shown(string change)
     {
         RequestVerdict? verdict = new JudgedRequest($"200 {change}").Judge.Judge(Trial($"200 {change.Replace('2', '3')}"));
@@ -126,7 +129,7 @@ public sealed class EvidenceTests
     }
 
     [Theory]
-    [InlineData("stored-fallback?", "GET /register")]
+    [InlineData("fallback-value?", "GET /register")]
     [InlineData("sound", "POST /bank")]
     public void A_failed_read_is_not_stored(string verdict, string call)
     {
@@ -160,4 +163,70 @@ public sealed class EvidenceTests
     [Fact]
     public void A_failed_replacement_keeps_the_old_row() =>
         Assert.Equal("partial-write", new JudgedRequest($"200 {One}").VerdictOf(Trial("500 -stock#1", $"200 {One}")));
+
+    [Theory]
+    [InlineData("sound", "200/200", "13:58:00")]
+    [InlineData("lost-update", "200/200", "12:00:09")]
+    [InlineData("sound", "200", "11:58:00")]
+    [InlineData("double-update", "200", "14:00:09")]
+    public void A_deadline_of_today_is_compared_by_its_distance(string verdict, string status, string time)
+    {
+        const string Until = "t#1:c=2020-01-01T00:00:00>2030-01-01T";
+        var request = new JudgedRequest($"200 {Until}12:00:00") { Again = $"200 {Until}12:00:01", Twice = $"200 {Until}14:00:01" };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"{status} {Until}{time}", kind: status == "200" ? null : TrialKind.Overlap)));
+    }
+
+    [Fact]
+    public void A_replaced_time_counts_if_it_is_the_whole_effect_or_a_lease()
+    {
+        const string Touch = $"t#1:c=2020-01-01T00:00:00>{Now}";
+
+        Assert.Equal("lost-write", new JudgedRequest($"200 {Touch}:00:00") { Again = $"200 {Touch}:00:01" }.VerdictOf(Trial("200")));
+        Assert.Equal("partial-write?", new JudgedRequest($"200 {One}").VerdictOf(Trial($"500 {Touch}:05:00", $"409 {Touch}:05:00")));
+    }
+
+    [Theory]
+    [InlineData("lost-write", $"200 ~49 {One}", "200 ~50")]
+    [InlineData("lost-write?", $"200 ~200 {One}", "200 ~500")]
+    [InlineData("fallback-value?", "200 ~['nuts']", "200 ~[]")]
+    [InlineData("partial-write?", "200 ~[true;true] +t:n=5 +t:n=6", "200 ~[true;false] +t:n=5")]
+    public void An_answer_may_hide_a_failure_or_report_a_part(string verdict, string once, string first) =>
+        Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(At(Trial(first), Call("SELECT f()"))));
+
+    [Theory]
+    [InlineData("conflicting-answers?", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~9 t#1:n=7>9")]
+    [InlineData("sound", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~8 t#1:n=7>9")]
+    [InlineData("conflicting-answers?", "~a t#1:c=a", "~b t#1:c=b", "200 ~b t#1:c=b", "~c ~d t#1:c=d")]
+    [InlineData("unhandled-conflict?", "~a -links#1", "~b -links#1", "404 -links#1", "~c ~d -links#1")]
+    [InlineData("write-skew?", "t#1:ms=99>0", null, "200 t#1:ms=99>0", "t#1:ms=99>5")]
+    public void An_overlap_is_compared_with_both_answers(string verdict, string once, string? again, string twice, string overlap)
+    {
+        var request = new JudgedRequest($"200 {once}") { Again = $"200 {again ?? once}", Twice = twice, Calls = [Call("UPDATE t")] };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 {overlap}", kind: TrialKind.Overlap)));
+    }
+
+    [Fact]
+    public void A_reference_to_an_existing_row_is_never_generated()
+    {
+        var request = new JudgedRequest($"200 {Row(2, 1)}") { Twice = $"200 {Row(3, 1)} {Row(4, 3)}" };
+        request = request with { TwiceAgain = $"200 {Row(5, 1)} {Row(6, 5)}" };
+
+        Assert.Equal("sound", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 7)}", kind: TrialKind.Overlap)));
+        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 1)}", kind: TrialKind.Overlap)));
+
+        static string Row(int id, int parent) => $"+t#{id}:id={id},parent={parent}";
+    }
+
+    [Fact]
+    public void A_shortened_row_shows_the_column_that_differs() =>
+        Assert.Contains("z +1", new JudgedRequest("200 t#1:a=1,b=1,c=1,z=1>2").Judge.Judge(Trial("200 t#1:a=1,b=1,c=1"))!.Explanation);
+
+    [Theory]
+    [InlineData("lost-write?", "DELETE FROM t WHERE c < now()")]
+    [InlineData("lost-write", "DELETE FROM t WHERE id = ?")]
+    public void A_deletion_by_age_can_be_made_up(string verdict, string statement) =>
+        Assert.Equal(verdict, new JudgedRequest($"200 {One} -t#1:c=2020-01-01>") { Calls = [Call(statement)] }
+            .VerdictOf(Trial($"200 {One}")));
 }

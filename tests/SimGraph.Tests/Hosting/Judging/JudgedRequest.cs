@@ -39,7 +39,10 @@ internal sealed record JudgedRequest(string Once)
         get
         {
             var once = new TrialResult(new(TrialKind.Once), Outcome(Once) with { Calls = Calls });
-            var twice = new TrialResult(new(TrialKind.Sequence), Outcome(Again ?? Once)) { Second = Twice is null ? null : Outcome(Twice) };
+            var twice = new TrialResult(new(TrialKind.Sequence), Outcome(Again ?? Once))
+            {
+                Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
+            };
             RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = "POST /cancel" };
             TrialResult[] again = TwiceAgain is null ? [] : [twice with { Second = Outcome(TwiceAgain) }];
             return new RequestJudge(new RequestPlan
@@ -88,7 +91,7 @@ internal sealed record JudgedRequest(string Once)
             OtherStatus = statuses is [_, var other] ? other : null,
             Answer = answers.ElementAtOrDefault(0),
             OtherAnswer = answers.ElementAtOrDefault(1),
-            ClockTicks = new DateTime(2030, 1, 1, 10, 0, 0, DateTimeKind.Utc).Ticks,
+            ClockTicks = new DateTime(2030, 1, 1, 10, 1, 0, DateTimeKind.Utc).Ticks,
             Effects = [.. words.Where(static word => word[0] is '/' or '@').Select(Sent)],
             Rows = [.. words.Skip(1).Where(static word => word[0] is not ('/' or '@' or '~')).Select(Row)],
         };
@@ -119,7 +122,11 @@ internal sealed record JudgedRequest(string Once)
                 _ => RowChangeKind.Updated,
             },
             Columns = [.. parts.Skip(1).SelectMany(static list => list.Split(',')).Select(static column => Json(column).Split('=', '>'))
-                .Select(static one => new ColumnChange(one[0], one.Length > 2 ? one[1] : null, one[^1]) { IsSerial = one[0] == "id" })],
+                .Select(one => new ColumnChange(one[0], one.Length > 2 ? one[1] : null, one[^1])
+                {
+                    IsSerial = one[0] == "id",
+                    References = one[0] == "parent" ? name[0] : null,
+                })],
         };
     }
 }

@@ -35,15 +35,25 @@ internal sealed class LostWrite : RequestRule
         }
 
         Effect difference = missing.Plus(fault.Unusual);
-        bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(static part => part.Growth is not null);
+        bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(evidence.Expected.IsAmount);
         return Judgement.Error(difference)
             .Unless(MayBeCompletedLater(evidence, fault, missing), "later background work completes it")
             .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
-            .Unless(evidence is { IsBackground: false, Answer: not AnswerKind.Usual }, "the answer reports the failure")
+            .Unless(MayBeReported(evidence, missing), "the answer reports the failure")
             .Unless(onlyValuesDiffer, "both values are valid")
             .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
+            .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
             .UnlessLog(!fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
+    }
+
+    // An answer that merely shows the amounts as they are stored reports no failure.
+    private static bool MayBeReported(Evidence evidence, Effect missing)
+    {
+        bool showsAmounts = evidence.Expected.Answers.NewsIn(evidence.Trial.First.Answer) is [_, ..] news
+            && news.All(cell => !Values.MayBeLabel(cell.New)
+                && missing.Has(part => part.Growth is not null && Values.NumberOf(part.Cells[0].Old) == Values.NumberOf(cell.New)));
+        return evidence is { IsBackground: false, Answer: not AnswerKind.Usual } && !showsAmounts;
     }
 
     private static bool OnlyAddsTimestamps(EffectPart row, EffectPart usual) =>

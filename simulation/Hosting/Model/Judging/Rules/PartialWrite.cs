@@ -45,6 +45,7 @@ internal sealed class PartialWrite : RequestRule
             .Unless(mayBeRepeatable, "the caller repeats it")
             .Unless(Bookkeeping.CountsWrites(evidence.Expected, difference), Bookkeeping.WriteCounter)
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
+            .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
             .UnlessLog(isCompleted && Bookkeeping.MayBeLog(evidence.Expected, difference));
     }
 

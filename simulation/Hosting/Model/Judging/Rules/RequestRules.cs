@@ -15,10 +15,11 @@ internal static class RequestRules
         new DuplicateCall(),
         new PartialWrite(),
         new LostWrite(),
-        new StoredFallback(),
         new WriteSkew(),
         new UnhandledConflict(),
+        new ConflictingAnswers(),
         new IgnoredFailure(),
+        new FallbackValue(),
         new UnrelatedException(),
         new WrongStatus(),
     ];

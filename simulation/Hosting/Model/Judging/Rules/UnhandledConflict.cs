@@ -22,9 +22,9 @@ internal sealed class UnhandledConflict : RequestRule
             return Judgement.Sound;
         }
 
-        // Two deletions of one row may both succeed.
+        // Two deletions of one row may both succeed, unless each is answered with a new value.
         int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
-        if (overlap.AcceptsTooMany && !usual.Contains(Statuses.NotFound))
+        if (overlap.AcceptsTooMany && (!usual.Contains(Statuses.NotFound) || evidence.Expected.Answers.IssuesValue))
         {
             return Judgement.Warning("both clients may believe that they were first");
         }
