@@ -49,7 +49,7 @@ internal static class SweepText
                where route.IsReached
                from gap in route.Gaps
                orderby gap.Kind descending
-               group route.Route by gap,
+               group route.Route by gap with { Kind = default },
         ];
         foreach (IGrouping<CoverageGap, string> gap in gaps.Take(GapsMax))
         {

@@ -63,11 +63,12 @@ internal sealed class RequestTargets
         string[] declared = [.. _listings.SelectMany(static listing => listing.Routes).Distinct()];
         ILookup<string, ObservedRequest> successful = _successful.ToLookup(static one => one.Request.Route, static one => one.Request);
 
-        // A path that matches no route is listed under its own text.
+        // A path that matches no route is listed under its own text. A method counts only if it calls a server.
         IEnumerable<string> reached =
             from request in All
             where (HttpStatusCode)request.Status is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
                 || declared.Contains(request.Route)
+            where request is not { IsDirect: true, Calls: [], Gaps: [] }
             select request.Route;
         return declared.Select(static route => new RouteCoverage(route))
             .Concat(reached.Distinct()

@@ -51,7 +51,7 @@ internal sealed class SqliteCalls(CallWatch watch)
     private static ObservedCall? Describe(string sql, string expanded)
     {
         string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
-        string text = SqlText.Shorten(Secrets.AreMentionedIn(sql) ? SqlText.HideLiterals(expanded) : expanded);
+        string text = SqlText.Shorten(SqlText.HideSecrets(expanded));
         string[] statements = SqlText.WholeShapesOf(sql);
         bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
             || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !statements.Any(SqlText.ReadsTable));

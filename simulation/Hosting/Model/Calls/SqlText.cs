@@ -44,6 +44,9 @@ internal static partial class SqlText
 
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
 
+    /// <summary>Hides all texts if the statement or one of its values mentions a secret, as the name of a setting does.</summary>
+    public static string HideSecrets(string sql) => Secrets.AreMentionedIn(sql) ? HideLiterals(sql) : sql;
+
     public static bool Changes(string shape) => Change.IsMatch(shape);
 
     public static bool Commits(string shape) => Commit.IsMatch(shape);

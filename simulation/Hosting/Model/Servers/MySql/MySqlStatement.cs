@@ -54,7 +54,8 @@ internal sealed partial class MySqlStatement
                 : LongParameters.Contains(index) ? "..." : MySqlValue.ReadBinary(ref body, type, HasSecrets));
         }
 
-        return body.IsCut ? Sql : Parameter.Replace(Sql, one => one.Value == "?" && values.Count > 0 ? values.Dequeue() : one.Value);
+        string text = body.IsCut ? Sql : Parameter.Replace(Sql, one => one.Value == "?" && values.Count > 0 ? values.Dequeue() : one.Value);
+        return HasSecrets ? text : SqlText.HideSecrets(text);
     }
 
     private string Standardize(Match token)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -114,6 +115,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
 
         string text = ParameterOrQuoted().Replace(statement.Sql, match => match.Groups["number"] is { Success: true } number
             ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
+        text = statement.HasSecrets ? text : SqlText.HideSecrets(text);
         _unexecuted = _portals[portal] = (text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)));
     }
 
