@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
@@ -15,14 +14,16 @@ namespace SimGraph.Soak.Commands;
 /// <summary>Answers "is it fixed?" for the recorded failure of tests or of a hosted system, and prints the answer.</summary>
 internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact, string command, Terminal terminal)
 {
-    private readonly IReadOnlyList<string> _changes = ((IScenario)scenario).Build.DifferencesFrom(artifact.Build);
+    private readonly ChangesSinceRecording _changes = new(
+        ((IScenario)scenario).Build.DifferencesFrom(artifact.Build), scenario.Plans[0].Inputs, InputChecksums.Of(scenario.Plans[0].System));
+
     private readonly HostedPlan _plan = scenario.Plans[0];
     private readonly Violation _recorded = artifact.Violation!;
 
     /// <summary>Whether the answer does not need the replay, which says little about changed tests.</summary>
     public bool SkipsReplay => _plan.Test is not null && HasCodeChanged;
 
-    private bool HasCodeChanged => _changes.Any(ProgramIdentity.IsOfProgram);
+    private bool HasCodeChanged => _changes.Code is not [];
 
     /// <summary>Returns null for a recording that is only replayed.</summary>
     public static FixQuestion? For(IScenario scenario, RunArtifact artifact, string command, Terminal terminal) =>
@@ -34,11 +35,11 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     {
         if (HasCodeChanged)
         {
-            terminal.Out.WriteLine($"The code has changed: {FindingText.List([.. _changes.Where(ProgramIdentity.IsOfProgram)])}.");
+            terminal.Out.WriteLine($"The code has changed: {FindingText.List(_changes.Code)}.");
         }
-        else if (_changes.Count > 0)
+        else if (_changes.Modules is not [])
         {
-            terminal.Out.WriteLine($"The code is unchanged, but not what runs it: {FindingText.List(_changes)}.");
+            terminal.Out.WriteLine($"The code is unchanged, but not what runs it: {FindingText.List(_changes.Modules)}.");
         }
     }
 
@@ -46,15 +47,7 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     /// <param name="replay">Null if the recording has not been replayed.</param>
     public int Answer(ReplayReport? replay)
     {
-        FixAnswer answer = Judge(replay) ?? BuiltSuites.Checked(Search, terminal.Interrupted);
-        if (answer.State == FixState.Fixed && !HasCodeChanged)
-        {
-            // A file that the build does not compile, such as a schema, can be the repair. Another simulator or server cannot.
-            answer = _changes.Count == 0
-                ? FixAnswer.Fixed($"{answer.Reason} The code is unchanged, so a file or a variable that it reads must have changed.")
-                : FixAnswer.CannotTell($"{answer.Reason} But the code is unchanged, so the difference may lie in what runs it.");
-        }
-
+        FixAnswer answer = _changes.Qualify(Judge(replay) ?? BuiltSuites.Checked(Search, terminal.Interrupted));
         terminal.Out.WriteLine(SafeText.Of(answer.ToString()));
         return answer.ExitCode;
     }

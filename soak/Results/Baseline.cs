@@ -50,11 +50,11 @@ internal sealed class Baseline
         return baseline;
     }
 
-    /// <summary>A finding that several routes have shown needs its own line, or lines that cover all of them.</summary>
+    /// <summary>A finding needs its own line, or lines that cover all of its routes and rules.</summary>
     public bool Accepts(Finding finding)
     {
-        bool IsCovered(string route) => _lines.Values.Any(line => line.Covers(finding.Rule, route));
-        return _lines.Values.Any(line => line.Lists(finding)) || (finding.Routes is not [] && finding.Routes.All(IsCovered));
+        bool IsCovered((string Rule, string Route) breach) => _lines.Values.Any(line => line.Covers(breach.Rule, breach.Route));
+        return _lines.Values.Any(line => line.Lists(finding)) || (finding.Routes is not [] && BreachesOf(finding).All(IsCovered));
     }
 
     /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
@@ -76,7 +76,7 @@ internal sealed class Baseline
     public IEnumerable<BaselineLine> Unused(IReadOnlyList<Finding> findings, IEnumerable<string> usedTables) =>
         from line in _lines.Values
         where !usedTables.Contains(line.Table)
-        where !findings.Any(finding => line.Lists(finding) || finding.Routes.Any(route => line.Covers(finding.Rule, route)))
+        where !findings.Any(finding => line.Lists(finding) || BreachesOf(finding).Any(one => line.Covers(one.Rule, one.Route)))
         select line;
 
     /// <summary>Lines that people write come first, because they may be misspelled.</summary>
@@ -109,6 +109,11 @@ internal sealed class Baseline
             throw new UsageException($"{path} cannot be written: {exception.Message}");
         }
     }
+
+    private static IEnumerable<(string Rule, string Route)> BreachesOf(Finding finding) =>
+        from rule in finding.OtherRules.Prepend(finding.Rule)
+        from route in finding.Routes
+        select (rule, route);
 
     private static BaselineLine ParseLine(string text, string place)
     {

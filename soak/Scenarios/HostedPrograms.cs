@@ -96,7 +96,7 @@ internal static class HostedPrograms
             string[] names = [.. system.Services.Select(static service => service.Name)];
             return options.Unreliable.Except(names).FirstOrDefault() is { } unknown
                 ? throw new UsageException($"--unreliable: there is no service '{unknown}'; there are: {string.Join(", ", names)}")
-                : SystemSwarm.Checked(SystemPlan.Of(system, options));
+                : SystemSwarm.Checked(SystemPlan.Of(system, options) with { Inputs = InputChecksums.Of(system) });
         }
         catch (FormatException exception)
         {

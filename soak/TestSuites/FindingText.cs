@@ -41,6 +41,7 @@ internal static class FindingText
         {
             Violation = violation with { Name = verdict.Cause, Detail = null },
             Rule = verdict.Rule.Name,
+            OtherRules = found.OtherRules,
             Routes = found.Routes,
         };
     }
@@ -111,6 +112,7 @@ internal static class FindingText
         .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
         .. verdict.Advice,
+        .. finding.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
         .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding, verdict)}", 1),
         .. TestText.Lines($"Test: {finding.Test}", 1),
     ];
@@ -130,7 +132,8 @@ internal static class FindingText
             return $"table {table}";
         }
 
-        string? others = finding.Routes.Count > 1 ? " # and such a line for each further route" : null;
+        string? others = finding is { Routes.Count: > 1 } or { OtherRules: not [] }
+            ? " # and such a line for each further route or rule" : null;
         return $"rule {verdict.Rule.Name} {finding.Run.Requests!.Route}{others}";
     }
 

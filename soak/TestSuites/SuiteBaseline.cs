@@ -13,10 +13,16 @@ internal static class SuiteBaseline
     {
         Finding[] findings = [.. report.Findings.Select(FindingText.Describe)];
         IEnumerable<BaselineLine> unused = baseline.Unused(findings, report.Sweep?.UsedAcceptedTables ?? []);
+        List<string> notes = report.IsInterrupted ? [] : baseline.DescribeUnused(unused.Where(line => Concerns(line, report)));
+        if (notes is not [] && report.Sweep is not null && (report.IsShard || report.IsFiltered || report.Remainder is not null))
+        {
+            notes.Add("This sweep has not had all requests, so another one may need such a line.");
+        }
+
         return report with
         {
             Findings = [.. report.Findings.Zip(findings, (found, finding) => found with { IsAccepted = baseline.Accepts(finding) })],
-            BaselineNotes = report.IsInterrupted ? [] : baseline.DescribeUnused(unused.Where(line => Concerns(line, report))),
+            BaselineNotes = notes,
         };
     }
 

@@ -22,6 +22,9 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>The stable name of the rule or the check that has failed.</summary>
     public string Rule { get; init; } = Violation.Name;
 
+    /// <summary>Further rules that have failed with the same signature.</summary>
+    public IReadOnlyList<string> OtherRules { get; init; } = [];
+
     /// <summary>Each identifies it within its subject, across runs and edits. A baseline gets the first, and accepts any.</summary>
     public IReadOnlyList<string> Signatures { get; init; } = [$"{Violation.Class} {ViolationSignature.Of(Violation)}"];
 

@@ -2,11 +2,12 @@ using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly.State;
 
-/// <summary>The data races and margins of a session. Each is a counter of its runs, so they add up over turns and workers.</summary>
+/// <summary>The warnings of a session. Each is a counter of its runs, so they add up over turns and workers.</summary>
 internal static class SessionWarnings
 {
     private const string Prefix = "Warning: ";
@@ -17,12 +18,9 @@ internal static class SessionWarnings
 
     public static IEnumerable<KeyValuePair<string, long>> Of(SuiteReport report) => report.Findings
         .Where(static finding => !finding.IsAccepted)
-        .Where(static finding => finding is { Result.Verdict: TestVerdict.DataRace } or { Rank: FindingRank.Warning, Margin: not null })
-        .Select(static finding => finding.Margin is { } margin
-            ? new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {finding.Test}", finding.Failures)
-            : OfRace(finding.Result.Signature, finding.Failures));
+        .SelectMany(OfFinding);
 
-    /// <summary>The names of the counters sort the smallest margins first, and data races last.</summary>
+    /// <summary>The names of the counters sort routes first, then the smallest margins, and data races last.</summary>
     public static IEnumerable<string> Sentences(IReadOnlyDictionary<string, long> counters)
     {
         string[] all =
@@ -32,6 +30,16 @@ internal static class SessionWarnings
         ];
         return all.Length <= SentencesMax ? all : [.. all[..SentencesMax], $"{Quantity.Count(all.Length - SentencesMax, "more warning")}."];
     }
+
+    private static IEnumerable<KeyValuePair<string, long>> OfFinding(TestFinding finding) => finding switch
+    {
+        { Rank: FindingRank.Warning, Result.RequestVerdict: { } verdict } =>
+            [new(SafeText.Of($"{Prefix}{verdict.Title} (rule {verdict.Rule.Name})"), finding.Failures)],
+        { Rank: FindingRank.Warning, Margin: { } margin } =>
+            [new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {finding.Test}", finding.Failures)],
+        { Result.Verdict: TestVerdict.DataRace } => [OfRace(finding.Result.Signature, finding.Failures)],
+        _ => [],
+    };
 
     private static KeyValuePair<string, long> OfRace(string subject, int runs) => new($"{Prefix}data race on {subject}", runs);
 }

@@ -46,6 +46,17 @@ public sealed class BaselineTests
     }
 
     [Fact]
+    public void A_finding_of_two_rules_needs_both()
+    {
+        Finding shared = Overlap with { OtherRules = ["duplicate-row"] };
+        Baseline both = Parse("rule lost-update\nrule duplicate-row POST /a");
+
+        Assert.False(Parse("rule lost-update").Accepts(shared));
+        Assert.True(both.Accepts(shared));
+        Assert.Empty(both.Unused([shared], []));
+    }
+
+    [Fact]
     public void A_table_that_the_sweep_has_not_met_is_reported() =>
         Assert.Equal("lgos", Assert.Single(Parse("table logs # why\ntable lgos").Unused([], ["logs"])).Table);
 

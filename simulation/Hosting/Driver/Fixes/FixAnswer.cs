@@ -18,7 +18,7 @@ internal sealed record FixAnswer(FixState State, string Reason)
     /// <summary>Further findings of the same tests or routes, which are other defects.</summary>
     public IReadOnlyList<TestFinding> Others { get; init; } = [];
 
-    /// <summary>Whether it cannot tell only because the failure was too rare for its runs.</summary>
+    /// <summary>Whether it cannot tell although its runs have passed, so that the clean runs of soak sessions may decide.</summary>
     public bool NeedsMoreRuns { get; init; }
 
     public int ExitCode => CommandExit.CodeOf(State == FixState.StillFails ? [Class] : [], isInconclusive: State == FixState.CannotTell);

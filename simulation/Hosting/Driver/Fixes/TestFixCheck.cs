@@ -33,7 +33,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         }
 
         TestMethod[] tests = [.. known.Tests.Select(name => listed[name].First())];
-        return known.IsSwept ? SweepRequest(cancellation) : RepeatRun(tests, cancellation) ?? ExploreTests(cancellation);
+        return known.IsSwept ? SweepRequest(listed, cancellation) : RepeatRun(tests, cancellation) ?? ExploreTests(cancellation);
     }
 
     private static FixAnswer StillFails(string reason, TestFinding found) =>
@@ -44,22 +44,31 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         ? run.Tests.Select(static test => test.ParallelGroup).OfType<string>().Distinct().Count() == run.Tests.Count
         : !run.Tests.Any(static test => test.IsOrdered);
 
-    private SuiteReport Explore(SuiteOptions campaign, CancellationToken cancellation)
+    /// <summary>Runs the tests with these names, or all tests for null.</summary>
+    private SuiteReport Explore(SuiteOptions campaign, IReadOnlyList<string>? tests, CancellationToken cancellation)
     {
-        campaign = campaign with { Selects = test => _before.NeedsOtherTests || known.Tests.Contains(test.Name), Confirmations = 0 };
+        campaign = campaign with { Selects = test => tests is null || tests.Contains(test.Name), Confirmations = 0 };
         SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System).Run(cancellation);
         cancellation.ThrowIfCancellationRequested();
         return report;
     }
 
-    private FixAnswer SweepRequest(CancellationToken cancellation)
+    private FixAnswer SweepRequest(ILookup<string, TestMethod> listed, CancellationToken cancellation)
     {
         SuiteOptions sweep = options with { InjectsFaults = true, OnlySweeps = true, Seeds = 0, Routes = _before.Routes };
-        SuiteReport report = Explore(sweep, cancellation);
+        string[] tests = [.. known.Tests.Union(_before.Senders)];
+        SuiteReport report = Explore(sweep, _before.NeedsOtherTests ? null : tests, cancellation);
+
+        // A further sender may have a new name, or need the data of other tests.
+        if (!_before.NeedsOtherTests && JudgeTests(report, tests.Except(known.Tests)) is not null)
+        {
+            report = Explore(sweep, tests: null, cancellation);
+        }
+
         IReadOnlyList<RouteCoverage> coverage = report.Sweep!.Coverage;
         IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
-        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report) ?? JudgeCoverage(routes, coverage);
+        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains)) ?? JudgeCoverage(routes, coverage);
         return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
     }
 
@@ -87,9 +96,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         bool needsFaults = known.Run is { Faults: not [] };
         var longestStall = new FailPolicy { Margin = known.Run?.Interruptions?.Max(static one => (TimeSpan?)one.Stall) };
         SuiteOptions campaign = options with { Seeds = seeds.Count, InjectsFaults = needsFaults, FailOn = longestStall };
-        SuiteReport report = Explore(campaign, cancellation);
+        SuiteReport report = Explore(campaign, known.Tests, cancellation);
         TestFinding[] findings = [.. report.Findings];
-        FixAnswer? answer = JudgeFindings(findings) ?? JudgeTests(report);
+        FixAnswer? answer = JudgeFindings(findings) ?? JudgeTests(report, known.Tests);
         if (answer is null && needsFaults && report.Tests.All(static test => test.Faults.Tried == 0))
         {
             answer = FixAnswer.CannotTell("no fault was injected between the services of the test.");
@@ -141,9 +150,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         return found.Rank == FindingRank.Error && (!known.IsSwept || found.Failures > failuresBefore);
     }
 
-    private FixAnswer? JudgeTests(SuiteReport report)
+    private static FixAnswer? JudgeTests(SuiteReport report, IEnumerable<string> tests)
     {
-        foreach (string name in known.Tests)
+        foreach (string name in tests)
         {
             TestVerdict? verdict = report.Tests.FirstOrDefault(test => test.Test.Name == name)?.Quiet;
             if (verdict is not (TestVerdict.Passed or TestVerdict.Leak or TestVerdict.UnobservedException))
@@ -162,7 +171,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         RouteCoverage[] states = [.. routes.Select(name => coverage.FirstOrDefault(one => one.Route == name) ?? new RouteCoverage(name))];
         if (states is [])
         {
-            return FixAnswer.CannotTell("its route is not known.");
+            return FixAnswer.CannotTell("its route is not known.") with { NeedsMoreRuns = true };
         }
 
         if (Array.Find(states, static route => !route.IsReached) is { } unreached)
@@ -170,9 +179,10 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return FixAnswer.CannotTell($"its test no longer reaches {unreached.Route}.");
         }
 
-        if (states[0].Gaps.FirstOrDefault(MayHideIt) is { } gap)
+        if (Array.Find(states, route => route.Gaps.Any(MayHideIt)) is { } partial)
         {
-            return FixAnswer.CannotTell($"{routes[0]} is only partly checked. {gap.Reason} {gap.Remedy}");
+            CoverageGap gap = partial.Gaps.First(MayHideIt);
+            return FixAnswer.CannotTell($"{partial.Route} is only partly checked. {gap.Reason} {gap.Remedy}");
         }
 
         if (Array.Find(states, static route => route.Trials == 0) is { } untried)
@@ -180,7 +190,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return FixAnswer.CannotTell($"no fault was injected into {untried.Route}.");
         }
 
-        return FixAnswer.Fixed($"{routes[0]} was tried again at every call, and none of {states[0].Trials} trials shows it.");
+        string subject = routes is [var only] ? $"{only} was" : $"{string.Join(" and ", routes)} were";
+        int trials = states.Sum(static route => route.Trials);
+        return FixAnswer.Fixed($"{subject} tried again at every call, and none of {trials} trials shows it.");
     }
 
     private bool MayHideIt(CoverageGap gap) =>

@@ -135,7 +135,7 @@ internal sealed class SuiteCampaign(
         progress?.Invoke(source.Progress with { IsExplaining = true });
         Within(_options.Deadline?.Review, Refine, cancellation);
         IReadOnlyList<RouteCoverage> coverage = source.Sweeps.Totals().Coverage;
-        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage));
+        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Sweeps.SendersOf));
         review.Record(findings);
         KnownDifferences.AddTo(findings, assembly.Path);
         findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];

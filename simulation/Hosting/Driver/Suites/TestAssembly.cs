@@ -74,10 +74,10 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         return this;
     }
 
-    /// <summary>Lets recordings say how the assembly was built.</summary>
+    /// <summary>Lets recordings say how the assembly was built, and which inputs it had.</summary>
     public TestAssembly From(BuiltTests built)
     {
-        Plan = Plan with { Source = RecordedBuild.SourceOf(built, Plan) };
+        Plan = Plan with { Source = RecordedBuild.SourceOf(built, Plan), Inputs = InputChecksums.Of(Plan.System) };
         return this;
     }
 

@@ -44,6 +44,9 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The routes whose sweeps have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
+    /// <summary>The further rules that other requests have broken with the same signature and rank.</summary>
+    public IReadOnlyList<string> OtherRules { get; init; } = [];
+
     /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
     public IReadOnlyList<string> Prerequisites { get; init; } = [];
 
@@ -87,18 +90,28 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
         (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
 
     /// <summary>Adds its <see cref="Context"/>.</summary>
-    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage)
+    /// <param name="all">The findings of its campaign.</param>
+    /// <param name="coverage">The routes of its campaign.</param>
+    /// <param name="sendersOf">Returns the <see cref="FindingContext.Senders"/> of a route.</param>
+    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<string, IEnumerable<string>> sendersOf)
     {
         var own = FindingContext.Of(Run);
-        bool IsNeighbor(TestFinding other) => own.Routes is [] ? other.Test == Test : other.Routes.Intersect(own.Routes).Any();
+        string[] routes = [.. own.Routes.Union(Routes)];
+
+        // A defect of background work shows at whichever route is swept first.
+        bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test
+            : other.Routes.Intersect(routes).Any() || other.Run.Requests?.Trial is { IsBackground: true };
+
         IEnumerable<TestFinding> others = all.Where(other => IsNeighbor(other) && other.Key != Key).DistinctBy(static other => other.Key);
-        IEnumerable<CoverageGap> gaps = coverage.Where(route => route.Route == Run.Requests?.Route).SelectMany(static route => route.Gaps);
+        IEnumerable<CoverageGap> gaps = coverage.Where(route => routes.Contains(route.Route)).SelectMany(static route => route.Gaps);
         FindingContext context = own with
         {
+            Routes = routes,
+            Senders = [.. routes.SelectMany(sendersOf).Distinct()],
             Failures = Failures,
             Runs = Runs,
             Others = others.ToDictionary(static other => other.Key, static other => other.Failures),
-            Gaps = [.. gaps.Select(static gap => SafeText.Of(gap.Reason))],
+            Gaps = [.. gaps.Select(static gap => SafeText.Of(gap.Reason)).Distinct()],
         };
         return this with { Context = context };
     }

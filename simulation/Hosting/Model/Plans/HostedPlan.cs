@@ -101,6 +101,11 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal TestSource? Source { get; init; }
 
+    /// <summary>Null in older recordings, and unless the tool has read tests or Compose files. Listings omit it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal InputChecksums? Inputs { get; init; }
+
     /// <summary>Only the recording of a finding of tests has it. Listings omit it.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -10,8 +10,11 @@ internal sealed record FindingContext
 
     public int Runs { get; init; }
 
-    /// <summary>For a request: its route, and then that of its partner.</summary>
+    /// <summary>For a request: its route, that of its partner, and the others that have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>The tests that send the distinct requests of these routes, and the requests that overlap them.</summary>
+    public IReadOnlyList<string> Senders { get; init; } = [];
 
     /// <summary>Whether it needs two requests at once; null if that is unknown.</summary>
     public bool? IsOverlap { get; init; }
@@ -22,7 +25,7 @@ internal sealed record FindingContext
     /// <summary>The other findings of its test or routes, by rank and signature, with their failures; null if they are unknown.</summary>
     public IReadOnlyDictionary<string, int>? Others { get; init; }
 
-    /// <summary>The reasons of the gaps of its route. It was found in spite of them, so they cannot hide it.</summary>
+    /// <summary>The reasons of the gaps of its routes. It was found in spite of them, so they cannot hide it.</summary>
     public IReadOnlyList<string> Gaps { get; init; } = [];
 
     /// <summary>Returns the part that the run alone shows.</summary>

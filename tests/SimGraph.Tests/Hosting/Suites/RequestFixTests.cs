@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.RequestSweepTests;
 
@@ -14,8 +18,9 @@ public sealed class RequestFixTests
 {
     private static readonly RequestOutcome Partial = RequestSweepTests.Half;
 
-    private static readonly TestFinding Found =
-        Suite(Partial, Partial).Explore(new() { InjectsFaults = true, Seeds = 0 }).Findings[0];
+    private static readonly SuiteOptions Sweep = new() { InjectsFaults = true, Seeds = 0 };
+
+    private static readonly TestFinding Found = Suite(Partial, Partial).Explore(Sweep).Findings[0];
 
     private static readonly KnownFailure Known = new(Found.Result.Signature, [Found.Test], Found.Context!) { IsSwept = true };
 
@@ -50,9 +55,86 @@ public sealed class RequestFixTests
         Assert.Equal(FixState.Fixed, Check(Known with { Context = Known.Context with { Gaps = ["TLS."] } }, Nothing, WithGap));
     }
 
+    [Theory]
+    [InlineData("Bank.Refunds")]
+    [InlineData("Bank.Renamed")]
+    public void A_repair_of_one_of_two_distinct_requests_still_fails(string second)
+    {
+        TestFinding found = Assert.Single(TwoBranches("Bank.Refunds", Partial, Partial).Explore(Sweep).Findings);
+        KnownFailure known = Known with { Tests = [found.Test], Context = found.Context! };
+        FixState With(RequestOutcome ofSecond) =>
+            new TestFixCheck(known, TwoBranches(second, Nothing, ofSecond), new SuiteOptions()).Run(CancellationToken.None).State;
+
+        Assert.Equal((FixState.StillFails, FixState.Fixed), (With(Partial), With(Nothing)));
+    }
+
+    [Fact]
+    public void A_finding_names_the_rules_of_all_its_requests()
+    {
+        ScriptedSuite usual = TwoBranches("Bank.Refunds", Partial, Partial);
+        var suite = new ScriptedSuite([.. Found.Run.Tests, ScriptedSuite.Test("Bank.Refunds")], run =>
+        {
+            TestRunResult result = usual.Run(run, CancellationToken.None);
+            return result is { Test: "Bank.Refunds", RequestVerdict: { } verdict }
+                ? result with { RequestVerdict = verdict with { Rule = new LostUpdate() } } : result;
+        });
+
+        Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Sweep).Findings)).OtherRules);
+    }
+
+    [Fact]
+    public void Every_route_that_has_shown_it_must_be_tried_again()
+    {
+        TestFinding shared = (Found with { Routes = [.. Found.Routes, "GET /health"] }).Among([], [], static _ => []);
+        Assert.Equal(FixState.CannotTell, Check(Known with { Context = shared.Context! }, Nothing));
+    }
+
+    [Fact]
+    public void A_defect_of_background_work_is_known_at_every_route()
+    {
+        RequestPlan plan = Found.Run.Requests!;
+        TestFinding background = Found with
+        {
+            Routes = ["GET /balance"],
+            Run = Found.Run with { Requests = plan with { Trial = plan.Trial! with { IsBackground = true } } },
+            Result = Found.Result with { Signature = "host-stops" },
+        };
+
+        Assert.Equal([background.Key], Found.Among([background], [], static _ => []).Context!.Others!.Keys);
+    }
+
+    [Fact]
+    public void Older_state_without_a_route_leaves_the_answer_to_clean_runs()
+    {
+        KnownFailure old = Known with { Name = "exception at Bank.Pay", Context = new() };
+        Assert.True(new TestFixCheck(old, Suite(Nothing, Nothing), new SuiteOptions()).Run(CancellationToken.None).NeedsMoreRuns);
+    }
+
+    [Fact]
+    public void A_soak_session_lists_the_warnings_of_requests()
+    {
+        var report = new SuiteReport([], [Found, Found with { Rank = FindingRank.Warning }], TimeSpan.Zero);
+        Assert.Matches("Warning: POST /transfers .*partial-write", Assert.Single(SessionWarnings.Of(report)).Key);
+    }
+
     [Fact]
     public void Without_a_recording_the_command_sweeps_the_test() =>
         Assert.EndsWith("--filter Bank.Pays --faults", ReproduceCommand.ForTests("Bank.csproj", Found.Run), StringComparison.Ordinal);
+
+    // The second test takes another branch of the route, with another statement.
+    private static ScriptedSuite TwoBranches(string second, RequestOutcome ofFirst, RequestOutcome ofSecond) =>
+        new([.. Found.Run.Tests, ScriptedSuite.Test(second)], run =>
+        {
+            if (run.Tests[0].Name != second)
+            {
+                return Suite(ofFirst, ofFirst).Run(run, CancellationToken.None);
+            }
+
+            TestRunResult result = Suite(ofSecond, ofSecond).Run(run, CancellationToken.None);
+            ObservedRequest[] requests =
+                [.. result.Requests!.Requests.Select(static one => one with { Calls = [new("UPDATE refunds", "UPDATE refunds")] })];
+            return result with { Requests = result.Requests with { Requests = requests } };
+        });
 
     private static FixState Check(KnownFailure known, RequestOutcome underFault, Func<RequestReport, RequestReport>? edit = null)
     {

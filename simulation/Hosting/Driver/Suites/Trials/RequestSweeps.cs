@@ -64,7 +64,15 @@ internal sealed class RequestSweeps
             Failures = found.Sweeps.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
             Runs = found.Sweeps.Sum(static log => log.Tried.Count),
             Routes = [.. found.Sweeps.Select(static log => log.Route).Distinct()],
+            OtherRules = [.. OtherRulesOf(found).Distinct()],
         };
+
+    /// <summary>The tests that another sweep of a route needs for the same trials.</summary>
+    public IEnumerable<string> SendersOf(string route) =>
+        from target in _targets.Distinct()
+        where target.Request.Route == route
+        from sent in _targets.PartnersOf(target).Prepend(target)
+        select sent.Test.Name;
 
     public SweepTotals Totals() => new()
     {
@@ -77,6 +85,14 @@ internal sealed class RequestSweeps
         Runs = _begun.Sum(static sweep => sweep.Runs),
         Elapsed = new TimeSpan(_begun.Sum(static sweep => sweep.Elapsed.Ticks)),
     };
+
+    private static IEnumerable<string> OtherRulesOf(RequestFinding found) =>
+        from log in found.Sweeps
+        from run in log.Confirmed
+        where run.Result.Signature == found.Shown.Result.Signature && run.IsError == found.Shown.IsError
+        let rule = run.Result.RequestVerdict?.Rule.Name
+        where rule != found.Shown.Result.RequestVerdict?.Rule.Name
+        select rule;
 
     private bool IsSelected(string route) => _options.Routes is [] || _options.Routes.Contains(route);
 
