@@ -62,7 +62,8 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         if (ViolationSignature.AreSame(violation, _recorded) || replay is { ViolationCameBack: true, Artifact.Violation.Detail: null })
         {
             string steps = replay.HashCameBack ? "and every step is as recorded" : "with other steps";
-            return FixAnswer.StillFails($"{violation.Name} came back, {steps}.", violation.Class);
+            string name = _plan.Test?.Requests?.Trial is null ? violation.Name : $"'{violation.Detail}'";
+            return FixAnswer.StillFails($"{name} came back, {steps}.", violation.Class);
         }
 
         return _plan.Test is null && violation.Class != ViolationClass.Harness

@@ -138,7 +138,7 @@ internal static class SoakCommand
             Routes = tests.Sweep?.Coverage ?? [],
             Exercised =
             [
-                .. ExerciseText.Sentences(state.Counters),
+                .. tests.IsOnlySwept ? [] : ExerciseText.Sentences(state.Counters),
                 .. SessionWarnings.Sentences(state.Counters),
                 .. tests.BaselineNotes,
                 .. SweepText.Lines(tests).Append(SweepText.Incomplete(tests)).OfType<string>(),

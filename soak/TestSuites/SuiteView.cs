@@ -69,8 +69,8 @@ internal static class SuiteView
         long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Sweep?.Runs ?? 0);
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
-        bool isOnlySwept = report.Sweep is { Trials: > 0 } && report.Tests.All(static test => test.Faults.Aimed == 0);
-        Array.ForEach([.. isOnlySwept ? [] : ExerciseText.Sentences(report.Counters), .. SweepText.Lines(report)], terminal.Out.WriteLine);
+        string[] exercised = report.IsOnlySwept ? [] : ExerciseText.Sentences(report.Counters);
+        Array.ForEach([.. exercised, .. SweepText.Lines(report)], terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
         WriteNotes(report, terminal.Out);
         report.BaselineNotes.ToList().ForEach(terminal.Out.WriteLine);

@@ -22,7 +22,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
 
         WriteProject("""Sql("update accounts set balance = balance - 1")""");
         string before = await _tool.RunAsync(2, "repro", recording, "--no-build", "--no-events");
-        Assert.Contains("every step is as recorded", before, StringComparison.Ordinal);
+        Assert.Matches("POST /fees' came back, and every step is as recorded", before);
         Assert.Contains("Fixed: POST /fees", await _tool.RunAsync(0, "repro", recording), StringComparison.Ordinal);
     }
 

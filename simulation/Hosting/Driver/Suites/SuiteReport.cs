@@ -30,6 +30,9 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>Null unless faults were injected.</summary>
     public SweepTotals? Sweep { get; init; }
 
+    /// <summary>Whether all its faults were those of the <see cref="Sweep"/>, which the <see cref="Counters"/> do not have.</summary>
+    public bool IsOnlySwept => Sweep is { Trials: > 0 } && Tests.All(static test => test.Faults.Aimed == 0);
+
     /// <summary>Whether a test has used a database or another server.</summary>
     public bool CallsDatabase { get; init; }
 
