@@ -39,8 +39,10 @@ internal sealed class SweepLog(string route)
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 
+    /// <summary>An error of another rule needs its own run, because a baseline may accept only one of the rules.</summary>
     public bool IsConfirmed(RequestVerdict verdict) =>
-        Confirmed.Exists(known => known.Result.Signature == verdict.Cause && (known.IsError || !verdict.IsError));
+        Confirmed.Exists(known => known.Result.Signature == verdict.Cause
+            && (!verdict.IsError || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 

@@ -18,7 +18,7 @@ internal sealed class SqliteCalls(CallWatch watch)
     private const int ColumnsMax = 8;
 
     // Microsoft.Data.Sqlite and System.Data.SQLite retry for 30 seconds before the application sees the error.
-    private static readonly TimeSpan LockTime = TimeSpan.FromSeconds(31);
+    public static readonly TimeSpan LockTime = TimeSpan.FromSeconds(31);
     private static readonly TimeSpan RetryPauseMax = TimeSpan.FromMilliseconds(200);
 
     private readonly List<Execution> _running = [];
