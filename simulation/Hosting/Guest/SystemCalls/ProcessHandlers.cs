@@ -14,6 +14,9 @@ internal static unsafe class ProcessHandlers
         return real ? 0 : FirstProcess + Caller.Process!.Processor;
     }
 
+    // Trace.Write and Debug.Write end here. As in a container, no daemon receives their text.
+    public static void SysLog(int priority, byte* format, byte* text, ref bool real) => real = Caller.Process is null;
+
     // Signals come from the simulator, which calls the handlers that the process has registered with the framework.
     public static int InitializeTerminalAndSignalHandling(ref bool real)
     {

@@ -3,16 +3,17 @@ namespace SimGraph.Hosting.Model.Coverage;
 /// <summary>The reasons for which a request gets fewer trials or comparisons. Those of calls and rows stand where they arise.</summary>
 internal static class RequestGaps
 {
-    private const string UseHttp = "Add a test that reaches it through an HTTP request.";
+    private const string UseHttp = "If no checked route calls it, add a test that reaches it through an HTTP request.";
     private const string Assert = "Check it in the test, after the request.";
 
     public static CoverageGap Unfinished => new(GapKind.Unfinished, "The time has ended before all trials.", "Allow more with --time.");
 
     public static CoverageGap NoSuccess =>
-        NotTried("No request of a passing test has succeeded.", "Add a test of its successful case.");
+        NotTried("No request of a passing test has succeeded.", "Add a test of its successful case, or let the existing one pass.");
 
     public static CoverageGap NoCalls => NotTried(
-        "Its requests make no call that can get a fault.", "If a fake replaces its database or another server, use the real one.");
+        "Its requests make no call that can get a fault.",
+        "If a fake replaces its database or another server, use the real one. Otherwise there is nothing to try.");
 
     public static CoverageGap Stream =>
         NotTried("A stream or a gRPC call cannot be sent again.", "Run the service from a Compose file, with simgraph host.");

@@ -19,7 +19,8 @@ internal sealed class VerdictText(Evidence evidence)
 
     public RequestVerdict Explain(RequestRule rule, Judgement judgement)
     {
-        string subject = Route;
+        bool blamesOther = rule is UnhandledConflict && Statuses.IsServerError(Trial.First.OtherStatus ?? 0);
+        (string subject, string other) = blamesOther ? (OtherRoute, Route) : (Route, OtherRoute);
         if (evidence.IsBackground)
         {
             subject = rule is HostStops or UnrelatedException ? "Background work" : $"{Route}, with its background work,";
@@ -40,7 +41,7 @@ internal sealed class VerdictText(Evidence evidence)
             Name = family,
             Cause = judgement.SharedCause ?? ownCause,
             OtherCauses = judgement.IsError || tables is [] ? [] : [ownCause, RequestVerdict.CauseOf(tables)],
-            Title = $"{subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, OtherRoute)}",
+            Title = $"{subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
             Tables = tables,
             DoubtfulTable = judgement.DoubtfulTable,

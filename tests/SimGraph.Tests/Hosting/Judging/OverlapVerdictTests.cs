@@ -68,6 +68,16 @@ public sealed class OverlapVerdictTests
         Assert.Equal(cause, request.Judge.Judge(Trial(overlap, kind: TrialKind.Overlap, partner: 0))?.Cause);
     }
 
+    [Fact]
+    public void A_conflict_is_that_of_the_request_that_fails()
+    {
+        JudgedRequest request = Pair($"200 {Shipped}", $"409 {Shipped}", $"200 {Cancelled}", $"409 {Cancelled}");
+
+        Assert.Equal(
+            "POST /cancel has an unhandled conflict if it overlaps with POST /checkout",
+            request.Judge.Judge(Trial($"200/500 {Shipped}", kind: TrialKind.Overlap, partner: 0))?.Title);
+    }
+
     private static JudgedRequest Pair(string own, string thenPartner, string partner, string thenOwn) => new(own)
     {
         Orders = [Trial(own, thenPartner, TrialKind.Sequence, partner: 0), Trial(partner, thenOwn, TrialKind.PartnerFirst, partner: 0)],
