@@ -19,10 +19,13 @@ internal abstract class StopComponent
     /// <summary>Performs one operation. It either returns or throws an exception that <see cref="IsAnswer"/> accepts.</summary>
     public virtual Task OperateAsync(int user) => Task.CompletedTask;
 
+    /// <summary>Brings the running component into a state that a random moment seldom meets. The plan's moment counts from then.</summary>
+    public virtual Task ReachStateAsync() => Task.CompletedTask;
+
     /// <summary>Work that a host does before the stop, which does not count towards the stop's bound.</summary>
     public virtual Task BeforeStopAsync() => Task.CompletedTask;
 
-    /// <summary>Stops the component in one of its supported ways.</summary>
+    /// <summary>Stops the component in one of its supported ways, each of which must suffice alone.</summary>
     public abstract Task StopAsync(int way);
 
     /// <summary>
@@ -35,6 +38,11 @@ internal abstract class StopComponent
 
     /// <summary>Whether a live resource belongs to the component and must end with it. The others belong to the test.</summary>
     public virtual bool Owns(LedgerEntry entry) => true;
+
+    /// <summary>Checks what the ledger does not show, at the moment when a stop returns.</summary>
+    public virtual void CheckStopped()
+    {
+    }
 
     /// <summary>Checks after the stop that the component's data is intact. Leaves nothing open.</summary>
     public virtual Task AuditAsync(IPlatform platform) => Task.CompletedTask;

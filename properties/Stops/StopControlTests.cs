@@ -20,10 +20,11 @@ public sealed class StopControlTests
     [InlineData(nameof(Promise.TimersEnd), "still alive")]
     [InlineData(nameof(Promise.FilesAreClosed), "still alive")]
     [InlineData(nameof(Promise.EndsInTime), "but its bound is")]
-    [InlineData(nameof(Promise.SecondIsFree), "Assert.Equal")]
+    [InlineData(nameof(Promise.SecondWaits), "still alive")]
+    [InlineData(nameof(Promise.SecondIsFree), "a further stop took time")]
     [InlineData(nameof(Promise.SecondIsNoError), "stopped before")]
     [InlineData(nameof(Promise.StartIsRefused), "a start after the stop succeeded")]
-    [InlineData(nameof(Promise.EveryCallCompletes), "Assert.Empty")]
+    [InlineData(nameof(Promise.EveryCallCompletes), "a call is still pending")]
     [InlineData(nameof(Promise.UseIsRefused), "an operation after the stop succeeded")]
     public void A_component_that_breaks_a_promise_is_found(string promise, string found)
     {
@@ -52,6 +53,7 @@ public sealed class StopControlTests
         TimersEnd,
         FilesAreClosed,
         EndsInTime,
+        SecondWaits,
         SecondIsFree,
         SecondIsNoError,
         StartIsRefused,
@@ -120,6 +122,11 @@ public sealed class StopControlTests
         public override async Task StopAsync(int way)
         {
             _stops++;
+            if (_stops > 1 && broken == Promise.SecondWaits)
+            {
+                return;
+            }
+
             if (_stops > 2 && broken == Promise.SecondIsNoError)
             {
                 throw new InvalidOperationException("it was stopped before");

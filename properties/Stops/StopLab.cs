@@ -12,6 +12,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 {
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ClogTime = TimeSpan.FromHours(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
     private readonly List<Machine> _peers = [];
     private Machine? _machine;
 
@@ -39,6 +40,24 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     }
 
     public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, CancellationToken.None);
+
+    /// <summary>Waits until the condition holds, or the time is up.</summary>
+    public static async Task WaitUntilAsync(IPlatform platform, Func<bool> condition, TimeSpan limit)
+    {
+        for (TimeSpan waited = TimeSpan.Zero; waited < limit && !condition(); waited += PollInterval)
+        {
+            await platform.Clock.DelayAsync(PollInterval, CancellationToken.None);
+        }
+    }
+
+    /// <summary>Ends the run unless the condition holds. The name tells shrinking one broken promise from another.</summary>
+    public void Require(bool condition, string name, string message)
+    {
+        if (!condition)
+        {
+            world.Fail(ViolationClass.Safety, name, message);
+        }
+    }
 
     /// <summary>Injects the plan's fault.</summary>
     public void Disturb()

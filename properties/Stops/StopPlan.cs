@@ -22,6 +22,12 @@ internal sealed record StopPlan(
         TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(12),
     ];
 
+    /// <summary>The way in which the first caller stops the component. Each further caller uses the next one.</summary>
+    public int FirstWay { get; init; }
+
+    /// <summary>Whether the component gets queues so short that its callers fill them.</summary>
+    public bool HasShortQueues { get; init; }
+
     /// <summary>Generates plans with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {
@@ -35,6 +41,8 @@ internal sealed record StopPlan(
             from hung in Gen.Elements(1, 6, 70)
             from stops in Gen.Choose(1, 3)
             from spread in Gen.Elements(0, 0, 1, 400)
+            from way in Gen.Elements(0, 0, 1)
+            from hasShortQueues in Gen.Elements(false, true)
             select new StopPlan(
                 seed,
                 variant,
@@ -43,7 +51,11 @@ internal sealed record StopPlan(
                 TimeSpan.FromMilliseconds(lead),
                 TimeSpan.FromSeconds(hung),
                 stops,
-                TimeSpan.FromMilliseconds(spread));
+                TimeSpan.FromMilliseconds(spread))
+            {
+                FirstWay = way,
+                HasShortQueues = hasShortQueues,
+            };
         return Arb.From(plans, Simpler);
     }
 
@@ -57,6 +69,16 @@ internal sealed record StopPlan(
         if (plan.Stops > 1)
         {
             yield return plan with { Stops = plan.Stops - 1 };
+        }
+
+        if (plan.FirstWay > 0)
+        {
+            yield return plan with { FirstWay = 0 };
+        }
+
+        if (plan.HasShortQueues)
+        {
+            yield return plan with { HasShortQueues = false };
         }
 
         if (plan.StopSpread > TimeSpan.Zero)

@@ -1,5 +1,3 @@
-using FsCheck;
-using FsCheck.Fluent;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Suites;
 using Xunit;
@@ -15,7 +13,9 @@ internal static class StopProperties
 {
     private const int StopsEach = 100;
 
-    public static TheoryData<string> NamesOf(StopSubject[] subjects) => [.. subjects.Select(static subject => subject.Name)];
+    /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
+    public static TheoryData<string> NamesOf(StopSubject[] subjects) =>
+        [.. subjects.Select(static subject => new TheoryDataRow<string>(subject.Name) { Traits = { ["case"] = [subject.Name] } })];
 
     public static void Check(StopSubject[] subjects, string component)
     {
@@ -40,37 +40,22 @@ internal static class StopProperties
     private static SuiteBatch Explore(StopSubject subject, ulong seed, int plans, SortedDictionary<string, long> met)
     {
         var batch = new SuiteBatch(0, TimeSpan.Zero, Failure: null);
-        bool Holds(StopPlan plan)
+        void Count(RunResult result)
         {
-            RunResult result = StopRun.Run(subject, plan);
-
-            // After a failure FsCheck shrinks the plan: those runs do not count, and the last one that fails is the smallest.
-            batch = batch.Failure is null ? new SuiteBatch(batch.Runs + 1, batch.VirtualTime + result.VirtualTime, Failure: null) : batch;
-            if (result.Violation is { } violation)
-            {
-                string message = $"{violation.Message}\nThe plan, shrunk by FsCheck: {plan}";
-                batch = batch with { Failure = new SuiteFailure(message, (int)violation.Class, ViolationSignature.Of(violation)) };
-            }
-
+            batch = new SuiteBatch(batch.Runs + 1, batch.VirtualTime + result.VirtualTime, Failure: null);
             foreach ((string state, long count) in result.Counters)
             {
                 met[state] = met.GetValueOrDefault(state) + count;
             }
-
-            return result.Violation is null;
         }
 
-        try
+        var check = new PropertyCheck<StopPlan>(StopPlan.Among(subject.Faults), plan => StopRun.Run(subject, plan)) { OnResult = Count };
+        if (check.FindFailure(seed, plans) is not (StopPlan smallest, Violation violation))
         {
-            FsCheck.Check.One(
-                Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(plans).WithReplay(seed, 1),
-                Prop.ForAll(StopPlan.Among(subject.Faults), Holds));
-        }
-        catch (Exception) when (batch.Failure is not null)
-        {
-            // FsCheck throws a plain exception for a falsified property, which the batch describes.
+            return batch;
         }
 
-        return batch;
+        string message = $"{violation.Message}\nThe plan, shrunk by FsCheck: {smallest}";
+        return batch with { Failure = new SuiteFailure(message, (int)violation.Class, ViolationSignature.Of(violation)) };
     }
 }

@@ -1,4 +1,4 @@
-// One stop in one world. Tasks use the component until it is stopped, by one caller or by several concurrently. At the moment the stop
+// One stop in one world. Tasks use the component until it is stopped, by one caller or by several concurrently. At the moment any stop
 // returns, the machine's ledger must hold nothing of the component. Every pending call must complete, a further stop must take no time, and
 // a further start or use must be refused with a clear error. Virtual time makes the bound exact.
 
@@ -14,6 +14,7 @@ namespace SimGraph.Tests.Stops;
 /// <summary>Stops one component as planned.</summary>
 internal sealed class StopRun
 {
+    private const string Main = "main";
     private const string Operations = "operations";
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan Grace = 2 * Think;
@@ -54,7 +55,7 @@ internal sealed class StopRun
         var operations = new TaskScope(platform.Tasks, Operations);
         if (Plan.Moment < TimeSpan.Zero)
         {
-            await StopOnceAsync(0);
+            await StopOnceAsync(Plan.FirstWay);
         }
 
         for (int user = 0; user < Component.Operators; user++)
@@ -70,8 +71,8 @@ internal sealed class StopRun
         _stopped.SetResult();
         AssertNothingIsLeft("the stop has returned");
         await starting;
-        await RefuseAsync();
         await EndOperationsAsync(platform, operations);
+        await RefuseAsync();
         _lab.Machine.Disk.Heal();
         await Component.AuditAsync(platform);
         await Component.CloseAsync();
@@ -80,6 +81,11 @@ internal sealed class StopRun
 
     private async Task WaitAsync(IPlatform platform)
     {
+        if (Plan.Moment >= TimeSpan.Zero)
+        {
+            await Component.ReachStateAsync();
+        }
+
         TimeSpan moment = Plan.Moment > TimeSpan.Zero ? Plan.Moment * _subject.Pace : TimeSpan.Zero;
         TimeSpan lead = Plan.FaultLead * _subject.Pace;
         lead = lead < moment ? lead : moment;
@@ -91,10 +97,10 @@ internal sealed class StopRun
     private async Task StopAllAsync(IPlatform platform)
     {
         var stops = new List<Task<bool>>();
-        for (int way = 0; way < Plan.Stops; way++)
+        for (int caller = 0; caller < Plan.Stops; caller++)
         {
-            stops.Add(StopOnceAsync(way));
-            await DelayAsync(platform, way + 1 < Plan.Stops ? Plan.StopSpread : TimeSpan.Zero);
+            stops.Add(StopOnceAsync(Plan.FirstWay + caller));
+            await DelayAsync(platform, caller + 1 < Plan.Stops ? Plan.StopSpread : TimeSpan.Zero);
         }
 
         bool inTime = false;
@@ -107,7 +113,7 @@ internal sealed class StopRun
         {
             // Once the disk has recovered, another stop must succeed.
             await DelayAsync(platform, Plan.HungTime);
-            Assert.True(await StopOnceAsync(0), "a stop timed out again, although the disk has recovered");
+            _lab.Require(await StopOnceAsync(Plan.FirstWay), "stop.stuck", "a stop timed out again, although the disk has recovered");
         }
     }
 
@@ -128,8 +134,16 @@ internal sealed class StopRun
         }
 
         TimeSpan took = _lab.Now - begun;
-        Assert.True(
-            took <= _subject.Bound, $"a stop took {took.TotalSeconds:0.###} s, but its bound is {_subject.Bound.TotalSeconds:0.###} s");
+        _lab.Require(
+            took <= _subject.Bound, "stop.late",
+            $"a stop took {took.TotalSeconds:0.###} s, but its bound is {_subject.Bound.TotalSeconds:0.###} s");
+        if (inTime)
+        {
+            // Other callers may still wait, each with a timer. Those are checked when the last one has returned.
+            AssertNothingIsLeft("a stop has returned", static entry => entry is { Kind: LedgerKind.Timer, CreatedBy: Main });
+            Component.CheckStopped();
+        }
+
         return inTime;
     }
 
@@ -138,7 +152,7 @@ internal sealed class StopRun
         try
         {
             await Component.StartAsync(CancellationToken.None);
-            Assert.True(Plan.Moment >= TimeSpan.Zero, "a start after the stop succeeded");
+            _lab.Require(Plan.Moment >= TimeSpan.Zero, "stop.restarted", "a start after the stop succeeded");
         }
         catch (Exception exception) when (Component.IsAnswer(exception) || Component.IsRefusal(exception))
         {
@@ -155,7 +169,7 @@ internal sealed class StopRun
             try
             {
                 await Component.OperateAsync(user);
-                Assert.False(wasStopped, "an operation after the stop succeeded");
+                _lab.Require(!wasStopped, "stop.still-usable", "an operation after the stop succeeded");
                 _lab.World.Count("operations");
             }
             catch (Exception exception) when (Component.IsRefusal(exception))
@@ -189,10 +203,10 @@ internal sealed class StopRun
     private async Task RefuseAsync()
     {
         TimeSpan begun = _lab.Now;
-        Assert.True(await StopOnceAsync(0));
-        Assert.Equal(begun, _lab.Now);
+        Assert.True(await StopOnceAsync(Plan.FirstWay));
+        _lab.Require(begun == _lab.Now, "stop.repeated", "a further stop took time");
         Exception? refusal = await Record.ExceptionAsync(() => Component.StartAsync(CancellationToken.None));
-        Assert.True(refusal is not null, "a start after the stop succeeded");
+        _lab.Require(refusal is not null, "stop.restarted", "a start after the stop succeeded");
         Assert.True(Component.IsRefusal(refusal!) || Component.IsAnswer(refusal!), $"a start after the stop failed with {refusal}");
         Assert.Contains("stop", refusal!.Message, StringComparison.Ordinal);
         AssertNothingIsLeft("a start was refused");
@@ -202,18 +216,26 @@ internal sealed class StopRun
     private async Task EndOperationsAsync(IPlatform platform, TaskScope operations)
     {
         await DelayAsync(platform, Grace + _subject.AnswerTimeout);
-        Assert.Empty(operations.SnapshotAlive());
+        _lab.Require(operations.SnapshotAlive().Count == 0, "stop.call-pending", "a call is still pending after the stop");
         await operations.StopAsync();
     }
 
-    private void AssertNothingIsLeft(string when)
+    private void AssertNothingIsLeft(string when, Func<LedgerEntry, bool>? isExcused = null)
     {
-        LedgerEntry[] left = [.. _lab.Machine.Process!.Ledger.Snapshot().Where(entry => !BelongsToTest(entry) && Component.Owns(entry))];
-        Assert.True(left.Length == 0, $"{when}; still alive: {string.Join("; ", left.Take(8).Select(entry => entry.ToString()))}");
+        LedgerEntry[] left =
+        [
+            .. _lab.Machine.Process!.Ledger.Snapshot()
+                .Where(entry => !BelongsToTest(entry) && Component.Owns(entry))
+                .Where(entry => isExcused?.Invoke(entry) != true),
+        ];
+        if (left.Length > 0)
+        {
+            _lab.World.Fail(ViolationClass.Leak, "stop.outlived", $"{when}; still alive: {string.Join("; ", left.Take(8))}");
+        }
     }
 
     private static bool BelongsToTest(LedgerEntry entry) =>
-        (entry.Kind == LedgerKind.Task && (entry.Name == "main" || entry.Name.StartsWith(Operations, StringComparison.Ordinal)))
+        (entry.Kind == LedgerKind.Task && (entry.Name == Main || entry.Name.StartsWith(Operations, StringComparison.Ordinal)))
         || (entry.Kind == LedgerKind.Timer && entry.CreatedBy.StartsWith(Operations, StringComparison.Ordinal));
 
     private static async Task DelayAsync(IPlatform platform, TimeSpan delay)

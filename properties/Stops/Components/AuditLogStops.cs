@@ -35,7 +35,7 @@ internal sealed class AuditLogStops : StopSubject
         private bool _failed;
         private AuditLog? _log;
 
-        public override int Operators => 4;
+        public override int Operators => 8;
 
         public override string State => "writing";
 

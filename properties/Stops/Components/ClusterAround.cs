@@ -94,12 +94,17 @@ internal static class ClusterAround
             await node.StopAsync();
         });
 
-    /// <summary>Boots a client that writes until it is stopped. Each write must end with a response or an expected exception.</summary>
+    /// <summary>Boots a client that writes until it is stopped.</summary>
     public static Machine BootWriter(StopLab lab, string name, int members, int bytes, TimeSpan think) =>
+        BootClient(lab, name, members, think, (client, stop) => client.WriteAsync(Write(bytes), stop));
+
+    /// <summary>Boots a client that repeats a call until it is stopped. Each must end with a response or an expected exception.</summary>
+    public static Machine BootClient(
+        StopLab lab, string name, int members, TimeSpan think, Func<GraphClient, CancellationToken, Task> call) =>
         lab.BootPeer(name, async (platform, stop) =>
         {
             var client = new GraphClient(platform, Client(members));
-            await WriteAsync(platform, command => client.WriteAsync(command, stop), bytes, think, stop);
+            await RepeatAsync(platform, () => call(client, stop), think, stop);
             await client.StopAsync();
         });
 
@@ -108,7 +113,7 @@ internal static class ClusterAround
         lab.BootPeer(name, async (platform, stop) =>
         {
             var client = new ForwardingClient(platform, Forwarding(name));
-            await WriteAsync(platform, command => client.WriteAsync(command, stop), 100, think, stop);
+            await RepeatAsync(platform, () => client.WriteAsync(Write(100), stop), think, stop);
             await client.StopAsync();
         });
 
@@ -132,19 +137,18 @@ internal static class ClusterAround
     public static bool IsUnanswered(Exception exception) =>
         exception is OutcomeUnknownException or TimeoutException or RequestRefusedException or OperationCanceledException;
 
-    private static async Task WriteAsync(
-        IPlatform platform, Func<GraphCommand, Task<GraphOutcome>> write, int bytes, TimeSpan think, CancellationToken stop)
+    private static async Task RepeatAsync(IPlatform platform, Func<Task> call, TimeSpan think, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
         {
             try
             {
-                await write(Write(bytes));
+                await call();
                 await platform.Clock.DelayAsync(think, stop);
             }
             catch (Exception exception) when (IsUnanswered(exception))
             {
-                // An expected failure; the next write may succeed.
+                // An expected failure; the next call may succeed.
             }
         }
     }

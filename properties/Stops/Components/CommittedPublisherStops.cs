@@ -27,6 +27,13 @@ internal sealed class CommittedPublisherStops : StopSubject
         ClusterAround.BootWriter(lab, "c1", 1, 2000, TimeSpan.FromMilliseconds(30));
         ClusterAround.BootForwarder(lab, "f1", TimeSpan.FromMilliseconds(20));
         ClusterAround.BootReplica(lab, "r1");
+        if (lab.Plan.HasShortQueues)
+        {
+            // One command is in progress, one is queued, and the third waits for room.
+            ClusterAround.BootForwarder(lab, "f2", TimeSpan.FromMilliseconds(20));
+            ClusterAround.BootForwarder(lab, "f3", TimeSpan.FromMilliseconds(20));
+        }
+
         return Task.CompletedTask;
     }
 
@@ -42,7 +49,13 @@ internal sealed class CommittedPublisherStops : StopSubject
         public Component(StopLab lab, IPlatform platform)
         {
             _lab = lab;
-            _publisher = new CommittedPublisher(platform, ClusterAround.Publishing(1));
+            PublisherOptions options = ClusterAround.Publishing(1);
+            if (lab.Plan.HasShortQueues)
+            {
+                options = options with { ForwardersMax = 1, ForwardsMax = 1, RequestsMax = 1, QueueMax = 1, HighWaterMark = 2 };
+            }
+
+            _publisher = new CommittedPublisher(platform, options);
             _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), _publisher.Tap());
         }
 

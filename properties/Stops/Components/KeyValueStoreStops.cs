@@ -35,13 +35,24 @@ internal sealed class KeyValueStoreStops : StopSubject
         private int _written;
         private KeyValueStore? _store;
 
-        public override int Operators => 6;
+        public override int Operators => 9;
 
         public override string State => "writing";
 
         public override async Task OperateAsync(int user)
         {
             KeyValueStore store = _store ?? throw NotRunning();
+            await (user switch
+            {
+                0 => store.GetAsync(BitConverter.GetBytes(_written / 2), null, CancellationToken.None).AsTask(),
+                1 => store.SyncAsync(CancellationToken.None),
+                2 => store.DeleteAsync("absent"u8.ToArray(), CancellationToken.None),
+                _ => PutAsync(store),
+            });
+        }
+
+        private async Task PutAsync(KeyValueStore store)
+        {
             int key = ++_written;
             try
             {

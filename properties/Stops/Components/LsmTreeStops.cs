@@ -32,7 +32,7 @@ internal sealed class LsmTreeStops : StopSubject
         private ulong _flushed;
         private LsmTree? _tree;
 
-        public override int Operators => 4;
+        public override int Operators => 6;
 
         public override string State => _flushed > 0 ? "compacting" : "writing";
 
@@ -53,6 +53,12 @@ internal sealed class LsmTreeStops : StopSubject
                     break;
                 case 2:
                     await tree.CompactAsync(LsmRange.All, CancellationToken.None);
+                    break;
+                case 3:
+                    await tree.GetAsync(new[] { (byte)((_applied + 30) % 60) }, null, CancellationToken.None);
+                    break;
+                case 4:
+                    await tree.VerifyAsync(CancellationToken.None);
                     break;
                 default:
                     await using (LsmCursor cursor = tree.OpenCursor(LsmRange.All, null))

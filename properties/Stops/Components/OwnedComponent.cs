@@ -22,7 +22,8 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
     {
         if (_stopping.IsCancellationRequested)
         {
-            // The owner has stopped, so this throws.
+            // Such a component has no start of its own, and a stopped owner refuses a new one.
+            await _owner.StopAsync(bound);
             _owner.CreateChild("refused");
             return;
         }
@@ -47,15 +48,8 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
         }
     }
 
-    public override async Task StopAsync(int way)
-    {
-        if (way % 2 == 0)
-        {
-            await StopOpenedAsync();
-        }
-
-        await _owner.StopAsync(bound);
-    }
+    // Never both, because either stop would hide what the other leaves.
+    public override Task StopAsync(int way) => way % 2 == 0 ? StopOpenedAsync() : _owner.StopAsync(bound);
 
     public override bool IsAnswer(Exception exception) => IsDiskFailure(exception) || exception is OperationCanceledException;
 

@@ -2,6 +2,7 @@ using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
@@ -31,6 +32,8 @@ internal sealed class PipelineStops : StopSubject
         private readonly List<ResultStream<IReadOnlyList<int>>> _open = [];
         private TaskScope? _owner;
         private WorkerPool? _pool;
+        private int _working;
+        private bool _isStopping;
 
         public override int Operators => 4;
 
@@ -38,7 +41,7 @@ internal sealed class PipelineStops : StopSubject
 
         public override async Task OperateAsync(int user)
         {
-            TaskScope owner = _owner ?? throw NotRunning();
+            TaskScope owner = _owner is not null && !_isStopping ? _owner : throw NotRunning();
             ResultStream<IReadOnlyList<int>> stream = ResultStream.Start<int>(
                 owner, "numbers", (writer, token) => CountUpAsync(writer, user, token), Options)
                 .Filter(static number => number % 5 != 0)
@@ -67,16 +70,22 @@ internal sealed class PipelineStops : StopSubject
         {
             cancellationToken.ThrowIfCancellationRequested();
             _pool = new WorkerPool(Platform, owner, new WorkerPoolOptions { Workers = 2, QueueMax = 1 });
-            _owner = owner;
+            _owner = owner.CreateChild("streams");
             return Task.CompletedTask;
         }
 
         protected override async Task StopOpenedAsync()
         {
+            _isStopping = true;
             foreach (ResultStream<IReadOnlyList<int>> stream in _open.ToArray())
             {
                 await stream.DisposeAsync();
             }
+
+            // The stop of the pool would end what the streams have left.
+            Assert.Empty(_owner?.SnapshotAlive() ?? []);
+            Assert.Equal(0, _working);
+            await (_pool?.StopAsync() ?? Task.CompletedTask);
         }
 
         private async Task CountUpAsync(ResultWriter<int> writer, int user, CancellationToken cancellation)
@@ -90,8 +99,16 @@ internal sealed class PipelineStops : StopSubject
 
         private async Task<int> WorkAsync(int number, CancellationToken cancellation)
         {
-            await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), number % 4 == 0 ? CancellationToken.None : cancellation);
-            return number;
+            _working++;
+            try
+            {
+                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), number % 4 == 0 ? CancellationToken.None : cancellation);
+                return number;
+            }
+            finally
+            {
+                _working--;
+            }
         }
     }
 }

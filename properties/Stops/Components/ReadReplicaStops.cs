@@ -1,3 +1,4 @@
+using SimGraph.Properties;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Runtime;
@@ -35,14 +36,23 @@ internal sealed class ReadReplicaStops : StopSubject
         }
     }
 
-    public override StopComponent Create(StopLab lab, IPlatform platform) =>
-        new Component(lab, new ReadReplica(platform, ClusterAround.Following("m", IsRemote(lab) ? OtherCentre : null)));
+    public override StopComponent Create(StopLab lab, IPlatform platform)
+    {
+        ReadReplicaOptions options = ClusterAround.Following("m", IsRemote(lab) ? OtherCentre : null);
+        if (lab.Plan.HasShortQueues)
+        {
+            options = options with { InboxMax = 1, HighWaterMark = 2 };
+        }
+
+        var state = new ObservedState();
+        return new Component(lab, new ReadReplica(platform, options, state), state);
+    }
 
     private static bool IsRemote(StopLab lab) => lab.Plan.Variant % 3 == 0;
 
-    private sealed class Component(StopLab lab, ReadReplica replica) : StopComponent
+    private sealed class Component(StopLab lab, ReadReplica replica, ObservedState state) : StopComponent
     {
-        public override int Operators => 2;
+        public override int Operators => 3;
 
         public override string State => replica.Status.Applied.Index > 0 ? "following" : "behind";
 
@@ -51,6 +61,12 @@ internal sealed class ReadReplicaStops : StopSubject
         public override Task OperateAsync(int user) => replica.AskAsync(new CountNodes(), CancellationToken.None);
 
         public override Task StopAsync(int way) => replica.StopAsync();
+
+        public override void CheckStopped()
+        {
+            lab.Require(replica.Completion.IsCompleted, "stop.completion-pending", "the replica has stopped, but its Completion has not");
+            StateChecks.RequireReleased(lab.Machine, state.Machine);
+        }
 
         public override bool IsAnswer(Exception exception) =>
             lab.Plan.Fault >= StopFault.SlowDisk && (IsDiskFailure(exception) || exception is LsmException);

@@ -1,11 +1,17 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties;
+using SimGraph.Replication;
 using SimGraph.Replication.Backup;
+using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
@@ -27,6 +33,15 @@ internal sealed class ReplicaNodeStops : StopSubject
         TakingState,
         SendingState,
         ServingBackup,
+
+        /// <summary>The receiver of a snapshot has crashed, and the node keeps the snapshot for it.</summary>
+        KeepingState,
+
+        /// <summary>Committed entries and queries wait for slow reads of the state.</summary>
+        Lagging,
+
+        /// <summary>The disk of a lagging node fails, which ends its loop.</summary>
+        Failing,
     }
 
     public override string Name => "ReplicaNode";
@@ -39,12 +54,13 @@ internal sealed class ReplicaNodeStops : StopSubject
     private static readonly Situation[] Situations =
     [
         Situation.Alone, Situation.Founding, Situation.Serving, Situation.TakingState, Situation.TakingState, Situation.SendingState,
-        Situation.SendingState, Situation.ServingBackup,
+        Situation.SendingState, Situation.ServingBackup, Situation.KeepingState, Situation.Lagging, Situation.Lagging, Situation.Failing,
     ];
 
     public override double Pace => 0.7;
 
-    public override IReadOnlyList<string> States => ["starting", "electing", "leading", "following", "taking a state", "sending a state"];
+    public override IReadOnlyList<string> States =>
+        ["starting", "electing", "leading", "following", "taking a state", "sending a state", "applying", "failed"];
 
     public override string MachineName => "n1";
 
@@ -57,6 +73,10 @@ internal sealed class ReplicaNodeStops : StopSubject
             case Situation.Alone:
                 ClusterAround.BootWriter(lab, "c1", 1, 100, Think);
                 break;
+            case Situation.Lagging or Situation.Failing:
+                ClusterAround.BootWriter(lab, "c1", 1, 1000, Think);
+                BootCallers(lab, 1);
+                break;
             case Situation.TakingState:
                 ClusterAround.BootNode(lab, ClusterAround.Options(2, 3));
                 ClusterAround.BootNode(lab, ClusterAround.Options(3, 3));
@@ -65,7 +85,7 @@ internal sealed class ReplicaNodeStops : StopSubject
                 lab.World.Network.Slow(lab.Machine, lab.Peers[0], StateBytesPerSecond, TimeSpan.FromHours(1));
                 lab.World.Network.Slow(lab.Machine, lab.Peers[1], StateBytesPerSecond, TimeSpan.FromHours(1));
                 break;
-            case Situation.SendingState:
+            case Situation.SendingState or Situation.KeepingState:
                 ClusterAround.BootNode(lab, ClusterAround.Options(2, 3));
                 ClusterAround.BootNode(lab, ClusterAround.Options(3, 3), Late, started: node => _latecomer = node);
                 ClusterAround.BootWriter(lab, "c1", 3, 4000, Think);
@@ -78,6 +98,11 @@ internal sealed class ReplicaNodeStops : StopSubject
                 break;
         }
 
+        if (situation == Situation.Serving)
+        {
+            BootCallers(lab, 3);
+        }
+
         if (situation == Situation.ServingBackup)
         {
             BootBackup(lab);
@@ -87,16 +112,42 @@ internal sealed class ReplicaNodeStops : StopSubject
     public override StopComponent Create(StopLab lab, IPlatform platform)
     {
         Situation situation = SituationOf(lab);
-        ReplicaOptions options = ClusterAround.Options(1, situation == Situation.Alone ? 1 : 3);
-        if (situation == Situation.SendingState)
+        bool lags = situation is Situation.Lagging or Situation.Failing;
+        ReplicaOptions options = ClusterAround.Options(1, lags || situation == Situation.Alone ? 1 : 3);
+        if (situation is Situation.SendingState or Situation.KeepingState)
         {
             options = options with { Priorities = ImmutableSortedDictionary<NodeId, byte>.Empty.Add(new NodeId(1), 9) };
         }
 
-        return new Component(this, lab, situation, new ReplicaNode(platform, options));
+        if (lags)
+        {
+            LsmOptions uncached = options.State.Tree with { MemtableBytes = 1 << 10, BlockCacheBytes = 0 };
+            options = options with { State = options.State with { Tree = uncached } };
+        }
+
+        if (lab.Plan.HasShortQueues)
+        {
+            options = options with { InboxEventsMax = 1, PipelinedRequestsMax = 1 };
+        }
+
+        var state = new ObservedState();
+        return new Component(this, lab, platform, new ReplicaNode(platform, options, state), state);
     }
 
     private static Situation SituationOf(StopLab lab) => Situations[lab.Plan.Variant % Situations.Length];
+
+    // Each kind of call waits in another queue of the node.
+    private static void BootCallers(StopLab lab, int members)
+    {
+        var query = new FindByLabel("written", Limit: 8);
+        GraphCommand write = ClusterAround.Write(100);
+        Boot("quorum", (client, stop) => client.ReadAsync(query, ReadMode.Quorum, stop));
+        Boot("lease", (client, stop) => client.ReadAsync(query, ReadMode.Lease, stop));
+        Boot("all", (client, stop) => client.WriteAsync(write, WriteAcknowledgement.All, stop));
+
+        void Boot(string name, Func<GraphClient, CancellationToken, Task> call) =>
+            ClusterAround.BootClient(lab, name, members, Think, call);
+    }
 
     private static void BootBackup(StopLab lab) => lab.BootPeer("b", async (platform, stop) =>
     {
@@ -114,14 +165,19 @@ internal sealed class ReplicaNodeStops : StopSubject
         }
     });
 
-    private sealed class Component(ReplicaNodeStops subject, StopLab lab, Situation situation, ReplicaNode node) : StopComponent
+    private sealed class Component(ReplicaNodeStops subject, StopLab lab, IPlatform platform, ReplicaNode node, ObservedState state)
+        : StopComponent
     {
+        private readonly Situation _situation = SituationOf(lab);
+
         public override string State => node.Status switch
         {
-            { Role: ConsensusRole.Leader } when situation == Situation.SendingState && subject._latecomer is { Status.AppliedIndex: 0 } =>
+            _ when node.Completion.IsFaulted => "failed",
+            _ when state.HasUnappliedEntries => "applying",
+            { Role: ConsensusRole.Leader } when _situation == Situation.SendingState && subject._latecomer is { Status.AppliedIndex: 0 } =>
                 "sending a state",
             { Role: ConsensusRole.Leader } => "leading",
-            { Role: ConsensusRole.Follower, Leader: not null, AppliedIndex: 0 } when situation == Situation.TakingState =>
+            { Role: ConsensusRole.Follower, Leader: not null, AppliedIndex: 0 } when _situation == Situation.TakingState =>
                 "taking a state",
             { Role: ConsensusRole.Follower, Leader: not null } => "following",
             _ => "electing",
@@ -130,6 +186,37 @@ internal sealed class ReplicaNodeStops : StopSubject
         public override Task StartAsync(CancellationToken cancellationToken) => node.StartAsync(cancellationToken);
 
         public override Task StopAsync(int way) => node.StopAsync();
+
+        public override async Task ReachStateAsync()
+        {
+            if (_situation == Situation.KeepingState)
+            {
+                await platform.Clock.DelayAsync(2 * Late, CancellationToken.None);
+                lab.Peers[1].Crash();
+            }
+
+            if (_situation is Situation.Lagging or Situation.Failing)
+            {
+                await StopLab.WaitUntilAsync(platform, () => state.CommittedIndex > 20, 2 * Late);
+                lab.Machine.Disk.Faults = lab.Machine.Disk.Faults with { Read = DiskLatency.Around(Think) };
+                await platform.Clock.DelayAsync(10 * Think, CancellationToken.None);
+            }
+
+            if (_situation == Situation.Failing)
+            {
+                lab.Machine.Disk.FailFromNowOn(DiskFaultKind.FailedFlush);
+            }
+        }
+
+        public override void CheckStopped()
+        {
+            lab.Require(node.Completion.IsCompleted, "stop.completion-pending", "the node has stopped, but its Completion has not");
+            StateChecks.RequireReleased(lab.Machine, state.Machine);
+            if (_situation != Situation.Failing && lab.Plan.Fault < StopFault.SlowDisk)
+            {
+                lab.Require(!state.HasUnappliedEntries, "stop.work-dropped", "the node has stopped without applying a committed entry");
+            }
+        }
 
         // Only a disk failure during startup is thrown; later failures end the node instead.
         public override bool IsAnswer(Exception exception) =>

@@ -28,7 +28,7 @@ internal sealed class WriteAheadLogStops : StopSubject
         private bool _failed;
         private WriteAheadLog? _log;
 
-        public override int Operators => 4;
+        public override int Operators => 8;
 
         public override string State => "appending";
 

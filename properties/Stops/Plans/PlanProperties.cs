@@ -1,5 +1,3 @@
-using FsCheck;
-using FsCheck.Fluent;
 using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Discovery;
@@ -47,17 +45,17 @@ public sealed class PlanProperties
     {
         PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
         var met = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        Try(subject, subject.Plans * NightlySettings.Read("SIMGRAPH_PLANS_FACTOR", 1), run =>
+        void Count(RunResult result)
         {
-            RunResult result = Run(subject, run);
-            Assert.True(result.Violation is null, $"{result.Violation}\n{RegressionTest.PlanOf(run)}");
             IEnumerable<string> shown = result.Faults.Where(fault => fault.Value > 0).Select(fault => fault.Key)
                 .Concat(result.Probes.Where(probe => probe.Value.Hits > 0).Select(probe => probe.Key));
             foreach (string one in shown)
             {
                 met[one] = met.GetValueOrDefault(one) + 1;
             }
-        });
+        }
+
+        Try(subject, subject.Plans * NightlySettings.Read("SIMGRAPH_PLANS_FACTOR", 1), run => Run(subject, run), Count);
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{name}, of {subject.Plans} plans: {string.Join(", ", met.Select(one => $"{one.Value} {one.Key}"))}");
         Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan reached {one}"));
@@ -68,13 +66,22 @@ public sealed class PlanProperties
     public void The_same_plan_gives_the_same_hash(string name)
     {
         PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
-        Try(subject, DeterminismPlans, run => Assert.Equal(Run(subject, run).Hash, Run(subject, run).Hash));
+        Try(subject, DeterminismPlans, run =>
+        {
+            RunResult result = Run(subject, run);
+            Assert.Equal(result.Hash, Run(subject, run).Hash);
+            return result;
+        });
     }
 
-    private static void Try(PlanSubject subject, int plans, Action<FailingCase> check) => Check.One(
-        Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(plans)
-            .WithReplay((ulong)NightlySettings.Read("SIMGRAPH_PLANS_SEED", 20_260_101), 1),
-        Prop.ForAll(PlannedRuns.Of(subject.Scenario, Profiles.Swarm), check));
+    private static void Try(PlanSubject subject, int plans, Func<FailingCase, RunResult> run, Action<RunResult>? onResult = null)
+    {
+        var check = new PropertyCheck<FailingCase>(PlannedRuns.Of(subject.Scenario, Profiles.Swarm), run) { OnResult = onResult };
+        if (check.FindFailure((ulong)NightlySettings.Read("SIMGRAPH_PLANS_SEED", 20_260_101), plans) is { } failure)
+        {
+            Assert.Fail($"{failure.Violation}\n{RegressionTest.PlanOf(failure.Plan)}");
+        }
+    }
 
     private static RunResult Run(PlanSubject subject, FailingCase run) =>
         subject.Scenario.Run(new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices() }, run.Plan).Result;
