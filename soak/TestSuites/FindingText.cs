@@ -58,7 +58,8 @@ internal static class FindingText
     };
 
     private static string TitleOf(TestFinding finding) =>
-        finding.Result.RequestVerdict?.Title ?? $"{finding.Test} {VerbOf(finding.Result.Verdict)} {FrequencyOf(finding)}";
+        finding.Result.RequestVerdict?.Title ?? finding.Result.Stop?.Title
+        ?? $"{finding.Test} {VerbOf(finding.Result.Verdict)} {FrequencyOf(finding)}";
 
     private static string VerbOf(TestVerdict verdict) => verdict switch
     {
@@ -122,7 +123,9 @@ internal static class FindingText
         .. TestText.Lines(finding.Result.Message, linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
-        .. new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines(),
+        .. finding.Result.Stop is null
+            ? new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines()
+            : TestText.Lines($"Test: {finding.Test}", 1),
     ];
 
     private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)

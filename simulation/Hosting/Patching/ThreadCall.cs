@@ -164,4 +164,40 @@ internal enum ThreadCall
 
     /// <summary><c>TimerQueueTimer.Change</c>: the timer.</summary>
     ChangeTimer = 128,
+
+    /// <summary>Precedes <see cref="EnterObject"/> and <see cref="EnterStop"/>: the name of the method.</summary>
+    NameMethod = 129,
+
+    /// <summary>A method of an object that can be stopped begins: the object.</summary>
+    EnterObject = 130,
+
+    /// <summary>A method that stops its object begins: the object.</summary>
+    EnterStop = 131,
+
+    /// <summary>Follows <see cref="EnterStop"/>: the token that limits the stop.</summary>
+    LimitStop = 132,
+
+    /// <summary>Such a method returns without an exception: its result, if that is an object or a <see cref="ValueTask"/>.</summary>
+    ReturnResult = 133,
+
+    /// <summary>Such a method has ended in any way.</summary>
+    LeaveObject = 134,
+
+    /// <summary>The constructor of an object that may start work, but cannot be stopped: the object.</summary>
+    CreatePart = 135,
+
+    /// <summary>An outermost loop has ended, a catch or finally block begins, or a token was found cancelled.</summary>
+    CleanUp = 136,
+
+    /// <summary>Before the program changes a field or fills a queue: the name.</summary>
+    ChangeState = 137,
+
+    /// <summary>Before the program invokes a delegate for its effect: null if that returns a task.</summary>
+    CallBack = 138,
+
+    /// <summary>Before the program resets a field, counts it down, or takes its address: the name.</summary>
+    ResetState = 139,
+
+    /// <summary>Before the program reads a field that may be a flag: the name.</summary>
+    ReadFlag = 140,
 }

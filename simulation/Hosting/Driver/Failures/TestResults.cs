@@ -53,7 +53,7 @@ internal static class TestResults
         world?.Workload is TestRunResult tests ? tests with { World = world with { Workload = null } } : null;
 
     public static Violation ViolationOf(TestRunResult result, long step, TimeSpan at) =>
-        new Violation(ClassOf(result.Verdict), result.Test ?? TestPlan.MachineName, result.Message, step, at) { Detail = result.Signature }
+        new Violation(ClassOf(result.Verdict), result.Test ?? TestPlan.MachineName, TextOf(result), step, at) { Detail = result.Signature }
             .WithException(result.ExceptionType, result.Message)
             .With(SectionKind.Note, result.Explanation.Select(static line => $"Why: {line}"));
 
@@ -66,6 +66,8 @@ internal static class TestResults
         TestVerdict.NotRepeatable => ViolationClass.Nondeterminism,
         _ => ViolationClass.Safety,
     };
+
+    private static string TextOf(TestRunResult result) => result.Stop is { } stop ? $"{stop.Title}\n{result.Message}" : result.Message;
 
     // The process has died or was stuck in one step, or a service has failed before the tests began.
     private static TestRunResult OfLostSession(RunResult world, TestRun run)

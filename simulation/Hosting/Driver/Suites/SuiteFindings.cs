@@ -65,7 +65,8 @@ internal static class SuiteFindings
 
         if (!test.AlwaysFails)
         {
-            return test.Failures.Select(failure => Finding(assembly, failure, test.Runs));
+            return test.Failures.Where(failure => !test.Failures.Any(other => Outweighs(other, failure)))
+                .Select(failure => Finding(assembly, failure, test.Runs));
         }
 
         TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };
@@ -117,6 +118,9 @@ internal static class SuiteFindings
         TestMethod? victim = failure.Run.Tests.FirstOrDefault(test => test.Name == failure.Result.Test);
         return fields.FirstOrDefault(field => field.Users.Contains(victim) && others.Any(field.Writers.Contains))?.Name;
     }
+
+    private static bool Outweighs(FailureTally error, FailureTally other) =>
+        error is { IsError: true, Result.Stop: { } stop } && other.Result.Stop is { IsError: false } late && late.Method == stop.Method;
 
     private static TestFinding Finding(string assembly, FailureTally failure, int runs) =>
         new(failure.IsError ? FindingRank.Error : FindingRank.Warning, assembly, failure.Run, failure.Result)

@@ -78,7 +78,8 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public string Test => Result.Test ?? (Run.Tests is [.., { } last] ? last.Name : Finding.AnySubject);
 
     /// <summary>Its signature, followed by those that count as the same finding.</summary>
-    public IReadOnlyList<string> Signatures => [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? []];
+    public IReadOnlyList<string> Signatures =>
+        [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
 
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 

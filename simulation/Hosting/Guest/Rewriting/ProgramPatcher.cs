@@ -94,6 +94,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         if (isPatched)
         {
             bool isPackage = !Own.Contains(path);
+            Action? showOwners = KeepsFrames && !isPackage ? new OwnerPoints(module, Hook).PlanProgram() : null;
             if (GetsSwitchPoints(path))
             {
                 var memory = new MemoryHook(module, Hook);
@@ -101,6 +102,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
                 new UsagePoints(module, Hook, isPackage, Own).Insert(memory.StaticAddresses);
             }
 
+            showOwners?.Invoke();
             if (KeepsFrames && !isPackage)
             {
                 PreventInlining(module);
@@ -111,6 +113,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         }
 
         isPatched |= GetsOnlyOrderPoints(path) && new OrderPoints(module, new MemoryHook(module, Hook)).Insert(module.GetTypes());
+        isPatched |= FindsRaces && new OwnerPoints(module, Hook).PatchBackgroundService();
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();
         return isPatched ? Write(module) : null;
     }

@@ -233,11 +233,17 @@ internal static unsafe partial class FileTransferHandlers
         return read;
     }
 
-    private static int WriteAt(HostedFile open, byte* buffer, int count, long offset) =>
-        open.IsWritable && FileOverlay.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0
-            ? Errno.Fail(invalid)
-            : CallerFiles.Run(
-                Caller.Process!.Files.Write(open, offset, new ReadOnlySpan<byte>(buffer, count).ToArray(), mayBeShort: false));
+    private static int WriteAt(HostedFile open, byte* buffer, int count, long offset)
+    {
+        if (open.IsWritable && FileOverlay.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0)
+        {
+            return Errno.Fail(invalid);
+        }
+
+        Caller.Process!.Observer?.Stops?.OnOutput(isFile: true);
+        byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
+        return CallerFiles.Run(Caller.Process.Files.Write(open, offset, bytes, mayBeShort: false));
+    }
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_PRead")]
     private static partial int RealRead(nint descriptor, byte* buffer, int count, long offset);

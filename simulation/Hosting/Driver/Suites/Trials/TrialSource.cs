@@ -85,7 +85,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         Progressed?.Invoke(Progress);
     }
 
-    /// <summary>After the campaign: adds the runs for margins and reversed races to the trials that they have varied.</summary>
+    /// <summary>After the campaign: adds the runs for margins, stops and reversed races to the trials that they have varied.</summary>
     public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
 
     public RunCase? Next()
@@ -198,6 +198,13 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
             var margin = new MarginTrial(test, options);
             _margins.Add(margin);
             _variants.Add((test, margin));
+        }
+
+        if (test.Quiet is { HasPassed: true, Stop: not { IsError: true }, StopMoments.Count: > 0 })
+        {
+            var stops = new StopTrial(test);
+            _margins.Add(stops);
+            _variants.Add((test, stops));
         }
     }
 

@@ -145,7 +145,8 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         let name = CallSites.NameOf(action.Method)
         select new Leak(
             $"task {name}", $"The task of {name} still blocks a thread of the pool.",
-            session.Run.IsDescribed ? TestFailureText.UserFrames(threads.Describe(worker)) : [], IsShared: true);
+            session.Run.IsDescribed && ThreadControl.Self is null ? TestFailureText.UserFrames(threads.Describe(worker)) : [],
+            IsShared: true);
 
     private bool IsOfSingleton(object task)
     {

@@ -1,10 +1,12 @@
-// The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
-
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Suites.Stops;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
+
+// The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
+
 
 namespace SimGraph.Hosting.Guest.Suites.Observations;
 
@@ -24,6 +26,7 @@ internal sealed class TestObserver
     private readonly AsyncLocal<object?> _singleton = new();
     private readonly List<HostedThread> _applications = [];
     private StaticFields? _fieldsAfterEnd;
+    private (TestRunResult? Leak, bool IsKnown) _afterGrace;
     private TestUsage _usage;
     private bool _hasBegun;
 
@@ -34,6 +37,7 @@ internal sealed class TestObserver
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
+        Stops = session.Run is { Tests: [_], Requests: null or { Target: null } } ? new StopWatcher(session, own, _singleton) : null;
         Hangs = new TestHangs(session.Process);
         session.Began += _ =>
         {
@@ -50,6 +54,7 @@ internal sealed class TestObserver
                 _leaks.NoteReadyMethods();
                 threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");
                 _leaks.Collect();
+                AwaitStoppedWork();
             }
         };
         session.Process.Descriptors.Added += number => OnCreated(number);
@@ -61,6 +66,9 @@ internal sealed class TestObserver
 
     public TestHangs Hangs { get; }
 
+    /// <summary>Null in a run of several tests, and in the trials of a request.</summary>
+    public StopWatcher? Stops { get; }
+
     public OutsideCalls Outside { get; }
 
     private bool IsWorkOfTest => _session.IsInTest && ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
@@ -71,6 +79,12 @@ internal sealed class TestObserver
         if (_applications.Contains(self))
         {
             _singleton.Value ??= _applications;
+        }
+
+        Stops?.OnCall(self, call, subject, milliseconds);
+        if (call >= ThreadCall.NameMethod)
+        {
+            return;
         }
 
         if (self.Initializers == 0)
@@ -118,6 +132,11 @@ internal sealed class TestObserver
     /// <param name="resource">A <see cref="HostedThread"/> that has been started, or the number of a new descriptor.</param>
     public void OnCreated(object resource)
     {
+        if (resource is HostedThread started)
+        {
+            Stops?.OnThread(started);
+        }
+
         if (IsWorkOfTest && resource is HostedThread thread && IsStartingApplication())
         {
             _applications.RemoveAll(static application => application.HasEnded);
@@ -192,17 +211,54 @@ internal sealed class TestObserver
         result.Signature == _session.Process.Machine.World.Violation?.Name ? result
         : InjectedErrors.Judge(result, _session.Process.Exceptions);
 
+    // The leaks of the test are those after its grace period, however long the work of a stopped object is awaited.
+    private void AwaitStoppedWork()
+    {
+        if (!_session.HasFailed && Stops is { Judge.IsOpen: true })
+        {
+            _afterGrace = (Caller.Unsimulated(FindLeak), true);
+            Stops.Judge.AwaitWork();
+        }
+    }
+
+    private TestRunResult? FindLeak() => _leaks.Judge(new TestRunResult(), _fieldsAfterEnd?.Written() ?? []);
+
+    private TestRunResult JudgeLeaks(TestRunResult passed)
+    {
+        TestRunResult? leak = _afterGrace.IsKnown ? _afterGrace.Leak : FindLeak();
+        if (Stops?.Judge.Judge(passed) is { } late)
+        {
+            return late with { Stop = late.Stop! with { OtherSignatures = leak is null ? [] : [leak.Signature] } };
+        }
+
+        return leak is null ? passed : passed with
+        {
+            Verdict = leak.Verdict,
+            Test = leak.Test,
+            IsHarmless = leak.IsHarmless,
+            Signature = leak.Signature,
+            Message = leak.Message,
+        };
+    }
+
     private TestRunResult Complete(TestRunResult result)
     {
+        if (_session.Run.Stop is not null)
+        {
+            TestRunResult excused = result with { Verdict = TestVerdict.Excused, ExceptionType = null };
+            return Stops?.Judge.Judge(excused) ?? excused;
+        }
+
         // The trials of a request leave failed and unfinished work.
         if (result.Verdict == TestVerdict.Passed && _hasBegun && _session.Run.Requests?.Target is null)
         {
-            result = _failures.Judge(result) ?? _leaks.Judge(result, _fieldsAfterEnd?.Written() ?? []) ?? result;
+            result = _failures.Judge(result) ?? JudgeLeaks(result);
         }
 
         return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with
         {
             HasFaults = _hasFaults(),
+            StopMoments = _session.Run.Seed == TestRun.QuietSeed ? Stops?.Moments() ?? [] : [],
             Usage = result.Usage | _usage,
             ReadFields = _fields.Read(),
             WrittenFields = _fields.Written(),

@@ -1,0 +1,148 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Suites.Stops;
+
+/// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
+internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledger)
+{
+    private const int ExaminationsMax = 200;
+
+    // Work that a stop has woken, or that was about to start, has noticed the stop by then.
+    private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(2);
+
+    // Work that has noticed the stop, and acts much later, has continued nevertheless.
+    private static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
+
+    private readonly AsyncLocal<(WorkOwner? Owner, TimeSpan Since)> _unwinds = new();
+    private readonly StopText _text = new(session, own);
+
+    // A value of an AsyncLocal does not reach the method that awaits the current one.
+    private long _unwindingStep = -1;
+    private int _examinations;
+
+    private World World => session.Process.Machine.World;
+
+    public void OnCall(OwnerCall current, ThreadCall call, object? subject)
+    {
+        if (call is ThreadCall.ChangeState or ThreadCall.ResetState)
+        {
+            NoteFlag(current, (string)subject!);
+        }
+
+        if (current.Origin is not { Owner: { } owner } origin)
+        {
+            return;
+        }
+
+        // These actions may also be part of noticing the stop.
+        if (StopOf(origin) is { } stop && World.Now - stop.Ended > Reaction && ActionOf(call, subject) is { } action)
+        {
+            OnEffect(origin, action);
+        }
+
+        if (call == ThreadCall.CallBack)
+        {
+            origin.HasRaisedEvent |= subject is not null;
+            OnEffect(origin, "invokes a callback");
+        }
+        else if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
+            || (call is ThreadCall.ReadFlag or ThreadCall.ResetState && owner.Flags.Contains((string)subject!)))
+        {
+            owner.HasUnwound = true;
+            if (owner.Stops is not [])
+            {
+                (_unwinds.Value, _unwindingStep) = ((owner, World.Now), World.Scheduler.Steps);
+            }
+        }
+    }
+
+    /// <summary>Notes an action that other objects can see.</summary>
+    public void OnEffect(OwnerCall origin, string action)
+    {
+        bool unwinds = _unwinds.Value.Owner == origin.Owner && World.Now - _unwinds.Value.Since < Unwinding;
+        if (!unwinds && _unwindingStep != World.Scheduler.Steps && StopOf(origin) is { } stop)
+        {
+            Examine(stop, action, needsOwnFrame: true);
+        }
+    }
+
+    /// <summary>A last flush is too late as well. An asynchronous write runs on a thread without the user's frames.</summary>
+    public void OnFileWrite(OwnerCall origin)
+    {
+        if (StopOf(origin) is { } stop)
+        {
+            Examine(stop, "writes to a file", needsOwnFrame: false);
+        }
+    }
+
+    public void OnResume(StartedWork work)
+    {
+        if (work.Call.Origin is { HasRaisedEvent: false } origin && StopOf(origin) is { } stop && World.Now - stop.Ended > Reaction
+            && Caller.Unsimulated(() => IsCallback(work)))
+        {
+            stop.Activity = (work, "continues as a callback", World.Now, Caller.Unsimulated(() => _text.AwaitOf(work)));
+        }
+    }
+
+    private static void NoteFlag(OwnerCall? call, string field)
+    {
+        for (; call is { IsPending: true }; call = call.Caller)
+        {
+            if (call.Owner is { Stops: [.., var stop], Flags: var flags } && stop.Call == call && !flags.Contains(field))
+            {
+                flags.Add(field);
+            }
+        }
+    }
+
+    private static string? ActionOf(ThreadCall call, object? subject) => call switch
+    {
+        ThreadCall.ChangeState => $"changes `{(string)subject!}`",
+        ThreadCall.WriteCollection => "changes a collection",
+        ThreadCall.ChangeTimer when CoreLibrary.StateOfTimer(subject!) is Task => "begins another delay",
+        ThreadCall.CreateException when subject is ObjectDisposedException => "uses a disposed object",
+        _ => null,
+    };
+
+    private static ObservedStop? StopOf(OwnerCall origin) =>
+        origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
+
+    private bool IsCallback(StartedWork work) => work.IsCodeOf(session.Assembly!.GetType(session.Current!.Class));
+
+    private void Examine(ObservedStop stop, string action, bool needsOwnFrame)
+    {
+        if (++_examinations > ExaminationsMax)
+        {
+            return;
+        }
+
+        StackTrace stack = Caller.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
+        if (Caller.Unsimulated(FindWork) is { } work)
+        {
+            stop.Activity = (work, action, World.Now, Caller.Unsimulated(() => _text.PlaceIn(stack) ?? _text.AwaitOf(work)));
+        }
+
+        StartedWork? FindWork()
+        {
+            // The worker of a shared object keeps the context of whichever caller has started it.
+            StartedWork[] alive = ledger.AliveAfter(stop);
+            bool isShared = alive.Any(one => !stop.Owner.HasCodeOf(one) && !IsCallback(one) && !one.IsAwaitedByAny(alive)
+                && !alive.Any(inner => stop.Owner.HasCodeOf(inner) && one.IsFunction() && inner.IsAwaitedByAny([one])));
+            bool hasOwnFrame = stack.GetFrames().Any(frame => own.Contains(frame.GetMethod()));
+            bool isAwaited = alive.Any(one => one.IsAwaitedOutside(alive, own));
+            stop.IsWorkAwaited |= isAwaited;
+            if (isShared || isAwaited || (needsOwnFrame && !hasOwnFrame))
+            {
+                return null;
+            }
+
+            StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
+            bool isInOwner = stack.GetFrames().Any(frame => stop.Owner.HasCodeOf(frame.GetMethod()?.DeclaringType));
+            return outermost ?? (isInOwner ? stop.Owner.LatestWork : null);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Suites.Stops;
+
+/// <summary>Follows which object the current code works for. It finds objects without hashing them, which a program could see.</summary>
+/// <param name="singleton">Has a value in work that belongs to no caller, such as that of a class constructor.</param>
+internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
+{
+    private const int OwnersMax = 512;
+
+    private readonly AsyncLocal<OwnerCall?> _current = new();
+    private readonly List<WorkOwner> _owners = [];
+
+    // The running methods of all threads. A call of an object from its own code has no OwnerCall.
+    private readonly List<(HostedThread Thread, OwnerCall? Call, OwnerCall? Before)> _frames = [];
+    private long _calls;
+    private int _created;
+
+    public OwnerCall? Current => _current.Value is { } call && call.Singleton == singleton.Value ? call : null;
+
+    public WorkOwner? Find(object target) => _owners.FindLast(owner => owner.Target == target);
+
+    public WorkOwner? WithNumber(int number) => _owners.Find(owner => owner.Number == number);
+
+    /// <summary>See <see cref="ObservedStop.Children"/>.</summary>
+    public WorkOwner[] ChildrenOf(WorkOwner owner, object target) => owner.Parts is [] ? [] : Caller.Unsimulated(() =>
+        owner.Type.GetFields(Members.OfInstance).Where(field => owner.Parts.Exists(field.FieldType.IsAssignableFrom))
+            .Select(field => field.GetValue(target)).OfType<object>().Select(Find).OfType<WorkOwner>().ToArray());
+
+    /// <summary>Returns null unless the call comes from outside the object.</summary>
+    /// <param name="self">The calling thread.</param>
+    /// <param name="target">Null for an object that owns nothing.</param>
+    /// <param name="method">The name of the method.</param>
+    public OwnerCall? Enter(HostedThread self, object? target, string method)
+    {
+        OwnerCall? caller = Current;
+        if (target is null || (caller?.Target ?? caller?.Owner?.Target) == target)
+        {
+            _frames.Add((self, null, null));
+            return null;
+        }
+
+        var call = new OwnerCall(method, caller, ++_calls) { Target = target, Owner = Find(target), Singleton = singleton.Value };
+        _frames.Add((self, call, _current.Value));
+        call.Owner?.LatestCall = call;
+        return _current.Value = call;
+    }
+
+    public void Return(HostedThread self, object? result)
+    {
+        if (_frames[TopOf(self)].Call is not { } call)
+        {
+            return;
+        }
+
+        call.HasReturned = true;
+        if (call.Owner is not null)
+        {
+            object? handle = result is ValueType ? SourceOf(result) : result;
+            call.Result = handle as Task;
+            call.HandsWorkOver = handle is Task
+                ? result!.GetType().GenericTypeArguments is [var awaited, ..] && IsHandle(awaited, call.Owner)
+                : handle != result || (result is not null && IsHandle(result.GetType(), call.Owner));
+        }
+    }
+
+    public void Leave(HostedThread self)
+    {
+        int top = TopOf(self);
+        if (_frames[top] is (_, { } call, var before))
+        {
+            call.Target = null;
+            _current.Value = before;
+        }
+
+        _frames.RemoveAt(top);
+    }
+
+    /// <summary>Gives a call and its callers their owners, because work may now outlive them.</summary>
+    public void Retain(OwnerCall? call)
+    {
+        for (; call is not null; call = call.Caller)
+        {
+            if (call is { Owner: null, Target: { } target })
+            {
+                call.Owner = Find(target) ?? Add(target, call);
+            }
+        }
+    }
+
+    private static bool IsHandle(Type type, WorkOwner owner) => type != owner.Type
+        && Array.Exists([typeof(IDisposable), typeof(IAsyncDisposable), typeof(IAsyncResult)], type.IsAssignableTo);
+
+    private static object SourceOf(object value) => value.GetType().Namespace == typeof(ValueTask).Namespace
+        ? Caller.Unsimulated(() => Members.Read(value, "_obj")) ?? Task.CompletedTask
+        : value;
+
+    private int TopOf(HostedThread self) => _frames.FindLastIndex(frame => frame.Thread == self);
+
+    // The first objects usually live longest.
+    private WorkOwner Add(object target, OwnerCall call)
+    {
+        if (_owners.Count == OwnersMax)
+        {
+            _owners.RemoveAt(OwnersMax / 2);
+        }
+
+        _owners.Add(new WorkOwner(target, ++_created) { LatestCall = call });
+        return _owners[^1];
+    }
+}

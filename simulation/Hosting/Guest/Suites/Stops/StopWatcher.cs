@@ -1,0 +1,218 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Suites.Stops;
+
+/// <summary>Checks that no work outlives the stop of its owner. It receives the calls of the program's threads.</summary>
+internal sealed class StopWatcher
+{
+    private const int StopsMax = 1000;
+    private const int MomentsMax = 24;
+
+    private readonly TestSession _session;
+    private readonly OwnerCalls _calls;
+    private readonly WorkLedger _ledger;
+    private readonly LateWork _late;
+    private readonly EarlyStop? _early;
+    private readonly List<ObservedStop> _stops = [];
+    private readonly List<ObservedStop> _pending = [];
+    private string _method = string.Empty;
+    private bool _hasLeftWork;
+
+    public StopWatcher(TestSession session, OwnCode own, AsyncLocal<object?> singleton)
+    {
+        (_session, _calls, _ledger) = (session, new OwnerCalls(singleton), new WorkLedger(session, own));
+        _late = new LateWork(session, own, _ledger);
+        Judge = new StopJudge(session, own, _ledger, _stops, EndStops);
+        _early = session.Run.Stop is { } moment ? new EarlyStop(session, moment, _calls, Judge) : null;
+    }
+
+    public StopJudge Judge { get; }
+
+    private TimeSpan Now => _session.Process.Machine.World.Now;
+
+    /// <summary>An object that another one stops may rely on that order, so it gets no moments.</summary>
+    public StopMoment[] Moments() =>
+    [
+        .. _stops.Where(static stop => stop is { Call.Caller: null, Owner.LatestWork: not null })
+            .DistinctBy(static stop => stop.Owner.Type.FullName)
+            .SelectMany(static stop => stop.Moments())
+            .Take(MomentsMax),
+    ];
+
+    public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        switch (call)
+        {
+            case ThreadCall.Switch or ThreadCall.SwitchInPackage:
+            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.ReadFlag when _stops.Count == 0:
+                return;
+            case ThreadCall.NameMethod:
+                _method = (string)subject!;
+                return;
+            case ThreadCall.EnterObject or ThreadCall.EnterStop:
+                EndStops();
+                Enter(self, subject!, _method, isStop: call == ThreadCall.EnterStop);
+                return;
+            case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current && !stop.Limit.CanBeCanceled:
+                stop.Limit = (CancellationToken)subject!;
+                return;
+            case ThreadCall.ReturnResult:
+                _calls.Return(self, subject);
+                return;
+            case ThreadCall.LeaveObject:
+                _calls.Leave(self);
+                break;
+        }
+
+        EndStops();
+        if (call == ThreadCall.Resume && subject is Task { Status: not TaskStatus.Created } method)
+        {
+            // The method does not have its own context yet.
+            if (_hasLeftWork && _ledger.Find(method) is { } work)
+            {
+                _late.OnResume(work);
+            }
+        }
+        else if (self.Initializers == 0 && _calls.Current is { } current)
+        {
+            _late.OnCall(current, call, subject);
+            NoteWork(current, call, subject, milliseconds);
+        }
+    }
+
+    public void OnThread(HostedThread thread)
+    {
+        bool isOfRuntime = thread.Name.StartsWith(".NET ", StringComparison.Ordinal) && thread.Name != ".NET Long Running Task";
+        if (!isOfRuntime && Caller.Process is not null && _calls.Current is { } current)
+        {
+            _calls.Retain(current);
+            _ledger.AddResource(thread, current);
+            current.OnWait(nameof(Thread));
+        }
+    }
+
+    public void OnOutput(bool isFile)
+    {
+        EndStops();
+        if (StoppedOrigin() is not { } origin)
+        {
+            return;
+        }
+
+        if (isFile)
+        {
+            _late.OnFileWrite(origin);
+        }
+        else
+        {
+            _late.OnEffect(origin, "sends on a socket");
+        }
+    }
+
+    private OwnerCall? StoppedOrigin() => _calls.Current?.Origin is { Owner.Stops.Count: > 0 } origin ? origin : null;
+
+    private void Enter(HostedThread self, object target, string method, bool isStop)
+    {
+        _early?.BeforeCall(self, target, isStop);
+
+        // The disposal of a test class does not promise to end what its tests have started.
+        bool isTest = _calls.Current is null && target.GetType().FullName == _session.Current!.Class;
+        if (_calls.Enter(self, isTest ? null : target, method) is not { } call)
+        {
+            return;
+        }
+
+        if (method == ".ctor" && call.Caller is { } creator)
+        {
+            NoteWork(creator, ThreadCall.CreatePart, target, milliseconds: 0);
+        }
+        else if (isStop)
+        {
+            BeginStop(call, target);
+        }
+        else if (call.Owner is { } owner && owner.Starts.Contains(method) && call.Caller?.IsWithin(owner) != true)
+        {
+            owner.Restart();
+        }
+    }
+
+    private void BeginStop(OwnerCall call, object target)
+    {
+        // An asynchronous stop may start the first work of its object.
+        if (call.Method.EndsWith("Async", StringComparison.Ordinal))
+        {
+            _calls.Retain(call);
+        }
+
+        // Work cannot await its own end, and a second stop may return at once while the first one waits.
+        call.Owner?.WasStopped = true;
+        if (call.Owner is not { } owner || call.Caller?.IsWithin(owner) == true || _pending.Exists(stop => stop.Owner == owner)
+            || _stops.Count == StopsMax)
+        {
+            return;
+        }
+
+        var stop = new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) };
+        stop.Found = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        Array.ForEach([owner.Stops, _stops, _pending], list => list.Add(stop));
+    }
+
+    // A continuation on the task of a stop would change the run. No code acts before its next call of the simulator.
+    private void EndStops()
+    {
+        while (_pending.Find(static stop => !stop.Call.IsPending) is { } stop)
+        {
+            _pending.Remove(stop);
+            End(stop);
+        }
+    }
+
+    private void End(ObservedStop stop)
+    {
+        stop.End(Now);
+        stop.Left = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        _hasLeftWork |= stop.Left is not [];
+    }
+
+    private void NoteWork(OwnerCall current, ThreadCall call, object? subject, int milliseconds)
+    {
+        if (call is ThreadCall.Resume or ThreadCall.QueueWork or ThreadCall.ChangeTimer or ThreadCall.CreatePart)
+        {
+            _calls.Retain(current);
+        }
+
+        switch (call)
+        {
+            case ThreadCall.CreatePart when current.Owner is { } owner && !owner.Parts.Contains(subject!.GetType()):
+                owner.Parts.Add(subject.GetType());
+                break;
+            case ThreadCall.Resume:
+                _ledger.AddAsyncMethod((Task)subject!, current);
+                current.OnWait(subject!.GetType().GenericTypeArguments[^1].Name);
+                break;
+            case ThreadCall.QueueWork when subject is Task { Status: TaskStatus.WaitingToRun } task:
+                _ledger.AddTask(task, current);
+                current.OnWait(nameof(ThreadCall.QueueWork));
+                break;
+            case ThreadCall.ChangeTimer when IsCallbackTimer(subject!):
+                _ledger.AddResource(subject!, current);
+                current.OnWait(nameof(Timer));
+                if (milliseconds >= 0 && current is { IsPending: true, Owner.Stops: [.., var last] } && current.Number > last.Call.Number)
+                {
+                    current.Owner.Restart();
+                }
+
+                break;
+            case ThreadCall.ChangeTimer or ThreadCall.Sleep or ThreadCall.WaitOne or ThreadCall.WaitForPulse:
+                current.OnWait($"{(int)call} {milliseconds}");
+                break;
+        }
+    }
+
+    // A delay or a time limit matters only if a task waits for it.
+    private static bool IsCallbackTimer(object timer) => CoreLibrary.StateOfTimer(timer) is var state
+        && state is not (Task or CancellationTokenSource) && state?.GetType().DeclaringType != typeof(PeriodicTimer);
+}

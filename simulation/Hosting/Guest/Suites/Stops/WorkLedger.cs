@@ -1,0 +1,86 @@
+using System.Diagnostics;
+using System.Reflection;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Suites.Stops;
+
+/// <summary>Lists the tasks, threads and timers that the user's code has started for an object.</summary>
+internal sealed class WorkLedger(TestSession session, OwnCode own)
+{
+    private const int CompactionMin = 256;
+    private const int WorkMax = 4096;
+    private const int StacksMax = 2000;
+
+    private readonly List<StartedWork> _work = [];
+    private readonly List<(Module Module, bool IsOwn)> _modules = [];
+    private int _untilCompaction = CompactionMin;
+    private int _descriptions;
+    private int _resources;
+
+    public void AddAsyncMethod(Task method, OwnerCall call)
+    {
+        if (method.GetType().GenericTypeArguments is [_, var machine])
+        {
+            Add(method, machine, call);
+        }
+    }
+
+    public void AddTask(Task task, OwnerCall call) =>
+        Add(task, Caller.Unsimulated(() => (Members.Read(task, "m_action") as Delegate)?.Method), call);
+
+    /// <summary>Adds a thread, or a timer that is set.</summary>
+    public void AddResource(object resource, OwnerCall call)
+    {
+        if (!_work.Exists(known => known.Handle == resource) && ++_resources < StacksMax)
+        {
+            Add(resource, Caller.Unsimulated(() => own.CreatorIn(new StackTrace())), call);
+        }
+    }
+
+    /// <summary>Returns the living work that a stop should have ended, the latest first. Call it unsimulated.</summary>
+    public StartedWork[] AliveAfter(ObservedStop stop) =>
+        [.. _work.Where(work => stop.Covers(work.Call.Origin) && work.IsAlive).Reverse()];
+
+    public StartedWork? Find(Task task) => _work.FindLast(work => work.Handle == task);
+
+    /// <summary>Returns null unless the run is described.</summary>
+    public StackTrace? Describe() =>
+        session.Run.IsDescribed && ++_descriptions < StacksMax ? Caller.Unsimulated(static () => new StackTrace(true)) : null;
+
+    private void Add(object handle, MemberInfo? code, OwnerCall call)
+    {
+        if (code is null or MethodBase { DeclaringType: null } || !IsOwn(code))
+        {
+            return;
+        }
+
+        if (--_untilCompaction == 0)
+        {
+            Caller.Unsimulated(() => _work.RemoveAll(static known => !known.IsAlive));
+            _untilCompaction = CompactionMin + _work.Count;
+        }
+
+        var work = new StartedWork(handle, code, call) { At = session.Process.Machine.World.Now, Stack = Describe() };
+        if (_work.Count < WorkMax)
+        {
+            _work.Add(work);
+        }
+
+        if (call.Owner is { } owner && owner.HasCodeOf(work))
+        {
+            owner.LatestWork = work;
+            owner.Starts.AddRange(owner.Starts.Contains(call.Method) ? [] : [call.Method]);
+        }
+    }
+
+    private bool IsOwn(MemberInfo code)
+    {
+        if (!_modules.Exists(known => known.Module == code.Module))
+        {
+            _modules.Add((code.Module, Caller.Unsimulated(() => own.Contains(code))));
+        }
+
+        return _modules.Find(known => known.Module == code.Module).IsOwn;
+    }
+}

@@ -1,0 +1,38 @@
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Processes;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Explores the sample Workers, together with the cases in tests/Programs/StopTests.</summary>
+public sealed class StopCheckTests(PatchingFixture fixture)
+{
+    [Fact]
+    public async Task Each_leak_is_reported_and_no_correct_class()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        string project = RepositoryFiles.Find("tests", "Programs", "StopTests");
+        var command = new ChildCommand(ChildCommand.Dotnet, ["build", "-c", "Release", "-m:1", "-v", "q"], project, RealTime.NoTimeout);
+        ChildResult built = await ChildProcess.RunAsync(command, cancellation);
+        Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
+        using var assembly = new TestAssembly(Path.Join(project, "bin/Release/net10.0/StopTests.dll"), fixture.Runtime, cancellation);
+        var options = new SuiteOptions { Seeds = 0, Confirmations = 0 };
+
+        SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
+
+        Assert.Equal(
+            await File.ReadAllLinesAsync(Path.Join(project, "expected.txt"), cancellation),
+            report.Findings.Where(static found => !found.IsMinor)
+                .Select(static found => $"{found.Test}: {found.Rank}: {found.Result.Stop?.Title ?? found.Result.Message}")
+                .Order(StringComparer.Ordinal));
+        TestFinding early = report.Findings.Single(static found => found.Test == "Workers.Leaky.Lease_is_acquired");
+        Assert.Matches(@"(?s)earlier than in the test.*changes `_renewals` +Lease\.cs:29", early.Result.Message);
+        ReplayReport replay = Replay.Run(HostedScenario.Of(early.Artifact!.Plan!, fixture.Runtime), early.Artifact, new() { Seed = 0 });
+        Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
+
+        // A baseline that lists the leak of the test still accepts it.
+        Assert.Contains(report.Findings, static found => found.Signatures is [_, "leak task Workers.Cleaner.ExecuteAsync"]);
+    }
+}
