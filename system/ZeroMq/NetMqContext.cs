@@ -32,7 +32,8 @@ internal static class NetMqContext
         {
             if (--Shared.Count == 0)
             {
-                NetMQConfig.Cleanup(block: false);
+                // NetMQ closes a disposed socket in the background. Without blocking, it abandons that work and leaks the descriptors.
+                NetMQConfig.Cleanup(block: true);
             }
         }
     }

@@ -6,6 +6,7 @@ using SimGraph.Query;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Production;
 using SimGraph.Runtime.Production.Tls;
 using SimGraph.Runtime.Tasks;
@@ -21,6 +22,7 @@ internal sealed class HttpHost : IAsyncDisposable
     private readonly ProductionPlatform _platform;
     private readonly RequestMetrics _metrics;
     private readonly MetricsPage _page;
+    private readonly AsyncLock _stopTurn = new();
     private TokenFile? _tokens;
     private AuditLog? _audit;
     private HttpService? _service;
@@ -56,6 +58,8 @@ internal sealed class HttpHost : IAsyncDisposable
     /// <summary>Drains the requests, with a timeout, and closes the port. Idempotent.</summary>
     public async Task StopAsync()
     {
+        // A second caller must not return while the first is still closing the port.
+        using AsyncLock.Holder turn = await _stopTurn.EnterAsync(CancellationToken.None);
         if (_service is not null)
         {
             await _service.StopAsync();

@@ -6,6 +6,7 @@ using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
+using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Server.Telemetry;
 
@@ -13,7 +14,10 @@ namespace SimGraph.Server.Telemetry;
 internal sealed class OtlpExport : IAsyncDisposable
 {
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CancelTimeout = TimeSpan.FromSeconds(1);
+    private readonly AsyncLock _stopTurn = new();
     private readonly List<IDisposable> _providers = [];
+    private readonly List<HttpClient> _clients = [];
     private readonly OtlpFailureListener _failures;
     private readonly ILogger _logger;
 
@@ -28,7 +32,7 @@ internal sealed class OtlpExport : IAsyncDisposable
                 .ConfigureResource(resource => Describe(resource, instance))
                 .AddMeter(meter.Name, "System.Runtime")
                 .AddView(instrument => instrument.Meter == meter ? ViewOf(instrument) : null)
-                .AddOtlpExporter(exporter => SetEndpoint(exporter, metrics))
+                .AddOtlpExporter(exporter => Configure(exporter, metrics))
                 .Build());
         }
 
@@ -38,7 +42,7 @@ internal sealed class OtlpExport : IAsyncDisposable
                 .ConfigureServices(services => services.AddSingleton(traces.Variables))
                 .ConfigureResource(resource => Describe(resource, instance))
                 .AddSource(RequestSpan.Source)
-                .AddOtlpExporter(exporter => SetEndpoint(exporter, traces))
+                .AddOtlpExporter(exporter => Configure(exporter, traces))
                 .Build());
         }
     }
@@ -46,25 +50,48 @@ internal sealed class OtlpExport : IAsyncDisposable
     /// <summary>Flushes the remaining data, waiting only briefly for the collector.</summary>
     public async ValueTask DisposeAsync()
     {
+        using AsyncLock.Holder turn = await _stopTurn.EnterAsync(CancellationToken.None);
+
+        // A provider blocks its thread during the last export. Only the disposal of its client cancels that.
+        Task flushed = Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose)));
+        _providers.Clear();
+        bool isAnswered = await EndsWithinAsync(flushed, FlushTimeout);
+        _failures.Dispose();
+        _clients.ForEach(static client => client.Dispose());
+        if (!isAnswered)
+        {
+            ServerLog.ExportFailed(_logger, "no answer before the stop");
+            await EndsWithinAsync(flushed, CancelTimeout);
+        }
+    }
+
+    private static async Task<bool> EndsWithinAsync(Task task, TimeSpan timeout)
+    {
         try
         {
-            // A provider blocks its thread during the last export and cannot be cancelled. Process exit ends it.
-            await Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose))).WaitAsync(FlushTimeout);
+            await task.WaitAsync(timeout);
+            return true;
         }
         catch (TimeoutException)
         {
-            ServerLog.ExportFailed(_logger, "no answer before the stop");
+            return false;
         }
-
-        _failures.Dispose();
     }
 
     /// <summary>The environment comes last, so that OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES win.</summary>
     private static void Describe(ResourceBuilder resource, string instance) =>
         resource.AddService("simgraph-server", serviceInstanceId: instance).AddEnvironmentVariableDetector();
 
-    private static void SetEndpoint(OtlpExporterOptions exporter, OtlpSignal signal)
+    private void Configure(OtlpExporterOptions exporter, OtlpSignal signal)
     {
+        Func<HttpClient> createClient = exporter.HttpClientFactory;
+        exporter.HttpClientFactory = () =>
+        {
+            HttpClient client = createClient();
+            _clients.Add(client);
+            return client;
+        };
+
         // The exporter appends the path of the signal only to an endpoint that it has read itself.
         if (signal.OwnEndpoint is { } endpoint)
         {

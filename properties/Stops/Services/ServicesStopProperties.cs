@@ -1,0 +1,20 @@
+using SimGraph.Tests.Stops.Components;
+using Xunit;
+
+namespace SimGraph.Tests.Stops.Services;
+
+public sealed class ServicesStopProperties
+{
+    private static readonly StopSubject[] Subjects =
+    [
+        new TokenFileStops(), new TaskGrowthAlertStops(), new MetricsPageStops(), new VectorIndexStops(), new MessageServerStops(),
+        new ExportStops(), new DiscoveringNodeStops(),
+    ];
+
+    public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_stop_at_any_moment_ends_in_time_leaks_nothing_and_completes_every_call(string component) =>
+        StopProperties.Check(Subjects, component);
+}
