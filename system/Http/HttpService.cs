@@ -156,7 +156,7 @@ public sealed class HttpService
             [
                 .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
-                .. new WriteEndpoints(clients, _options.ForcedStepSize).Routes,
+                .. new WriteEndpoints(clients, _options.ForcedStepSize, _platform.Probes).Routes,
                 .. new ReadEndpoints((query, stop) => local.ForwardAsync(token => clients.AskAsync(query, token), stop)).Routes,
                 .. QueryRoutes(local, parts.Changes),
                 .. new AuditEndpoints(parts.Audit).Routes,

@@ -10,11 +10,13 @@ using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Backup;
 
 /// <summary>Takes backups repeatedly.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClientOptions client, CommitChecker commits)
+    : IMachineProgram
 {
     // Beyond this many, a new backup is started only when necessary: each is restored several times, which slows the run.
     private const int FoldersByChoiceMax = 4;

@@ -7,6 +7,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Backup;
 
@@ -29,6 +30,8 @@ internal sealed class BackupRun : ClusterPhases
         };
     }
 
+    protected override IMachineProgram SweptClient => _keeper;
+
     protected override void Start(TaskScope faults)
     {
         base.Start(faults);
@@ -41,6 +44,11 @@ internal sealed class BackupRun : ClusterPhases
 
     protected override async Task RecoverAsync()
     {
+        if (!_keeper.Machine.IsOn)
+        {
+            _keeper.Boot();
+        }
+
         _keeper.PatientSince = World.Now;
         await SurviveOutageAsync(() => _keeper.VerifiedEnd);
         await EndWorkAsync();
@@ -95,6 +103,11 @@ internal sealed class BackupRun : ClusterPhases
         {
             TimeSpan pause = _plan.CrashPauseMax * random.NextDouble();
             await Harness.Clock.DelayAsync(pause < CrashPauseMin ? CrashPauseMin : pause, cancellationToken);
+            if (World.Sweep.OmitsFaultsIn(World.Scheduler.Steps))
+            {
+                return;
+            }
+
             World.CountFault("backup.taker-down");
             if (random.Next(2) == 0)
             {

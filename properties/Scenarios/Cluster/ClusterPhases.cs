@@ -40,13 +40,16 @@ internal abstract class ClusterPhases : PhasedRun
 
     protected WorkloadHistory Work { get; }
 
+    /// <inheritdoc cref="FaultInjector.SweptClient"/>
+    protected virtual IMachineProgram? SweptClient => null;
+
     public override void Boot(Machine machine) => Cluster.NodeOf(machine).Boot();
 
     internal override MachineFaultPlayer CreatePlayer() => new ClusterFaultPlayer(World, Harness, _plan, Cluster);
 
     protected override void Start(TaskScope faults)
     {
-        _injector = new FaultInjector(World, Harness, _plan, Cluster, faults);
+        _injector = new FaultInjector(World, Harness, _plan, Cluster, faults) { SweptClient = SweptClient };
         BootFounders(faults);
         BootClients();
         _injector.Start();
@@ -147,6 +150,7 @@ internal abstract class ClusterPhases : PhasedRun
             Machine machine = World.AddMachine($"c{numbers[0] + 1}", StrictMachines.Options);
             ClientWorkload[] workloads = [.. numbers.Select(number => new ClientWorkload(World, machine, number, OptionsOf(number), Work))];
             _clients.AddRange(workloads.Select(workload => (machine, workload)));
+            SilentConnections.Watch(machine, Cluster.Client.RequestLimit);
             machine.Boot(async (platform, stop) =>
             {
                 SharedConnections? shared = _plan.SharesConnections ? new SharedConnections(platform, Cluster.Client) : null;

@@ -16,6 +16,7 @@ namespace SimGraph.Properties.Cluster;
 internal sealed class ClusterRun : ClusterPhases
 {
     private const ulong FlushSlackEntries = 64;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
     private readonly ClusterPlan _plan;
     private ClusterOperator? _operator;
     private Machine? _shortLived;
@@ -64,10 +65,7 @@ internal sealed class ClusterRun : ClusterPhases
         await InspectAsync();
         await FlushStatesAsync();
         await RenewConnectionsAsync();
-        await UntilAsync(
-            () => Cluster.Members.All(static node => node.DiskMayFail || !StateChecks.HasOrphanTables(node.Machine, node.State)),
-            "liveness.table-not-deleted",
-            static () => "a node whose disk never failed has more table files than its tree knows");
+        await DeleteTablesAsync();
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
         ClientHistoryJudge.Judge(World, Work.Clients);
         Work.Accepted.Audit(Cluster.Commits.Newest);
@@ -155,6 +153,23 @@ internal sealed class ClusterRun : ClusterPhases
             () => _plan.Finding is not null || !ConnectionsOlderThan(ageMost).Any(),
             "liveness.connection-never-ended",
             () => $"there are connections older than {ageMost.TotalSeconds:0.###} s: {string.Join(", ", ConnectionsOlderThan(ageMost))}");
+    }
+
+    /// <summary>If the sender of a snapshot loses power, the receiver keeps its tables until the silent connection times out.</summary>
+    private async Task DeleteTablesAsync()
+    {
+        TimeSpan graceEnd = World.Now + LongLivedData.Timeout - Times.Recovery;
+        while (!AreDeleted() && World.Now < graceEnd)
+        {
+            Supervise();
+            await Harness.Clock.DelayAsync(PollInterval, CancellationToken.None);
+        }
+
+        await UntilAsync(
+            AreDeleted, "liveness.table-not-deleted",
+            static () => "a node whose disk never failed has more table files than its tree knows");
+
+        bool AreDeleted() => Cluster.Members.All(static node => node.DiskMayFail || !StateChecks.HasOrphanTables(node.Machine, node.State));
     }
 
     private IEnumerable<LedgerEntry> ConnectionsOlderThan(TimeSpan age) => Cluster.Nodes

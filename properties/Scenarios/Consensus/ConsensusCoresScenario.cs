@@ -56,6 +56,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     {
         ReactionPercent = 25 * choices.Draw("reactions", 3),
         LosesDisks = choices.Draw("lost-disks", 3) == 1,
+        ShortAppendPercent = choices.Draw("short-appends", 5) == 1 ? 20 : 0,
     };
 
     protected override WorldOptions Configure(WorldOptions options, ConsensusPlan plan) => options with { ChancePoints = true };
@@ -68,6 +69,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         var cluster = new CoreCluster(plan.Schedule, Math.Max(1, plan.Founders), harness.Probes, clocks, trace, plan.LosesDisks)
         {
             ReactionPercent = plan.ReactionPercent,
+            ShortAppendPercent = plan.ShortAppendPercent,
         };
         try
         {

@@ -13,4 +13,7 @@ public sealed record ConsensusPlan(int Schedule, int Founders, int Steps, bool H
 
     /// <summary>Whether the membership records data folders, and members lose their disks and are replaced.</summary>
     public bool LosesDisks { get; init; }
+
+    /// <summary>How often an append request carries only its first entries, or none.</summary>
+    public int ShortAppendPercent { get; init; }
 }

@@ -12,6 +12,9 @@ internal sealed partial class CoreCluster
     /// <summary>See <see cref="ConsensusPlan.ReactionPercent"/>.</summary>
     public int ReactionPercent { get; init; }
 
+    /// <summary>See <see cref="ConsensusPlan.ShortAppendPercent"/>.</summary>
+    public int ShortAppendPercent { get; init; }
+
     /// <summary>The moments after an election or a change are short, so independent draws rarely place an event in them.</summary>
     private void React()
     {

@@ -96,6 +96,7 @@ internal sealed partial class CoreCluster
     /// <summary>Runs this many random steps with faults.</summary>
     public void RunWithFaults(int steps)
     {
+        _network.ShortAppendPercent = ShortAppendPercent;
         int total = _weights.Sum();
         for (int i = 0; i < steps; i++)
         {
@@ -117,6 +118,7 @@ internal sealed partial class CoreCluster
     /// </summary>
     public void RunUntilHealed(int roundsMax)
     {
+        _network.ShortAppendPercent = 0;
         _network.Heal();
         for (int i = 0; i < _nodes.Length; i++)
         {

@@ -16,6 +16,9 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     private readonly List<Packet> _stragglers = [];
     private readonly bool[,] _cut = new bool[nodes.Length, nodes.Length];
 
+    /// <summary>See <see cref="ConsensusPlan.ShortAppendPercent"/>.</summary>
+    public int ShortAppendPercent { get; set; }
+
     /// <summary>Sends up to this many of the messages in the node's Ready.</summary>
     public void Send(CoreNode node, int messagesMax)
     {
@@ -26,6 +29,10 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
             if (message.Kind == MessageKind.InstallSnapshot)
             {
                 message = node.WithSnapshot(message);
+            }
+            else if (ShortAppendPercent > 0 && message.Entries.Count > 0 && random.Next(100) < ShortAppendPercent)
+            {
+                message = Shorten(message);
             }
 
             trace?.Send(message);
@@ -170,6 +177,20 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
             }
         }
     }
+
+    /// <summary>Raft lets a leader send any prefix of the entries, so a follower must not rely on how this leader batches them.</summary>
+    private ConsensusMessage Shorten(ConsensusMessage append) => new()
+    {
+        Kind = append.Kind,
+        From = append.From,
+        To = append.To,
+        Term = append.Term,
+        Previous = append.Previous,
+        Commit = append.Commit,
+        Entries = [.. append.Entries.Take(random.Next(append.Entries.Count))],
+        Folder = append.Folder,
+        Cluster = append.Cluster,
+    };
 
     private void Deliver(Packet packet)
     {

@@ -18,6 +18,7 @@ internal sealed class WireExchange(
     private readonly Mailbox<ReadOnlyMemory<byte>> _body = new(1);
     private ReadOnlyMemory<byte>? _upload;
     private bool _hasBegun;
+    private bool _isStreaming;
 
     public string Method => method;
 
@@ -83,6 +84,7 @@ internal sealed class WireExchange(
         _hasBegun = true;
         if (head is { Status: 200, Length: null } && method != "HEAD")
         {
+            _isStreaming = true;
             probes.Reachable(StreamProbeOf(HttpRequest.RouteOf(target)));
         }
 
@@ -104,6 +106,7 @@ internal sealed class WireExchange(
         try
         {
             await messages.SendAsync(bytes, cancellationToken);
+            probes.Sometimes(_isStreaming, "http.stream.step");
         }
         catch (NetworkException exception)
         {

@@ -18,6 +18,7 @@ internal sealed class RunWindows(ulong seed)
     private readonly Dictionary<ulong, (int Hits, SweepPoint Point)> _sites = [];
     private readonly Dictionary<ulong, int> _probes = [];
     private readonly List<Window> _windows = [];
+    private readonly Dictionary<ulong, OperationSteps> _operations = [];
     private Actions[] _machines = [];
 
     /// <summary>The faults that the scenario allows in this run.</summary>
@@ -33,6 +34,9 @@ internal sealed class RunWindows(ulong seed)
 
     /// <summary>In the order of time.</summary>
     public IReadOnlyList<Window> Windows => _windows;
+
+    /// <summary>The operations with several steps, by their probes.</summary>
+    public IReadOnlyDictionary<ulong, OperationSteps> Operations => _operations;
 
     public void Begin(int machines, IReadOnlyList<MachineFaultKind> kinds)
     {
@@ -66,6 +70,17 @@ internal sealed class RunWindows(ulong seed)
         if (machine.Points.Count < machine.End)
         {
             machine.Points.Add(point);
+        }
+    }
+
+    public void AddStep(in SweepPoint point, ulong operation)
+    {
+        LastStep = point.Step;
+        if (_operations.Count < SitesMax)
+        {
+            ref OperationSteps? steps = ref CollectionsMarshal.GetValueRefOrAddDefault(_operations, operation, out _);
+            steps ??= new OperationSteps(seed);
+            steps.Add(point);
         }
     }
 

@@ -5,6 +5,7 @@
 using System.Globalization;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -19,6 +20,7 @@ internal sealed class SweptFaults(World world)
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(1);
 
     private readonly List<Armed> _armed = [];
+    private readonly Dictionary<(Machine, ulong Operation), (TimeSpan At, ulong Count)> _latestSteps = [];
     private Watch? _watch;
     private Action? _endFaults;
     private long _firstStep = long.MaxValue;
@@ -59,12 +61,33 @@ internal sealed class SweptFaults(World world)
 
     public void Observe(SimulatedTask task, ulong site, ulong action, SiteKind kind)
     {
+        if (Reach(task.Incarnation.Machine, site, task.KindKey, kind) is { } point)
+        {
+            _watch!.Windows.Add(point, action);
+        }
+    }
+
+    /// <summary>Reports that an operation is between two of its steps.</summary>
+    public void ObserveStep(Machine machine, ulong operation)
+    {
+        // A trigger finds its step by the time, so steps at the same time need different sites.
+        (TimeSpan at, ulong count) = _latestSteps.GetValueOrDefault((machine, operation));
+        count = at == world.Now ? count + 1 : 1;
+        _latestSteps[(machine, operation)] = (world.Now, count);
+        if (Reach(machine, StableHash.Combine(operation, count), operation, SiteKind.Probe) is { } point)
+        {
+            _watch!.Windows.AddStep(point, operation);
+        }
+    }
+
+    /// <summary>Fires the fault that waits for this site. Returns a point if a further sweep may use it.</summary>
+    private SweepPoint? Reach(Machine machine, ulong site, ulong task, SiteKind kind)
+    {
         if (world.Hold.IsActive)
         {
-            return;
+            return null;
         }
 
-        Machine machine = task.Incarnation.Machine;
         for (int i = 0; i < _armed.Count; i++)
         {
             Armed armed = _armed[i];
@@ -73,7 +96,7 @@ internal sealed class SweptFaults(World world)
             {
                 _armed.RemoveAt(i);
                 Fire(armed, machine);
-                return;
+                return null;
             }
         }
 
@@ -81,8 +104,10 @@ internal sealed class SweptFaults(World world)
         if (_armed.Count == 0 && _watch is { Stopping.IsCancellationRequested: false } watch
             && watch.Machines.IndexOf(machine) is >= 0 and int index)
         {
-            watch.Windows.Add(new SweepPoint(site, task.KindKey, world.Now - watch.Start, world.Scheduler.Steps, index + 1, kind), action);
+            return new SweepPoint(site, task, world.Now - watch.Start, world.Scheduler.Steps, index + 1, kind);
         }
+
+        return null;
     }
 
     private void Fire(Armed armed, Machine machine) =>

@@ -26,6 +26,7 @@ internal sealed partial class SimulatedConnection : IConnection
     private Memory<byte> _readTarget;
     private ReadOnlyMemory<byte> _writeRest;
     private string? _resetReason;
+    private TimeSpan? _unansweredSince;
     private State _state;
     private bool _writesCompleted;
 
@@ -88,6 +89,9 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>True while a write is blocked by a full window.</summary>
     public bool IsWriteWaiting => _writing.IsWaiting || _isWindowFull;
 
+    /// <summary>When the last write began: for how long earlier writes had caused neither an answer nor room in a full window.</summary>
+    public TimeSpan SilenceAtLastWrite { get; private set; }
+
     private BytePipe Incoming => _incoming!;
 
     private bool IsClosedHere => _state is State.Closed or State.Aborted or State.Vanished;
@@ -126,6 +130,8 @@ internal sealed partial class SimulatedConnection : IConnection
             return ValueTask.FromException(IsClosedHere ? ClosedHere("write to") : ResetByPeer("write to"));
         }
 
+        _unansweredSince ??= _network.World.Now;
+        SilenceAtLastWrite = _network.World.Now - _unansweredSince.Value;
         buffer = SendWhatFits(buffer);
         if (buffer.IsEmpty)
         {
@@ -167,6 +173,7 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>Completes a pending read if data or the end of the stream has arrived.</summary>
     public void ContinueRead()
     {
+        _unansweredSince = null;
         Socket?.OnChanged();
         if (!_reading.IsWaiting || (Incoming.Readable == 0 && !Incoming.HasEnded))
         {
@@ -188,6 +195,7 @@ internal sealed partial class SimulatedConnection : IConnection
             return;
         }
 
+        _unansweredSince = null;
         _writeRest = SendWhatFits(_writeRest);
         if (_writeRest.IsEmpty)
         {

@@ -131,7 +131,14 @@ public sealed class EventTriggers
     internal void Observe(Machine machine, string probe)
     {
         Report(machine, probe);
-        ObserveSite(machine, onDisk: false, action: 0, probe);
+        if (OperationSteps.IsStep(probe))
+        {
+            Sweep?.ObserveStep(machine, StableHash.Of(probe));
+        }
+        else
+        {
+            ObserveSite(machine, onDisk: false, action: 0, probe);
+        }
     }
 
     /// <summary>

@@ -26,7 +26,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
     {
         FileFormat format = ExportEndpoints.FormatOf(call);
         var running = new RunningImport(call.Text("name"));
-        var connection = new PooledConnection(clients);
+        var connection = new PooledConnection(clients, platform.Probes);
         int slot = TakeSlot(running);
         try
         {

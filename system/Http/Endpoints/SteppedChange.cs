@@ -5,13 +5,14 @@
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Deletes nodes with many edges, and fills indexes on large graphs.</summary>
 internal sealed class SteppedChange(
-    ClientPool clients, int? forcedStepSize, WriteAcknowledgement acknowledgement, CancellationToken cancellation)
+    ClientPool clients, int? forcedStepSize, WriteAcknowledgement acknowledgement, IProbes probes, CancellationToken cancellation)
 {
     private int _steps;
 
@@ -60,6 +61,7 @@ internal sealed class SteppedChange(
                 WriteAnswer step = await WriteAsync([.. edges.Neighbours.Select(static edge => new DeleteEdge(edge.Edge))]);
                 limit = step.Outcome!.Error == GraphError.TooLarge ? Math.Max(1, limit / 2) : limit;
                 more = edges.More || !step.Outcome.IsApplied;
+                probes.Reachable("http.delete.step");
             }
 
             answer = await WriteAsync(delete);
@@ -75,6 +77,7 @@ internal sealed class SteppedChange(
         do
         {
             answer = await WriteAsync(new BuildIndex(define.Target, define.Key, limit));
+            probes.Reachable("http.index.step");
         }
         while (answer.Outcome!.IsApplied && answer.Outcome.Results[0].Kind == OperationResultKind.Element);
 

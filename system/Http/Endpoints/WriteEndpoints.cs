@@ -4,12 +4,13 @@ using SimGraph.Http.Json;
 using SimGraph.Http.Routing;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>The routes that modify the graph. Each sends one command, which is applied atomically and at most once.</summary>
-internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
+internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IProbes probes)
 {
     private const string Acknowledgement = "acknowledgement";
 
@@ -98,7 +99,8 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
             ("quorum", WriteAcknowledgement.Quorum),
             ("all", WriteAcknowledgement.All));
         GraphCommand command = await read(call);
-        WriteAnswer answer = await new SteppedChange(clients, forcedStepSize, acknowledgement, call.Cancellation).ApplyAsync(command);
+        var change = new SteppedChange(clients, forcedStepSize, acknowledgement, probes, call.Cancellation);
+        WriteAnswer answer = await change.ApplyAsync(command);
         try
         {
             await RespondAsync(call, answer, respond);

@@ -219,7 +219,7 @@ public sealed class BackupTaker
         return manifest;
     }
 
-    private static async Task CopyStateAsync(
+    private async Task CopyStateAsync(
         BackupSource source, BackupFileWriter state, EntryArchive archive, CancellationToken cancellationToken)
     {
         ulong length = 0;
@@ -227,6 +227,7 @@ public sealed class BackupTaker
         for (uint number = 0; ; number++)
         {
             ChunkAnswer chunk = await source.ReadChunkAsync(number, cancellationToken);
+            _platform.Probes.Reachable("backup.take.step");
             if (!chunk.Data.IsEmpty)
             {
                 length += (ulong)chunk.Data.Length;
@@ -254,7 +255,7 @@ public sealed class BackupTaker
     /// <returns>
     /// Found: there may be more. NothingNewer: the archive has caught up. Cut: the member has compacted the needed entries.
     /// </returns>
-    private static async Task<EntriesOutcome> PullAsync(
+    private async Task<EntriesOutcome> PullAsync(
         BackupSource source, EntryArchive archive, int answersMax, CancellationToken cancellationToken)
     {
         ulong? target = null;
@@ -267,6 +268,7 @@ public sealed class BackupTaker
             }
 
             await archive.AddAsync(answer, cancellationToken);
+            _platform.Probes.Sometimes(answer.Outcome == EntriesOutcome.Found, "backup.extend.step");
             target ??= answer.Applied.Index;
             if (archive.End.Index >= target)
             {

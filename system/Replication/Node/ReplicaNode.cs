@@ -11,6 +11,7 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Folder;
+using SimGraph.Replication.Peers;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
@@ -179,6 +180,9 @@ public sealed class ReplicaNode
         RunningReplica? running = _running;
         return running is not null && await running.InspectAsync(inspection, cancellationToken);
     }
+
+    /// <summary>The connections that this node has accepted, and whose tasks have not ended.</summary>
+    internal InboundConnection[] ListAccepted() => _running?.ListAccepted() ?? [];
 
     private Task<DataFolder> OpenFolderAsync(CancellationToken cancellationToken) =>
         DataFolder.OpenAsync(

@@ -129,6 +129,8 @@ internal sealed class RunningReplica
     public async Task<bool> InspectAsync(ReplicaInspection inspection, CancellationToken cancellationToken) =>
         await _inbox.PostAsync(new ReplicaEvent { Kind = ReplicaEventKind.Inspection, Inspection = inspection }, cancellationToken);
 
+    public InboundConnection[] ListAccepted() => _inbound?.Connections ?? [];
+
     public ReplicaStatus ReadStatus()
     {
         return _status.Read(_inbox.Count, _peers.QueuedBytes, _peers.Refusal, _platform.Clock.Elapsed());

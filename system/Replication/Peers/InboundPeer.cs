@@ -2,6 +2,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Peers;
 
@@ -12,7 +13,7 @@ namespace SimGraph.Replication.Peers;
 internal sealed class InboundPeer(
     ReplicaOptions options, ReplicaInbox inbox, ReplicatedStateMachine machine, PartialSnapshot partials, InboundConnection inbound,
     FrameReader reader, NodeId peer,
-    ulong incarnation)
+    ulong incarnation, IProbes probes)
 {
     private readonly FrameWriter _answers = new();
     private StagedState? _staged;
@@ -70,6 +71,7 @@ internal sealed class InboundPeer(
                 else
                 {
                     await StageAsync(kind, payload, cancellationToken);
+                    probes.Reachable("repl.snapshot-receive.step");
                 }
             }
 

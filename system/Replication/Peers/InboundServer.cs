@@ -67,6 +67,8 @@ internal sealed class InboundServer
     /// <summary>The address that the server listens on.</summary>
     public NetworkAddress Address => _listener.LocalAddress;
 
+    public InboundConnection[] Connections => _registry.ToArray();
+
     /// <summary>Opens the port. Until <see cref="Serve"/> is called, handshakes are answered with "the node is starting".</summary>
     /// <exception cref="NetworkException">The address is in use, or does not belong to this machine.</exception>
     public static async Task<InboundServer> OpenAsync(
@@ -229,13 +231,14 @@ internal sealed class InboundServer
         {
             reader.PayloadMax = _options.FramePayloadMax;
             var peer = new InboundPeer(
-                _options, _inbox, _machine!, _partials, inbound, reader, new NodeId(hello.From), hello.Folder.Incarnation);
+                _options, _inbox, _machine!, _partials, inbound, reader, new NodeId(hello.From), hello.Folder.Incarnation,
+                _platform.Probes);
             await peer.ReadAsync(cancellationToken);
         }
         else
         {
             reader.PayloadMax = _options.RequestBytesMax + ClientRequest.HeaderLength;
-            var backups = new BackupRequestHandler(_options, _inbox, inbound, _backups, _folders);
+            var backups = new BackupRequestHandler(_options, _inbox, inbound, _backups, _folders, _platform.Probes);
             var client = new InboundClient(_inbox, inbound, reader, backups, _scope, _options.DefaultAcknowledgement);
             await client.ServeAsync(cancellationToken);
         }

@@ -164,6 +164,7 @@ internal sealed partial class PeerSender
 
             await session.WriteAsync(_chunks);
             _chunks.Clear();
+            _platform.Probes.Reachable("repl.snapshot-send.step");
             if (_platform.Probes.Buggify("repl.break-snapshot"))
             {
                 session.Connection.Abort();

@@ -1,4 +1,7 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Peers;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
@@ -34,6 +37,19 @@ internal sealed class DuplicateResources(World world)
             if (PurposeOf(entry) is { } purpose && !_seen.TryAdd((entry.Kind, purpose), entry))
             {
                 world.Fail(ViolationClass.Leak, "leak.duplicate", $"{machine.Name} has both {_seen[(entry.Kind, purpose)]} and {entry}");
+            }
+        }
+    }
+
+    /// <summary>A peer's new connection replaces its old one, which may be half open and would stay until its idle timeout.</summary>
+    public void CheckAccepted(ClusterNode node)
+    {
+        var peers = new HashSet<NodeId>();
+        foreach (InboundConnection accepted in node.Replica?.ListAccepted() ?? [])
+        {
+            if (accepted is { Peer: { } peer, Connection: SimulatedConnection { IsOpen: true } } && !peers.Add(peer))
+            {
+                world.Fail(ViolationClass.Leak, "leak.duplicate", $"n{node.Id} holds two accepted connections of n{peer}");
             }
         }
     }

@@ -6,6 +6,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Cluster.Faults;
 
@@ -16,6 +17,10 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
     private static readonly TimeSpan SupervisorPause = TimeSpan.FromMilliseconds(500);
     private readonly ClusterFaultPlayer _faults = new(world, harness, plan, cluster);
     private readonly DuplicateResources _duplicates = new(world);
+    private MachineFaultPlayer? _clientFaults;
+
+    /// <summary>A machine besides the nodes that sweeps interrupt too.</summary>
+    public IMachineProgram? SweptClient { get; init; }
 
     public void Start()
     {
@@ -26,13 +31,36 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         harness.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
         scope.Run("script", PlayAsync);
         scope.Run("maneuvers", new LogManeuvers(world, harness, plan, cluster, _faults).PlayAsync);
-        Machine[] machines = [.. cluster.Nodes.Select(static node => node.Machine)];
-        new TriggeredFaults(harness.Clock, machines, scope) { SweptKinds = ClusterFaults.Swept }
-            .Start(plan.Triggers, InjectAsync, ClusterFaults.All.KeyOf);
+        StartTriggers();
         foreach (ClusterNode node in cluster.Nodes)
         {
             scope.Run($"supervise-{node.Machine.Name}", cancellationToken => SuperviseAsync(node, cancellationToken));
         }
+    }
+
+    private void StartTriggers()
+    {
+        Machine[] nodes = [.. cluster.Nodes.Select(static node => node.Machine)];
+        Machine[] swept = SweptClient is null ? nodes : [.. nodes, SweptClient.Machine];
+        ILookup<bool, TriggeredFault<MachineFaultKind>> bySweep =
+            plan.Triggers.ToLookup(static trigger => SweptFaults.SiteOf(trigger.Event) is not null);
+        new TriggeredFaults(harness.Clock, swept, scope) { SweptKinds = ClusterFaults.Swept }
+            .Start([.. bySweep[true]], InjectAsync, ClusterFaults.All.KeyOf);
+        new TriggeredFaults(harness.Clock, nodes, scope) { SweptKinds = [] }
+            .Start([.. bySweep[false]], InjectAsync, ClusterFaults.All.KeyOf);
+    }
+
+    private MachineFaultPlayer PlayerOf(Machine machine)
+    {
+        if (SweptClient is not { } client || machine != client.Machine)
+        {
+            return _faults;
+        }
+
+        _clientFaults ??= new MachineFaultPlayer(
+            world, harness.Clock, () => [machine, .. cluster.Nodes.Select(static node => node.Machine)], plan.StopLimit,
+            _ => client.Boot());
+        return _clientFaults;
     }
 
     private async Task PlayAsync(CancellationToken cancellationToken)
@@ -56,6 +84,7 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         {
             node.CheckMemory();
             _duplicates.Check(node.Machine);
+            _duplicates.CheckAccepted(node);
             if (!node.IsHeldDown && !node.Machine.IsOn)
             {
                 node.Boot();
@@ -66,8 +95,9 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
     private Task InjectAsync(TriggeredFault<MachineFaultKind> fault, Machine machine, CancellationToken cancellationToken)
     {
         int amount = fault.Argument % 2 == 0 ? fault.Argument : -fault.Argument;
-        Fault translated = _faults.Translate(fault.Kind, machine, fault.Duration, amount, MachineAt(fault.Argument / 2));
-        return _faults.PlayAsync(translated with { Task = fault.Task }, cancellationToken);
+        MachineFaultPlayer player = PlayerOf(machine);
+        Fault translated = player.Translate(fault.Kind, machine, fault.Duration, amount, MachineAt(fault.Argument / 2));
+        return player.PlayAsync(translated with { Task = fault.Task }, cancellationToken);
     }
 
     private Task InjectAsync(PlannedFault fault, Machine machine, CancellationToken cancellationToken)

@@ -35,6 +35,9 @@ internal sealed record SweepFault(MachineFaultKind Kind, int AtChange, int AtRea
         _ => Elsewhere,
     };
 
+    public TriggeredFault<MachineFaultKind> At(in SweepPoint point, int earlierTries) =>
+        new(point.At, SweptFaults.EventOf(point.Site), 0, point.Machine, Kind, 0, DurationOf(earlierTries));
+
     /// <summary>
     /// An ended process first returns at once, before its peers give up the interrupted procedure. Other faults first last long enough
     /// for timeouts. Later tries alternate.

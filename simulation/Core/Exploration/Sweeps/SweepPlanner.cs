@@ -17,6 +17,9 @@ internal sealed class SweepPlanner : ISweepPlanner
     /// <summary>A round of sweeps follows this many seeds.</summary>
     public const int SeedsPerRound = 24;
 
+    /// <summary>The part of each round that operations with marked steps may use.</summary>
+    private const int OperationsPercent = 50;
+
     /// <summary>A probe is rare if at most one in this many runs hits it.</summary>
     private const int RareOneIn = 4;
 
@@ -34,6 +37,7 @@ internal sealed class SweepPlanner : ISweepPlanner
     private readonly Dictionary<ulong, SweepTally> _tallies = [];
     private readonly Dictionary<(ulong? Probe, ulong Site), SweepCandidate> _known = [];
     private readonly List<SweepCandidate> _candidates = [];
+    private readonly SortedDictionary<ulong, SweptOperation> _operations = [];
     private readonly HashSet<(ulong Earlier, ulong Later)> _pairs = [];
     private readonly HashSet<ulong> _tried = [];
     private long _seeds;
@@ -57,6 +61,11 @@ internal sealed class SweepPlanner : ISweepPlanner
     private void Learn(Sweep run, RunWindows windows, long finalSteps)
     {
         bool isSeed = run.Faults.Count == 0;
+        if (isSeed)
+        {
+            OfferOperations(run.Seed, windows, finalSteps);
+        }
+
         double factor = isSeed ? 1 : FurtherFaultFactor * run.Faults.Count;
         int allowed = SweepFault.All.Select((fault, index) => windows.Kinds.Contains(fault.Kind) ? 1 << index : 0).Sum();
         foreach ((int hits, SweepPoint point) in windows.Sites)
@@ -110,26 +119,54 @@ internal sealed class SweepPlanner : ISweepPlanner
     private List<Sweep> PlanRound()
     {
         var round = new List<Sweep>();
-        long left = _credit;
+        long left = _credit - PlanOperations(round, _credit * OperationsPercent / 100);
         while (left > 0 && round.Count < RoundMax && Best() is ({ } candidate, int fault))
         {
-            SweepPoint point = candidate.Point;
-            SweepFault chosen = SweepFault.All[fault];
-            var trigger = new TriggeredFault<MachineFaultKind>(
-                point.At, SweptFaults.EventOf(point.Site), 0, point.Machine, chosen.Kind, 0, chosen.DurationOf(candidate.Take(fault)));
+            TriggeredFault<MachineFaultKind> trigger = SweepFault.All[fault].At(candidate.Point, candidate.Take(fault));
             var sweep = new Sweep(candidate.Run.Seed, [.. candidate.Run.Faults, trigger]) { Probe = candidate.Probe };
 
             // The windows of several probes can contain the same point.
             if (IsNew(sweep))
             {
-                round.Add(sweep with { Swept = string.Join(' ', sweep.ToNumbers()) });
+                round.Add(sweep);
                 left -= candidate.Steps;
             }
         }
 
         // Steps that found no use are not saved for later.
         _credit -= Math.Max(0, left);
-        return round;
+        return round.ConvertAll(static sweep => sweep with { Swept = string.Join(' ', sweep.ToNumbers()) });
+    }
+
+    /// <summary>Operations share their budget equally, however frequent they are. Returns the part of it that they use.</summary>
+    private long PlanOperations(List<Sweep> round, long budget)
+    {
+        long used = 0;
+        while (used < budget && round.Count < RoundMax && LeastSwept() is { } operation)
+        {
+            (Sweep sweep, long cost) = operation.Take();
+            round.Add(sweep);
+            used += cost;
+        }
+
+        return used;
+    }
+
+    private SweptOperation? LeastSwept() =>
+        _operations.Values.Where(static operation => operation.HasSweep).MinBy(static operation => operation.Spent);
+
+    private void OfferOperations(ulong seed, RunWindows windows, long finalSteps)
+    {
+        foreach ((ulong probe, OperationSteps steps) in windows.Operations)
+        {
+            if (!_operations.TryGetValue(probe, out SweptOperation? operation) && _operations.Count < CandidatesMax)
+            {
+                operation = new SweptOperation();
+                _operations.Add(probe, operation);
+            }
+
+            operation?.Offer(seed, windows, steps.Points, finalSteps);
+        }
     }
 
     private bool IsNew(Sweep sweep)

@@ -8,12 +8,14 @@ using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Backup.Serving;
 
 /// <summary>Handles the backup requests of one connection. Used only by the task that reads the connection.</summary>
 internal sealed class BackupRequestHandler(
-    ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots, FolderGuard folders) : IAsyncDisposable
+    ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots, FolderGuard folders, IProbes probes)
+    : IAsyncDisposable
 {
     private FrozenReader? _frozen;
 
@@ -36,6 +38,7 @@ internal sealed class BackupRequestHandler(
 
     private async Task AnswerAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)
     {
+        probes.Sometimes(_frozen is not null, "backup.serve.step");
         switch (request.Action)
         {
             case BackupAction.Freeze:

@@ -257,6 +257,7 @@ internal sealed partial class FollowLoop(
         try
         {
             _call.Progressed(Now);
+            platform.Probes.Reachable("fanout.state-receive.step");
             if (!await receipt.AddAsync(chunk, cancellationToken))
             {
                 await AskForChunkAsync(receipt, cancellationToken);

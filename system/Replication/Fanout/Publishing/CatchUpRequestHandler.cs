@@ -108,6 +108,7 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
         try
         {
             chunk = await transfer.ReadAsync(job.Chunk, cancellationToken);
+            platform.Probes.Reachable("fanout.state-send.step");
         }
         catch (Exception exception) when (DeviceFailure.Is(exception))
         {
