@@ -39,6 +39,7 @@ internal sealed class TestObserver
         _leaks = new TestLeaks(session, threads, own, _singleton);
         Stops = session.Run is { Tests: [_], Requests: null or { Target: null } } ? new StopWatcher(session, own, _singleton) : null;
         Hangs = new TestHangs(session.Process);
+        Stops?.Judge.Waiting += Hangs.Restart;
         session.Began += _ =>
         {
             _hasBegun = true;

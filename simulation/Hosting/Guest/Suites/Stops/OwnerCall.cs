@@ -40,7 +40,7 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
 
     public bool IsPending => Target is not null || Result is { IsCompleted: false };
 
-    /// <summary>The call that has left the current work behind. Until a call completes, its work is that of its caller.</summary>
+    /// <summary>The completed call whose work still runs. Until a call completes, its work is that of its caller.</summary>
     public OwnerCall? Origin => HandsWorkOver ? null : IsPending ? Caller?.Origin : this;
 
     public bool IsWithin(WorkOwner owner) => Owner == owner || Caller?.IsWithin(owner) == true;

@@ -18,6 +18,9 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
 
     private bool _hasWaited;
 
+    /// <summary>Raised before each pause, which is no hang of the test.</summary>
+    public event Action? Waiting;
+
     /// <summary>Whether an early stop has ended the test before its own stop.</summary>
     public bool HasRefusedCall { get; set; }
 
@@ -33,7 +36,7 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
         (TimeSpan start, long steps) = (World.Now, World.Scheduler.Steps);
         while (IsOpen && World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? Patience : BusyPatience))
         {
-            session.Process.Observer!.Hangs.Restart();
+            Waiting?.Invoke();
             Caller.Threads.Suspend(FirstPause + ((World.Now - start) / 4), () => stops is [.., { Ended: null, Call.IsPending: false }]);
             endStops();
         }
