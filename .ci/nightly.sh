@@ -22,6 +22,10 @@ part_planted() {
     step "planted defects compile" $mutants --compile-only
 }
 
+part_stops() {
+    step "broken stops are found" $mutants --only S01,S02
+}
+
 part_check-reverted() {
     step "reverted fixes" .ci/check-reverted
 }

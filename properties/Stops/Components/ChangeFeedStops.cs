@@ -3,6 +3,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
+using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
@@ -32,23 +33,26 @@ internal sealed class ChangeFeedStops : StopSubject
     private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
+        private readonly HashSet<int> _handling = [];
         private ChangeFeed? _feed;
         private ulong _index;
-        private int _running;
 
         public override int Operators => 5;
 
-        public override string State => _running > 0 ? "telling" : "idle";
+        public override string State => _handling.Count > 0 ? "telling" : "idle";
 
         public override async Task OperateAsync(int user)
         {
             ChangeFeed feed = _feed ?? throw NotRunning();
-            await using Subscription subscription = feed.Subscribe($"subscriber-{user}", (_, token) => HandleAsync(user, token));
+            Subscription subscription = feed.Subscribe($"subscriber-{user}", (_, token) => HandleAsync(user, token));
             for (int i = 0; i < 3; i++)
             {
                 feed.Applied(++_index, Command, Done);
                 await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);
             }
+
+            await subscription.DisposeAsync();
+            Assert.DoesNotContain(user, _handling);
         }
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is ObjectDisposedException;
@@ -64,14 +68,14 @@ internal sealed class ChangeFeedStops : StopSubject
 
         private async Task HandleAsync(int user, CancellationToken cancellation)
         {
-            _running++;
+            _handling.Add(user);
             try
             {
                 await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(2 * user), user % 2 == 0 ? cancellation : CancellationToken.None);
             }
             finally
             {
-                _running--;
+                _handling.Remove(user);
             }
         }
     }

@@ -43,7 +43,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
             return DefectOutcome.NotTried(defect, $"{Path.GetFileName(project)} does not build: {problem}");
         }
 
-        (Ending before, string detail, _) = await RunAsync(project, workspace.OutputOf(project), test, cancellation);
+        (Ending before, string detail, _) = await RunAsync(project, workspace.OutputOf(project), defect, cancellation);
         if (before != Ending.Passed)
         {
             return DefectOutcome.NotTried(defect, $"the unchanged system does not pass {test}: {detail}");
@@ -66,7 +66,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
             return DefectOutcome.NotTried(defect, lost);
         }
 
-        (Ending after, detail, TimeSpan time) = await RunAsync(project, program, test, cancellation);
+        (Ending after, detail, TimeSpan time) = await RunAsync(project, program, defect, cancellation);
 
         // A test that never ends reports nothing, so the defect counts as survived.
         return after == Ending.NotRun ? DefectOutcome.NotTried(defect, detail) : new DefectOutcome
@@ -93,9 +93,11 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
     }
 
     private async Task<(Ending Ending, string Detail, TimeSpan Time)> RunAsync(
-        string project, string folder, string test, CancellationToken cancellation)
+        string project, string folder, PlantedDefect defect, CancellationToken cancellation)
     {
-        ChildResult run = await workspace.RunTestAsync(project, folder, test, Timeout, cancellation);
+        string test = defect.Case is null ? defect.Test! : $"{defect.Test}({defect.Case})";
+        string[] row = defect.Case is null ? [] : ["-preEnumerateTheories", "-trait", $"case={defect.Case}"];
+        ChildResult run = await workspace.RunTestsAsync(project, folder, ["-method", $"*.{defect.Test}", .. row], Timeout, cancellation);
         if (run.TimedOut)
         {
             return (Ending.TimedOut, $"it has not ended within {Timeout.TotalMinutes:0} minutes", Timeout);

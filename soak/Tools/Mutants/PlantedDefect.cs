@@ -23,6 +23,9 @@ internal sealed record PlantedDefect
     /// <summary>The class and name of the failing test, for a defect that only a test reveals.</summary>
     public string? Test { get; init; }
 
+    /// <summary>If the test is a theory, the trait <c>case</c> of its row that must fail.</summary>
+    public string? Case { get; init; }
+
     /// <summary>Why no run reveals the defect.</summary>
     public string? Note { get; init; }
 

@@ -61,6 +61,11 @@ internal sealed class PlantedIndex
             {
                 return $"'{defect.Patch}' needs either scenarios that explore it or the test that fails";
             }
+
+            if (defect is { Case: not null, Test: null })
+            {
+                return $"'{defect.Patch}' has a case, but no test";
+            }
         }
 
         string[] rows = [.. defects.Select(defect => defect.Patch)];

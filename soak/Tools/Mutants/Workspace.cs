@@ -244,10 +244,6 @@ internal sealed class Workspace : IDisposable
                 BuildTimeout, cancellation)
             : Task.FromResult(new ChildResult(0, TimedOut: false, [], []));
 
-    /// <summary>Runs one test of a project, given as its class and its name.</summary>
-    public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan timeout, CancellationToken cancellation) =>
-        RunTestsAsync(project, folder, ["-method", $"*.{test}"], timeout, cancellation);
-
     public Task<ChildResult> RunTestsAsync(
         string project, string folder, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation)
     {

@@ -41,6 +41,7 @@ public sealed class MutantsTests
     [InlineData("""[{ "patch": "X01-a", "title": " ", "scenarios": ["s"] }]""", "'X01-a' has no title")]
     [InlineData("""[{ "patch": "X01-a", "title": "a" }]""", "'X01-a' needs either")]
     [InlineData("""[{ "patch": "X01-a", "title": "a", "scenarios": ["s"], "test": "T.t" }]""", "'X01-a' needs either")]
+    [InlineData("""[{ "patch": "X01-a", "title": "a", "scenarios": ["s"], "case": "c" }]""", "'X01-a' has a case, but no test")]
     [InlineData("""[]""", "'X01-a.patch' has no row")]
     [InlineData(
         """[{ "patch": "X01-a", "title": "a", "scenarios": ["s"] }, { "patch": "X01-a", "title": "b", "test": "T.t" }]""",
