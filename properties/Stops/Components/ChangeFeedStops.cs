@@ -10,7 +10,8 @@ namespace SimGraph.Tests.Stops.Components;
 /// <summary>Stops a feed while subscribers come and go, and while some handlers ignore their token.</summary>
 internal sealed class ChangeFeedStops : StopSubject
 {
-    private static readonly ChangeFeedOptions Options = new() { QueueMax = 2, StopLimit = TimeSpan.FromSeconds(1) };
+    // There is room for each operator once, so a subscription that stays in the feed makes the next one fail.
+    private static readonly ChangeFeedOptions Options = new() { QueueMax = 2, SubscribersMax = 5, StopLimit = TimeSpan.FromSeconds(1) };
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Empty, PropertyMap.Empty));
     private static readonly GraphOutcome Done = GraphOutcome.Applied([]);
 
@@ -37,7 +38,7 @@ internal sealed class ChangeFeedStops : StopSubject
         private ChangeFeed? _feed;
         private ulong _index;
 
-        public override int Operators => 5;
+        public override int Operators => Options.SubscribersMax;
 
         public override string State => _handling.Count > 0 ? "telling" : "idle";
 

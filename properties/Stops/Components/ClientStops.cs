@@ -26,7 +26,8 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
         var shared = new SharedConnections(platform, ClusterAround.Client(2));
         GraphClient[] clients = [shared.CreateClient(), shared.CreateClient()];
         return new Calls(
-            user => clients[user % 2].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
+            user => user == 2 ? clients[0].ReadAsync(new CountNodes(), CancellationToken.None)
+                : clients[user].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
             () => Join.AllAsync([clients[0].StopAsync(), clients[1].StopAsync(), shared.StopAsync()]));
     });
 

@@ -12,6 +12,9 @@ internal sealed class LsmTreeStops : StopSubject
     {
         MemtableBytes = 4 << 10, ImmutableMemtablesMax = 1, LevelZeroCompactionTables = 2, LevelZeroStallTables = 3,
         StallLimit = TimeSpan.FromSeconds(1),
+
+        // Longer than the bound, so that a stop must interrupt it.
+        RetryDelay = TimeSpan.FromSeconds(10),
     };
 
     public override string Name => "LsmTree";

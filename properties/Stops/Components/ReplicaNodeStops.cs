@@ -185,7 +185,16 @@ internal sealed class ReplicaNodeStops : StopSubject
 
         public override Task StartAsync(CancellationToken cancellationToken) => node.StartAsync(cancellationToken);
 
-        public override Task StopAsync(int way) => node.StopAsync();
+        public override async Task StopAsync(int way)
+        {
+            TimeSpan begun = lab.Now;
+            await node.StopAsync();
+            if (lab.Plan.Fault == StopFault.None && _situation is not (Situation.Lagging or Situation.Failing))
+            {
+                TimeSpan shortestLimit = ClusterAround.Options(1, 1).DrainLimit;
+                lab.Require(lab.Now - begun < shortestLimit, "stop.needs-timeout", "a stop without any fault waited for a timeout");
+            }
+        }
 
         public override async Task ReachStateAsync()
         {
