@@ -37,7 +37,7 @@ public sealed class SuiteTests : IDisposable
 
     [Theory]
     [InlineData("coyote", "planted-lost-wakeup", 3, "Deadlock detected", 2)]
-    [InlineData("stops", "planted-TasksEnd", 6, "the stop has returned; still alive", 1)]
+    [InlineData("stops", "planted-TasksEnd", 4, "stop.outlived", 1)]
     public async Task A_failure_has_a_signature_a_row_and_commands_that_repeat_it(
         string suite, string test, int exitCode, string signature, int commands)
     {
@@ -59,7 +59,7 @@ public sealed class SuiteTests : IDisposable
 
     [Theory]
     [InlineData("coyote/planted-lost-wakeup", 3, "Only the failing schedule: .*")]
-    [InlineData("stops/planted-TasksEnd", 6, "StopPlan .*")]
+    [InlineData("stops/planted-TasksEnd", 4, "StopPlan .*")]
     public async Task The_seed_determines_the_schedule_or_plan(string test, int exitCode, string found)
     {
         async Task<string> RepeatAsync(string seed) =>
