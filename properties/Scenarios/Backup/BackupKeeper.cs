@@ -48,6 +48,9 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     /// <summary>Whether a member's disk hangs. A new backup is started then, so that its request for the state has to wait.</summary>
     public required Func<bool> MemberDiskHangs { get; init; }
 
+    /// <summary>Runs after each successful call while the faults last, once there is an acknowledged backup.</summary>
+    public Func<IPlatform, CancellationToken, Task> AfterBackup { get; set; } = static (_, _) => Task.CompletedTask;
+
     /// <summary>The reason for the most recent failure in <see cref="TakeFromEachAsync"/>.</summary>
     public string LastRefusal { get; private set; } = "nothing";
 
@@ -131,6 +134,10 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
                 }
 
                 await WorkAsync(platform, random, stop);
+                if (End > 0 && !IsPatient)
+                {
+                    await AfterBackup(platform, stop);
+                }
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {

@@ -47,6 +47,12 @@ public sealed record BackupPlan
     /// <summary>The number of flushes after which a power loss interrupts one restore; 0 for none.</summary>
     public int RestoreEndsAt { get; init; }
 
+    /// <summary>Whether a graceful stop takes the place of the power loss at <see cref="RestoreEndsAt"/>.</summary>
+    public bool StopsRestore { get; init; }
+
+    /// <summary>The most restores that begin while the faults last, where sweeps can interrupt them.</summary>
+    public int RestoresUnderFaults { get; init; }
+
     /// <summary>The size of the cluster that is restored and started at the end.</summary>
     public int NewMembers { get; init; } = 3;
 

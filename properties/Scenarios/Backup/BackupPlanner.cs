@@ -31,6 +31,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             BufferBytes = 1 << (2 * Draw("buffer-bytes", 9)),
             Indexes = 1 + Draw("indexes", 3),
             RestoreEndsAt = Draw("restore-ends", 20),
+            StopsRestore = Draw("stops-restore", 3) == 1,
             NewMembers = 1 + (2 * Draw("new-members", 2)),
             RestoresOtherLayout = Draw("other-layout", 2) == 1,
             RestoreMemtableBytes = Draw("restore-memtable", 4) == 1 ? 8 << 10 : 4 << 20,
@@ -46,6 +47,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             }),
             ConnectLimit = TimeSpan.FromMilliseconds(2_000 >> (2 * Draw("connect-limit", 4))),
             AttemptsMax = 5 - (2 * Draw("attempts", 3)),
+            RestoresUnderFaults = Draw("restores-under-faults", 3),
             CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
             Disk = DiskFaultOptions.None with
             {

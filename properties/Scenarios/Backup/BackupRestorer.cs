@@ -23,12 +23,14 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
 {
     private const string NewCluster = "restored";
     private const int FirstPort = 7100;
+    private readonly List<Attempt> _attempts = [];
     private int _restores;
     private RestoreOptions? _newCluster;
-    private RestoreOptions? _interrupted;
 
     /// <summary>True once the new cluster has accepted a write.</summary>
     public bool IsDone { get; private set; }
+
+    public bool HasAttempts => _attempts.Count > 0;
 
     public async Task RestoreAsync(IPlatform platform, CancellationToken stop)
     {
@@ -47,26 +49,61 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         _newCluster = await RestoreAsync(platform, keeper.Folders[^1], Draw(random, newest), plan.NewMembers, stop);
     }
 
-    /// <summary>Starts a restore that may be interrupted.</summary>
-    public async Task BeginRestoreAsync(IPlatform platform, CancellationToken stop)
+    /// <summary>Restores the newest backup while the machine has faults, as often as the plan allows.</summary>
+    public async Task RestoreUnderFaultsAsync(IPlatform platform, CancellationToken stop)
     {
-        _interrupted = OptionsFor(keeper.End, members: 1);
-        await BackupRestore.RestoreAsync(platform, platform.Disk, keeper.Folders[^1], _interrupted, stop);
-    }
-
-    /// <summary>
-    /// Checks that a node either refuses the result of the interrupted restore or finds it complete. An empty folder is that of a new node.
-    /// </summary>
-    public async Task CheckInterruptedAsync(IPlatform platform, CancellationToken stop)
-    {
-        var node = new NodeId(1);
-        ReplicaOptions options = Options(_interrupted!, node);
-        if ((await platform.Disk.ListAsync(options.State.Tree.Folder, stop)).Count == 0)
+        if (_attempts.Count >= plan.RestoresUnderFaults)
         {
             return;
         }
 
-        ulong index = _interrupted!.Index!.Value;
+        try
+        {
+            await AttemptAsync(platform, stop);
+        }
+        catch (Exception exception) when (DiskFailures.Explain(exception))
+        {
+            world.Count("backup.disk-failures");
+        }
+    }
+
+    /// <summary>Starts a restore that may be interrupted.</summary>
+    public async Task AttemptAsync(IPlatform platform, CancellationToken stop)
+    {
+        var attempt = new Attempt(OptionsFor(keeper.End, members: 1));
+        _attempts.Add(attempt);
+        try
+        {
+            await BackupRestore.RestoreAsync(platform, platform.Disk, keeper.Folders[^1], attempt.Options, stop);
+            attempt.HasSucceeded = true;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            world.Count("backup.restores-cancelled");
+        }
+    }
+
+    public async Task CheckAttemptsAsync(IPlatform platform, CancellationToken stop)
+    {
+        foreach (Attempt attempt in _attempts)
+        {
+            await CheckAsync(platform, attempt, stop);
+        }
+    }
+
+    /// <summary>
+    /// Checks that a node either refuses the result of an interrupted restore or finds it complete. An empty folder is that of a new node.
+    /// </summary>
+    private async Task CheckAsync(IPlatform platform, Attempt attempt, CancellationToken stop)
+    {
+        ReplicaOptions options = Options(attempt.Options, new NodeId(1));
+        bool isEmpty = (await platform.Disk.ListAsync(options.State.Tree.Folder, stop)).Count == 0;
+        if (isEmpty && !attempt.HasSucceeded)
+        {
+            return;
+        }
+
+        ulong index = attempt.Options.Index!.Value;
         var replica = new ReplicaNode(platform, options, new StartCheck(this, index, commits.At(index).Digest));
         try
         {
@@ -76,6 +113,10 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         catch (RecoveryException exception) when (exception.Message.Contains("restore", StringComparison.Ordinal))
         {
             world.Count("backup.unfinished-restores-refused");
+            if (attempt.HasSucceeded)
+            {
+                Fail("backup.restore-lost", $"the restore to {index} succeeded, but a node refuses its folder: {exception.Message}");
+            }
         }
         finally
         {
@@ -198,6 +239,14 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         backup.Base.Index + (ulong)random.NextInt64((long)(backup.End.Index - backup.Base.Index) + 1);
 
     private void Fail(string check, string what) => world.Fail(ViolationClass.Safety, check, what);
+
+    /// <summary>A restore that a fault may have interrupted.</summary>
+    private sealed class Attempt(RestoreOptions options)
+    {
+        public RestoreOptions Options => options;
+
+        public bool HasSucceeded { get; set; }
+    }
 
     /// <summary>A node must find the restored state on its disk.</summary>
     private sealed class StartCheck(BackupRestorer restorer, ulong index, UInt128? digest) : IReplicaObserver

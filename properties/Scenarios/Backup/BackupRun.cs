@@ -1,4 +1,4 @@
-// One run of the backup scenario. While the cluster's script runs, a machine takes, continues and follows backups; its disk fails, and it
+// One run of the backup scenario. While the cluster's script runs, a machine takes, extends and restores backups; its disk fails, and it
 // crashes at arbitrary moments. Once everything has healed, the backup must reach the newest entry. A new cluster with the same name must
 // not continue it. Each backup is then restored to several indexes and compared with the members' state at those indexes.
 
@@ -18,6 +18,7 @@ internal sealed class BackupRun : ClusterPhases
 
     private readonly BackupPlan _plan;
     private readonly BackupKeeper _keeper;
+    private readonly BackupRestorer _restorer;
 
     public BackupRun(World world, IPlatform harness, BackupPlan plan)
         : base(world, harness, plan.Cluster)
@@ -28,6 +29,8 @@ internal sealed class BackupRun : ClusterPhases
         {
             MemberDiskHangs = () => Cluster.Nodes.Any(static node => node.DiskHangs),
         };
+        _restorer = new BackupRestorer(world, _keeper, plan, Cluster.Commits);
+        _keeper.AfterBackup = _restorer.RestoreUnderFaultsAsync;
     }
 
     protected override IMachineProgram SweptClient => _keeper;
@@ -69,16 +72,20 @@ internal sealed class BackupRun : ClusterPhases
             await _keeper.Machine.Boot(new RefoundedCluster(World, _keeper, Cluster.Client.ClusterId).RunAsync).Exited;
         }
 
-        var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
-        await InterruptRestoreAsync(restorer);
-        _keeper.Machine.Boot(restorer.RestoreAsync);
+        await InterruptRestoreAsync();
+        if (_restorer.HasAttempts)
+        {
+            await _keeper.Machine.Boot(_restorer.CheckAttemptsAsync).Exited;
+        }
+
+        _keeper.Machine.Boot(_restorer.RestoreAsync);
         await UntilAsync(() => !_keeper.Machine.IsOn, "backup.restore-stuck", static () => "the restores do not end");
         _keeper.Machine.PowerLoss();
-        _keeper.Machine.Boot(restorer.StartAsync);
-        await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster accepts no write");
+        _keeper.Machine.Boot(_restorer.StartAsync);
+        await UntilAsync(() => _restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster accepts no write");
     }
 
-    private async Task InterruptRestoreAsync(BackupRestorer restorer)
+    private async Task InterruptRestoreAsync()
     {
         if (_plan.RestoreEndsAt == 0)
         {
@@ -86,14 +93,20 @@ internal sealed class BackupRun : ClusterPhases
         }
 
         Machine machine = _keeper.Machine;
-        await using (var scope = new TaskScope(Harness.Tasks, "interrupt"))
+        await using var scope = new TaskScope(Harness.Tasks, "interrupt");
+        scope.Run(_plan.StopsRestore ? "stop" : "power-loss", async token =>
         {
-            scope.Run("power-loss", async token =>
-                (await World.Trace.Triggers.WhenAsync("flush", _plan.RestoreEndsAt - 1, [machine], token)).PowerLoss());
-            await machine.Boot(restorer.BeginRestoreAsync).Exited;
-        }
-
-        await machine.Boot(restorer.CheckInterruptedAsync).Exited;
+            await World.Trace.Triggers.WhenAsync("flush", _plan.RestoreEndsAt - 1, [machine], token);
+            if (_plan.StopsRestore)
+            {
+                await machine.StopAsync(Times.Stop);
+            }
+            else
+            {
+                machine.PowerLoss();
+            }
+        });
+        await machine.Boot(_restorer.AttemptAsync).Exited;
     }
 
     private async Task CrashAsync(CancellationToken cancellationToken)

@@ -13,6 +13,7 @@ internal sealed class OperationSteps(ulong seed)
 
     private readonly List<SweepPoint> _points = [];
     private ulong _seen;
+    private long _latestSchedulerStep = -1;
     private bool _keepsBlock;
 
     public IReadOnlyList<SweepPoint> Points => _points;
@@ -21,6 +22,13 @@ internal sealed class OperationSteps(ulong seed)
 
     public void Add(in SweepPoint point)
     {
+        // A fault begins when the task next waits, so steps without a wait between them would all give the same run.
+        if (point.Step == _latestSchedulerStep)
+        {
+            return;
+        }
+
+        _latestSchedulerStep = point.Step;
         if (_seen % BlockSteps == 0)
         {
             // Reservoir sampling: block n replaces the kept one with a chance of one in n.

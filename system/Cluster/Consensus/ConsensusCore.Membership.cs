@@ -91,6 +91,7 @@ public sealed partial class ConsensusCore
         {
             AppendOwn(LogEntryKind.Membership, changed.Encode());
             position = _log.Last;
+            _probes.Reachable("raft.membership.step");
         }
 
         return decision;

@@ -75,6 +75,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
 
             await AppendAsync(part, call.Cancellation);
             running.Received(file.Length);
+            platform.Probes.Reachable("http.upload.step");
         }
     }
 

@@ -14,6 +14,7 @@ using SimGraph.Replication.Folder;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Log;
 
@@ -22,6 +23,10 @@ namespace SimGraph.Replication.Backup;
 /// <summary>Restores backups.</summary>
 public static class BackupRestore
 {
+    // Chunks and entries have their own probe, or sweeps would rarely select one of the few stages among them.
+    private const string StageProbe = "backup.restore.step";
+    private const string ReplayProbe = "backup.replay.step";
+
     /// <summary>Creates the data folders of all nodes of a new cluster, on the platform's disk.</summary>
     /// <param name="platform">Its disk receives the new folders.</param>
     /// <param name="backupDisk">Holds the backup.</param>
@@ -103,6 +108,7 @@ public static class BackupRestore
         var scope = new TaskScope(platform.Tasks, $"restore-{node.Value}");
         try
         {
+            platform.Probes.Reachable(StageProbe);
             (LogPosition position, UInt128 digest, _) = await RestoreStateAsync(
                 platform, scope, reader, Below(options.State, folder), index, cancellationToken);
             var membership = new LogEntry(position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.NewMembership.Encode());
@@ -130,9 +136,9 @@ public static class BackupRestore
         ReplicatedStateMachine machine = await ReplicatedStateMachine.OpenAsync(platform, scope, options, cancellationToken);
         try
         {
-            await InstallBaseAsync(machine, reader, cancellationToken);
+            await InstallBaseAsync(machine, reader, platform.Probes, cancellationToken);
             Compare(manifest.BaseDigest, machine);
-            await reader.ReadEntriesAsync(index, async (entry, token) => await machine.ApplyAsync(entry, token), cancellationToken);
+            await reader.ReadEntriesAsync(index, ApplyAsync, cancellationToken);
             if (index == manifest.End.Index && manifest.EndDigest is { } digest)
             {
                 Compare(digest, machine);
@@ -145,10 +151,17 @@ public static class BackupRestore
         {
             await machine.StopAsync();
         }
+
+        async ValueTask ApplyAsync(LogEntry entry, CancellationToken token)
+        {
+            await machine.ApplyAsync(entry, token);
+            platform.Probes.Reachable(ReplayProbe);
+        }
     }
 
     // Installs the base like a snapshot from a leader. A base at index 0 is the empty state, which the machine already has.
-    private static async Task InstallBaseAsync(ReplicatedStateMachine machine, BackupReader reader, CancellationToken cancellationToken)
+    private static async Task InstallBaseAsync(
+        ReplicatedStateMachine machine, BackupReader reader, IProbes probes, CancellationToken cancellationToken)
     {
         BackupManifest manifest = reader.Manifest;
         if (manifest.Base.Index == 0)
@@ -162,7 +175,7 @@ public static class BackupRestore
         StagedState staged = machine.BeginReceive(manifest.Base, long.MaxValue);
         try
         {
-            await reader.ReadBaseAsync(staged.AddAsync, cancellationToken);
+            await reader.ReadBaseAsync(AddAsync, cancellationToken);
             await staged.CompleteAsync((ulong)staged.Length, staged.Hash, cancellationToken);
             await machine.InstallAsync(staged, cancellationToken);
         }
@@ -176,6 +189,12 @@ public static class BackupRestore
         {
             await staged.AbandonAsync();
             throw;
+        }
+
+        async ValueTask AddAsync(ReadOnlyMemory<byte> chunk, CancellationToken token)
+        {
+            await staged.AddAsync(chunk, token);
+            probes.Reachable(ReplayProbe);
         }
     }
 
@@ -193,14 +212,18 @@ public static class BackupRestore
     private static async Task WriteLogAsync(
         IPlatform platform, TaskScope scope, string folder, LogPosition start, LogEntry membership, CancellationToken cancellationToken)
     {
+        platform.Probes.Reachable(StageProbe);
         WriteAheadLog log = await WriteAheadLog.OpenAsync(
             platform, scope, new WriteAheadLogOptions { Directory = folder }, cancellationToken);
         try
         {
+            platform.Probes.Reachable(StageProbe);
+
             // No node has voted in the new cluster yet, and its first election will be for a term after that of the membership entry.
             ReadOnlyMemory<byte>? state = new HardState(membership.Term, null).Encode();
             await log.AppendAsync(
                 new LogBatch { State = state, Start = start.Index > 0 ? start : null, Entries = [membership] }, cancellationToken);
+            platform.Probes.Reachable(StageProbe);
         }
         finally
         {

@@ -27,11 +27,23 @@ public sealed class OperationSweepTests
     [Fact]
     public void Another_probe_marks_no_steps() => Assert.DoesNotContain(Steps / 2, InterruptedSteps("copy", millisecondsPerStep: 0));
 
+    [Fact]
+    public void Steps_without_a_wait_between_them_are_swept_once()
+    {
+        var steps = new OperationSteps(seed: 1);
+        foreach (long schedulerStep in (long[])[5, 5, 5, 6])
+        {
+            steps.Add(default(SweepPoint) with { Step = schedulerStep });
+        }
+
+        Assert.Equal([5L, 6L], steps.Points.Select(static point => point.Step));
+    }
+
     [Theory]
-    [InlineData("cluster", "repl.snapshot-send repl.snapshot-receive")]
+    [InlineData("cluster", "repl.snapshot-send repl.snapshot-receive raft.membership")]
     [InlineData("fanout", "fanout.state-send fanout.state-receive")]
-    [InlineData("backup", "backup.serve backup.take backup.extend")]
-    [InlineData("http", "http.delete http.index http.import http.stream")]
+    [InlineData("backup", "backup.serve backup.take backup.extend backup.restore backup.replay")]
+    [InlineData("http", "http.delete http.index http.upload http.import http.stream")]
     public void The_scenarios_offer_the_steps_of_their_operations(string name, string operations)
     {
         IScenario scenario = ScenarioCatalog.All.Single(listed => listed.Name == name);
@@ -45,13 +57,15 @@ public sealed class OperationSweepTests
         Assert.Empty(missing);
     }
 
-    [Fact]
-    public void A_backup_survives_a_stop_of_the_machine_that_takes_it()
+    [Theory]
+    [InlineData("backup.take.step")]
+    [InlineData("backup.replay.step")]
+    public void A_sweep_stops_the_machine_that_takes_and_restores_backups(string probe)
     {
         var scenario = new BackupScenario();
         (ulong seed, OperationSteps? steps) = Enumerable.Range(1, 100)
             .Select(number => ((ulong)number, Steps: WindowsOf(scenario, (ulong)number).Operations
-                .GetValueOrDefault(StableHash.Of("backup.take.step"))))
+                .GetValueOrDefault(StableHash.Of(probe))))
             .First(static run => run.Steps is not null);
         SweepPoint point = steps!.Points[0];
         var sweep = new Sweep(seed, [SweepFault.All.Single(static fault => fault.Kind == MachineFaultKind.Stop).At(point, 0)]);
