@@ -14,6 +14,9 @@ namespace SimGraph.Soak.Tools.Mutants.Compilation;
 internal sealed partial class PatchBuild(Workspace workspace)
 #pragma warning restore CA1001
 {
+    // The reference assembly of /refout has the state machines of async methods, so removing an await would count as a new API.
+    private const string OnlyApi = "/refonly";
+
     private readonly Dictionary<string, string?> _unchangedReferences = new(StringComparer.Ordinal);
     private readonly SemaphoreSlim _referencesGate = new(1);
 
@@ -102,8 +105,14 @@ internal sealed partial class PatchBuild(Workspace workspace)
             }
 
             string output = Path.Combine(folder, "compiled", call.AssemblyFile);
-            ChildResult compiled = await CompileAsync(
-                call, call.With(sources, references), output, Path.Combine(folder, "source"), cancellation);
+            string sourceFolder = Path.Combine(folder, "source");
+            string[] arguments = [.. call.With(sources, references)];
+            ChildResult compiled = await CompileAsync(call, arguments, output, sourceFolder, cancellation);
+            if (compiled.Succeeded)
+            {
+                compiled = await CompileAsync(call, [.. arguments, OnlyApi], ReferenceOf(output), sourceFolder, cancellation);
+            }
+
             if (!compiled.Succeeded)
             {
                 return $"it does not build: {compiled.Explanation}";
@@ -137,8 +146,9 @@ internal sealed partial class PatchBuild(Workspace workspace)
             {
                 string output = Path.Combine(workspace.Folder, "references", call.AssemblyFile);
                 IEnumerable<string> arguments = call.With(new Dictionary<string, string?>(), new Dictionary<string, string>());
-                ChildResult compiled = await CompileAsync(call, arguments, output, workspace.PathInTree("none"), cancellation);
-                hash = compiled.Succeeded ? HashOf(ReferenceOf(output)) : null;
+                ChildResult compiled = await CompileAsync(
+                    call, [.. arguments, OnlyApi], output, workspace.PathInTree("none"), cancellation);
+                hash = compiled.Succeeded ? HashOf(output) : null;
                 _unchangedReferences.Add(call.AssemblyFile, hash);
             }
 
@@ -153,14 +163,14 @@ internal sealed partial class PatchBuild(Workspace workspace)
     private async Task<ChildResult> CompileAsync(
         CompilerCall call, IEnumerable<string> arguments, string output, string sources, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(ReferenceOf(output))!);
+        Directory.CreateDirectory(Path.GetDirectoryName(output)!);
 
         // Some compiler-generated names contain paths. Mapping the paths makes equal sources produce equal assemblies.
         string[] options =
         [
             // Analyzers take most of the time, and the unchanged code has already passed them.
             "/skipanalyzers+",
-            $"/out:\"{output}\"", $"/refout:\"{ReferenceOf(output)}\"",
+            $"/out:\"{output}\"",
             $"/pathmap:\"{Path.GetDirectoryName(output)}=/compiled,{sources}={workspace.PathInTree(string.Empty)}\"",
         ];
         string response = Path.ChangeExtension(output, ".rsp");
