@@ -60,14 +60,6 @@ internal sealed class PropertyCheck<TPlan>(Arbitrary<TPlan> plans, Func<TPlan, R
     private Violation? RunShrunk(TPlan plan, Violation wanted)
     {
         _shrinkRuns++;
-        try
-        {
-            return run(plan).Violation is { } violation && SameFailure.IsSame(violation, wanted) ? violation : null;
-        }
-        catch (ArgumentException)
-        {
-            // The scenario refuses this combination of values.
-            return null;
-        }
+        return run(plan).Violation is { } violation && SameFailure.IsSame(violation, wanted) ? violation : null;
     }
 }

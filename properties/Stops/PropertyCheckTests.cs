@@ -1,6 +1,5 @@
 using FsCheck;
 using FsCheck.Fluent;
-using SimGraph.Properties.Queries;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
@@ -12,6 +11,9 @@ namespace SimGraph.Tests.Stops;
 
 public sealed class PropertyCheckTests
 {
+    private const int StepsMax = 1000;
+    private const int Stages = 4;
+
     [Theory]
     [InlineData(20, 10)]
     [InlineData(1000, 1000 - PropertyCheck<int>.ShrinkRunsMax)]
@@ -25,21 +27,26 @@ public sealed class PropertyCheckTests
         Assert.Equal((smallest, "wanted"), (plan, violation.Name));
     }
 
-    [Fact]
-    public void A_plan_that_is_shrunk_as_far_as_possible_still_runs()
+    [Theory]
+    [MemberData(nameof(PlanProperties.Names), MemberType = typeof(PlanProperties))]
+    public void Shrinking_ends_and_its_plans_run(string name)
     {
-        var scenario = new QueryScenario();
+        IPlannedScenario scenario = PlanProperties.SubjectOf(name).Scenario;
         Arbitrary<FailingCase> runs = PlannedRuns.Of(scenario, Profiles.Swarm);
         var request = new ScenarioRequest { Seed = 1, Profile = Profiles.Swarm };
-        var generated = FailingCase.Of(1, scenario.Plan(request));
-        FailingCase smallest = generated;
-        while (runs.Shrinker(smallest).FirstOrDefault() is { } smaller)
+        List<FailingCase> steps = [FailingCase.Of(1, scenario.Plan(request))];
+        while (steps.Count <= StepsMax && runs.Shrinker(steps[^1]).FirstOrDefault() is { } smaller)
         {
-            smallest = smaller;
+            steps.Add(smaller);
         }
 
-        Assert.NotEqual(generated.Plan, smallest.Plan);
-        Assert.Null(scenario.Run(request, smallest.Plan).Result.Violation);
+        Assert.InRange(steps.Count, 2, StepsMax);
+
+        // An invalid value stays in the plan for many steps, so a few runs suffice.
+        foreach (FailingCase[] stage in steps.Chunk((steps.Count / Stages) + 1))
+        {
+            Assert.Null(scenario.Run(request, stage[^1].Plan).Result.Violation);
+        }
     }
 
     private static RunResult FailWith(string name) => Worlds.Run(1, (world, _) =>

@@ -11,6 +11,7 @@ public sealed record DiscoveryPlan
     public int Nodes { get; init; } = 3;
 
     /// <summary>The indexes of each node's seeds; the first node has none. A seed keeps its port across restarts.</summary>
+    [KeptInShrinking]
     public IReadOnlyList<IReadOnlyList<int>> Seeds { get; init; } = [[], [0], [0]];
 
     /// <summary>Whether the first node's address comes from DNS instead of the list of seeds.</summary>

@@ -43,7 +43,7 @@ public sealed class PlanProperties
     [MemberData(nameof(Names))]
     public void All_invariants_hold_for_every_plan(string name)
     {
-        PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
+        PlanSubject subject = SubjectOf(name);
         var met = new SortedDictionary<string, int>(StringComparer.Ordinal);
         void Count(RunResult result)
         {
@@ -65,7 +65,7 @@ public sealed class PlanProperties
     [MemberData(nameof(Names))]
     public void The_same_plan_gives_the_same_hash(string name)
     {
-        PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
+        PlanSubject subject = SubjectOf(name);
         Try(subject, DeterminismPlans, run =>
         {
             RunResult result = Run(subject, run);
@@ -73,6 +73,8 @@ public sealed class PlanProperties
             return result;
         });
     }
+
+    internal static PlanSubject SubjectOf(string name) => Subjects.Single(one => one.Scenario.Name == name);
 
     private static void Try(PlanSubject subject, int plans, Func<FailingCase, RunResult> run, Action<RunResult>? onResult = null)
     {
