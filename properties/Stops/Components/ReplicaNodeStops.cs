@@ -5,6 +5,7 @@ using SimGraph.Replication;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
+using SimGraph.Replication.Peers;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
@@ -20,6 +21,7 @@ namespace SimGraph.Tests.Stops.Components;
 /// <summary>Stops a complete node while it starts, campaigns, leads, follows, receives or sends a snapshot, or serves a backup.</summary>
 internal sealed class ReplicaNodeStops : StopSubject
 {
+    private const string Answering = "answering calls";
     private const int StateBytesPerSecond = 40_000;
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(1.6);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(30);
@@ -60,7 +62,7 @@ internal sealed class ReplicaNodeStops : StopSubject
     public override double Pace => 0.7;
 
     public override IReadOnlyList<string> States =>
-        ["starting", "electing", "leading", "following", "taking a state", "sending a state", "applying", "failed"];
+        ["starting", "electing", "leading", "following", "taking a state", "sending a state", "applying", "failed", Answering];
 
     public override string MachineName => "n1";
 
@@ -169,6 +171,7 @@ internal sealed class ReplicaNodeStops : StopSubject
         : StopComponent
     {
         private readonly Situation _situation = SituationOf(lab);
+        private readonly List<ClientLink> _clients = [];
 
         public override string State => node.Status switch
         {
@@ -183,10 +186,18 @@ internal sealed class ReplicaNodeStops : StopSubject
             _ => "electing",
         };
 
+        private bool HasUnansweredCalls => _clients.Exists(static client => client.Unanswered > 0);
+
         public override Task StartAsync(CancellationToken cancellationToken) => node.StartAsync(cancellationToken);
 
         public override async Task StopAsync(int way)
         {
+            _clients.AddRange(node.ListAccepted().Select(static accepted => accepted.Client).OfType<ClientLink>());
+            if (HasUnansweredCalls)
+            {
+                lab.World.Count(Answering);
+            }
+
             TimeSpan begun = lab.Now;
             await node.StopAsync();
             if (lab.Plan.Fault == StopFault.None && _situation is not (Situation.Lagging or Situation.Failing))
@@ -224,6 +235,7 @@ internal sealed class ReplicaNodeStops : StopSubject
             if (_situation != Situation.Failing && lab.Plan.Fault < StopFault.SlowDisk)
             {
                 lab.Require(!state.HasUnappliedEntries, "stop.work-dropped", "the node has stopped without applying a committed entry");
+                lab.Require(!HasUnansweredCalls, "stop.call-pending", "the node has stopped without answering an accepted request");
             }
         }
 

@@ -8,7 +8,7 @@ public sealed class ServicesStopProperties
     private static readonly StopSubject[] Subjects =
     [
         new TokenFileStops(), new TaskGrowthAlertStops(), new MetricsPageStops(), new VectorIndexStops(), new MessageServerStops(),
-        new ExportStops(), new DiscoveringNodeStops(),
+        new ExportStops(), new ImportStops(), new ConnectionRaceStops(), new DiscoveringNodeStops(),
     ];
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);

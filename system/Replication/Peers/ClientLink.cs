@@ -45,6 +45,9 @@ internal sealed class ClientLink : ILentConnection
         _outbox = new Outbox(2 * framePayloadMax);
     }
 
+    /// <summary>The number of accepted requests that have no answer yet.</summary>
+    public int Unanswered => _slots - Volatile.Read(ref _freeSlots);
+
     /// <summary>Waits until another request may be accepted. False if the link is retired.</summary>
     public async ValueTask<bool> AcquireSlotAsync(CancellationToken cancellationToken)
     {

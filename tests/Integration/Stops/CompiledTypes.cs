@@ -51,8 +51,27 @@ internal sealed class CompiledTypes
         // Work that is awaited on the spot ends within its call.
         ("Task" or "TaskFactory", "Run" or "StartNew" or "ContinueWith") => next.Operand is not MethodReference { Name: "GetAwaiter" },
         (_, "Start" or "StartAsync" or "RunAsync") when IsOfLibrary(called.DeclaringType) => true,
-        _ => next.OpCode == OpCodes.Pop && NameOf(called.ReturnType) is "Task" or "ValueTask",
+        _ => NameOf(called.ReturnType) is "Task" or "ValueTask" && (next.OpCode == OpCodes.Pop || IsKept(called, next)),
     };
+
+    // A task in a field, a property or a collection can outlive the call that starts it.
+    private static bool IsKept(MethodReference called, Instruction next)
+    {
+        if (called.Name.StartsWith("get_", StringComparison.Ordinal) || NameOf(called.DeclaringType) is "Task" or "ValueTask")
+        {
+            return false;
+        }
+
+        // An assignment whose value is used, such as `return _task ??= RunAsync()`, first copies the task to a local variable.
+        Instruction use = next.OpCode == OpCodes.Dup ? next.Next.Next : next;
+        return use?.Operand switch
+        {
+            // The local variables of an async method are fields whose names begin with a bracket.
+            FieldReference field => use.OpCode == OpCodes.Stfld && !field.Name.StartsWith('<'),
+            MethodReference method => method.Name is "Add" or "Enqueue" || method.Name.StartsWith("set_", StringComparison.Ordinal),
+            _ => false,
+        };
+    }
 
     // Each async method calls Start of a builder.
     private static bool IsOfLibrary(TypeReference type) =>

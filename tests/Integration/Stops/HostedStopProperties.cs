@@ -21,7 +21,12 @@ namespace SimGraph.Tests.Stops;
 public sealed class HostedStopProperties(PatchingFixture fixture)
 {
     private const int StopsEach = 30;
-    private static readonly string Program = BuiltPrograms.Of("tests/Programs/StoppedComponents", "SimGraph.StoppedComponents");
+
+    // The program is in the folder of the tests, because that is where `simgraph mutants` plants its defects.
+    private static readonly string Program = typeof(HostedStopPlan).Assembly.Location;
+
+    private static readonly string[] Components =
+        ["NetMqSockets", "TlsNetwork", "TlsConnection", "ProcessTelemetry", "HttpHost", "ServerHost", "ReadReplicaHost"];
 
     // So few random plans could miss the states in which a component has the most work.
     private static readonly HostedStopPlan[] BusyPlans =
@@ -33,8 +38,9 @@ public sealed class HostedStopProperties(PatchingFixture fixture)
     private readonly string _secrets = WriteSecrets();
     private bool _sawTraffic;
 
+    /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
     public static TheoryData<string> Names =>
-        ["NetMqSockets", "TlsNetwork", "ProcessTelemetry", "HttpHost", "ServerHost", "ReadReplicaHost"];
+        [.. Components.Select(static name => new TheoryDataRow<string>(name) { Traits = { ["case"] = [name] } })];
 
     private static Gen<HostedStopPlan> Plans =>
         from seed in Gen.Choose(1, 1_000_000)

@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Network;
+
 namespace SimGraph.StoppedComponents;
 
 /// <summary>A component that is started, used and stopped, and its counterpart on the peer.</summary>
@@ -32,7 +34,7 @@ internal abstract class HostedComponent
                 await call();
             }
         }
-        catch (ObjectDisposedException)
+        catch (Exception exception) when (exception is ObjectDisposedException or NetworkException { Error: NetworkError.Aborted })
         {
             // The component has stopped.
         }

@@ -12,6 +12,7 @@ HostedComponent component = args[1] switch
 {
     "NetMqSockets" => new MessageSocketStops(setup),
     "TlsNetwork" => new TlsListenerStops(setup),
+    "TlsConnection" => new TlsConnectionStops(setup),
     "ProcessTelemetry" => new TelemetryStops(setup),
     "HttpHost" => new HttpHostStops(setup),
     "ServerHost" => new ServerStops(setup, isReadReplica: false),

@@ -1,0 +1,76 @@
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+
+namespace SimGraph.Tests.Stops.Components;
+
+/// <summary>Cancels the connection to a name whose first two hosts are unreachable.</summary>
+internal sealed class ConnectionRaceStops : StopSubject
+{
+    private static readonly NetworkAddress Address = new("service.test", 7000);
+
+    public override string Name => "ConnectionRace";
+
+    public override TimeSpan Bound => TimeSpan.Zero;
+
+    public override IReadOnlyList<StopFault> Faults => NetworkFaults;
+
+    public override IReadOnlyList<string> States => ["racing", "connected"];
+
+    public override double Pace => 0.2;
+
+    public override Task PrepareAsync(StopLab lab)
+    {
+        string[] hosts = ["a", "b", "c"];
+        foreach (string host in hosts)
+        {
+            lab.BootPeer(host, async (platform, stop) =>
+            {
+                await using IListener listener = await platform.Network.ListenAsync(Address with { Host = host }, CancellationToken.None);
+                await StopLab.UntilStoppedAsync(stop);
+            });
+        }
+
+        lab.World.Network.CutAll(lab.Peers[0]);
+        lab.World.Network.CutAll(lab.Peers[1]);
+        lab.World.Network.Names.Set(Address.Host, hosts);
+        return Task.CompletedTask;
+    }
+
+    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, platform);
+
+    private sealed class Component(StopLab lab, IPlatform platform) : CancelledCall
+    {
+        private int _attempts;
+
+        public override string State => _attempts > 1 ? "racing" : "running";
+
+        public override bool IsAnswer(Exception exception) => lab.Plan.Fault != StopFault.None && exception is NetworkException;
+
+        protected override async Task RunAsync(CancellationToken stopping)
+        {
+            try
+            {
+                await using IConnection winner =
+                    await ConnectionRace.ConnectAsync(platform.Names, platform.Clock, Address, AttemptAsync, stopping);
+                lab.World.Count("connected");
+            }
+            finally
+            {
+                lab.Require(_attempts == 0, "stop.call-pending", "the race has ended, but one of its attempts has not");
+            }
+        }
+
+        private async ValueTask<IConnection> AttemptAsync(string host, CancellationToken cancellationToken)
+        {
+            _attempts++;
+            try
+            {
+                return await platform.Network.ConnectAsync(Address with { Host = host }, cancellationToken);
+            }
+            finally
+            {
+                _attempts--;
+            }
+        }
+    }
+}
