@@ -116,7 +116,7 @@ internal sealed class ReplicaNodeStops : StopSubject
         Situation situation = SituationOf(lab);
         bool lags = situation is Situation.Lagging or Situation.Failing;
         ReplicaOptions options = ClusterAround.Options(1, lags || situation == Situation.Alone ? 1 : 3);
-        if (situation is Situation.SendingState or Situation.KeepingState)
+        if (situation is Situation.Serving or Situation.SendingState or Situation.KeepingState)
         {
             options = options with { Priorities = ImmutableSortedDictionary<NodeId, byte>.Empty.Add(new NodeId(1), 9) };
         }
@@ -172,6 +172,7 @@ internal sealed class ReplicaNodeStops : StopSubject
     {
         private readonly Situation _situation = SituationOf(lab);
         private readonly List<ClientLink> _clients = [];
+        private bool _isStopping;
 
         public override string State => node.Status switch
         {
@@ -189,6 +190,20 @@ internal sealed class ReplicaNodeStops : StopSubject
         private bool HasUnansweredCalls => _clients.Exists(static client => client.Unanswered > 0);
 
         public override Task StartAsync(CancellationToken cancellationToken) => node.StartAsync(cancellationToken);
+
+        // A leader answers so quickly that a stop meets a call of each kind only if the followers are unreachable.
+        public override async Task BeforeStopAsync()
+        {
+            bool isFirstStop = !_isStopping;
+            _isStopping = true;
+            bool hasFollowers = _situation is Situation.Serving or Situation.Founding or Situation.KeepingState;
+            if (isFirstStop && hasFollowers && node.Status is { Role: ConsensusRole.Leader })
+            {
+                lab.World.Network.CutAll(lab.Peers[0]);
+                lab.World.Network.CutAll(lab.Peers[1]);
+                await platform.Clock.DelayAsync(2 * Think, CancellationToken.None);
+            }
+        }
 
         public override async Task StopAsync(int way)
         {
@@ -209,6 +224,11 @@ internal sealed class ReplicaNodeStops : StopSubject
 
         public override async Task ReachStateAsync()
         {
+            if (_situation == Situation.Serving)
+            {
+                await platform.Clock.DelayAsync(Late, CancellationToken.None);
+            }
+
             if (_situation == Situation.KeepingState)
             {
                 await platform.Clock.DelayAsync(2 * Late, CancellationToken.None);
