@@ -174,7 +174,7 @@ internal enum ThreadCall
     /// <summary>A method that stops its object begins: the object.</summary>
     EnterStop = 131,
 
-    /// <summary>Follows <see cref="EnterStop"/>: the token that limits the stop.</summary>
+    /// <summary>Follows <see cref="EnterStop"/>: the token or the time that limits the stop.</summary>
     LimitStop = 132,
 
     /// <summary>Such a method returns without an exception: its result, if that is an object or a <see cref="ValueTask"/>.</summary>
@@ -200,4 +200,10 @@ internal enum ThreadCall
 
     /// <summary>Before the program reads a field that may be a flag: the name.</summary>
     ReadFlag = 140,
+
+    /// <summary>A static method that creates an object of its class begins: the name of the class; null for a class constructor.</summary>
+    EnterStatic = 141,
+
+    /// <summary>The request pipeline of a host is created, or begins a request: the pipeline.</summary>
+    EnterPipeline = 142,
 }

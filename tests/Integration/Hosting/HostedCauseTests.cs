@@ -85,6 +85,15 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void Work_of_a_service_is_judged_at_the_stop_of_its_object()
+    {
+        Assert.Matches(
+            @"(?s)LateWriter.WriteAsync still runs after LateWriter.DisposeAsync has returned.*writes to a file +LateWriter.cs:19",
+            Run(new HostedSystem([Service("me", "write", "forgotten")], "me")).Violation?.Message);
+        Assert.Null(Run(new HostedSystem([Service("me", "write", "awaited")], "me")).Violation);
+    }
+
+    [Fact]
     public void The_strict_check_reports_idle_leftovers_with_their_place() => Assert.Contains(
         "Task.Delay that is not awaited, created by SimGraph.HostedServices.Leftovers.AbandonDelay",
         Run(new HostedSystem([Service("me", "leave")], "me"), checksLeaks: true).Violation!.Message, StringComparison.Ordinal);

@@ -8,6 +8,7 @@ await (args[0] switch
     "traced" => TracedShop.RunAsync(),
     "leak" => Client.LeakAsync(),
     "leave" => Leftovers.LeaveAsync(),
+    "write" => LateWriter.UseAsync(awaitsWork: args[1] == "awaited"),
     "outages" => Outages.RunAsync(),
     "answer-in-part" => Outages.AnswerInPartAsync(),
     "wait-for-rest" => Outages.CallHandlersAsync(Outages.WaitAgainForRestAsync),

@@ -34,6 +34,12 @@ public sealed class Cases
     public void Object_that_is_never_stopped() => _poller.Start();
 
     [Fact]
+    public Task Work_of_a_factory() => Sampler.Start(awaitsLoop: false).StopAsync(TimeSpan.FromSeconds(5));
+
+    [Fact]
+    public Task Stop_with_a_short_limit() => Sampler.Start(awaitsLoop: true).StopAsync(TimeSpan.FromMilliseconds(50));
+
+    [Fact]
     public void Forgotten_child() => new Session(disposesChild: false).Dispose();
 
     [Fact]

@@ -73,7 +73,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     }
 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
-    public string SettingsOf(HostedRequest request) => $"{request.Plan.FindsRaces} {string.Join('\n', StartInfoOf(request).Environment)}";
+    public string SettingsOf(HostedRequest request) =>
+        $"{request.Plan.FindsRaces} {request.Plan.ChecksLeaks} {string.Join('\n', StartInfoOf(request).Environment)}";
 
     private ProcessStartInfo StartInfoOf(HostedRequest request)
     {

@@ -1,12 +1,10 @@
-// A hosted process owns its threads, work items, timers and open descriptors. To the simulator it is an ordinary machine program written
-// against IPlatform. However it ends, none of its code runs again: its threads stay parked and their continuations are never scheduled.
-
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Files;
 using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Reuse;
 using SimGraph.Hosting.Guest.Suites;
 using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Guest.Suites.Stops;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Guest.Verdicts.Causes;
@@ -18,6 +16,10 @@ using SimGraph.Hosting.Model.Programs;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
+
+// A hosted process owns its threads, work items, timers and open descriptors. To the simulator it is an ordinary machine program written
+// against IPlatform. However it ends, none of its code runs again: its threads stay parked and their continuations are never scheduled.
+
 
 namespace SimGraph.Hosting.Guest.Processes;
 
@@ -74,6 +76,7 @@ internal sealed class HostedProcess : MachineProgram
         OwnCode = new OwnCode(command.Program, assemblies);
         Exceptions = new ExceptionCauses(Trails.Origins, OwnCode.Contains);
         TimerStacks = checksLeaks ? new TimerStacks() : null;
+        Stops = checksLeaks ? new StopWatcher(this, new OwnCode(command.Program, assemblies), new AsyncLocal<object?>()) : null;
     }
 
     public int Processor { get; }
@@ -113,6 +116,9 @@ internal sealed class HostedProcess : MachineProgram
 
     /// <summary>Null unless the process runs tests.</summary>
     public TestObserver? Observer { get; set; }
+
+    /// <summary>Null without leak checks, in a run of several tests, and in the trials of a request.</summary>
+    public StopWatcher? Stops { get; set; }
 
     public Random Randomness { get; }
 
@@ -168,6 +174,7 @@ internal sealed class HostedProcess : MachineProgram
             Origin = _checksLeaks ? new StackTrace(fNeedFileInfo: true) : null,
         };
         _started.Add(started);
+        Stops?.OnThread(started);
         Observer?.OnCreated(started);
         Wake(started);
         return started;

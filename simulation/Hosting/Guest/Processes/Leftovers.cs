@@ -59,6 +59,7 @@ internal static partial class Leftovers
                 {
                     IsOwnWork = CallsOwnCode(own, timer.Callback, timer.State) || (timer.State is { } state && IsAwaited(state)),
                 }),
+            .. process.Stops!.Judge.Leftovers(),
         ];
 
         bool IsAwaited(object state) => Array.Exists(awaited.Value, one => one == state);

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Rewriting;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Processes;
@@ -12,13 +13,15 @@ internal sealed class ProgramLoader
     private readonly RewrittenAssemblies _rewritten;
     private readonly List<Copy> _copies = [];
 
-    public ProgramLoader(bool findsRaces, bool isWarm, bool isOfTests)
+    public ProgramLoader(HostedPlan plan, bool isWarm)
     {
+        bool isOfTests = plan.Test is not null;
         var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks)
         {
-            FindsRaces = findsRaces,
+            FindsRaces = plan.FindsRaces,
             ResetsStatics = isWarm || isOfTests,
             KeepsFrames = isOfTests,
+            ShowsOwners = isOfTests || plan.ChecksLeaks,
         };
         _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
     }

@@ -20,13 +20,17 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsF
     private readonly ConcurrentDictionary<string, (string Content, string[] References)> _files = [];
     private readonly OwnAssemblies _own = new();
 
+    /// <summary>Affects the user's own assemblies, and those of the host.</summary>
+    public bool ShowsOwners { get; init; }
+
     /// <param name="path">The original file.</param>
     /// <param name="folders">See <see cref="RewrittenAssemblies.Load"/>.</param>
     public string Of(string path, string[] folders)
     {
+        bool hasOwners = ShowsOwners && (OwnerPoints.IsOfHost(path) || (folders is not [] && _own.Contains(path)));
         if (folders is [])
         {
-            return ContentCache.KeyOf([], settings, $"{findsRaces && OrderPoints.Applies(path)} {Path.GetFileName(path)}");
+            return ContentCache.KeyOf([], settings, $"{findsRaces && OrderPoints.Applies(path)} {hasOwners} {Path.GetFileName(path)}");
         }
 
         List<string> files = [path];
@@ -37,7 +41,7 @@ internal sealed class AssemblyKeys(string settings, bool findsRaces, bool keepsF
             files.AddRange([.. references.OfType<string>().Except(files)]);
         }
 
-        string variant = $"{findsRaces} {keepsFrames} {Path.GetFileName(path)}";
+        string variant = $"{findsRaces} {keepsFrames} {hasOwners} {Path.GetFileName(path)}";
         return ContentCache.KeyOf([], [settings, variant, .. files.Select(file => _files[file].Content)]);
     }
 

@@ -9,7 +9,12 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
 {
     private const string BackgroundService = "Microsoft.Extensions.Hosting.BackgroundService";
+    private const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
+    private const string Pipeline = "Microsoft.AspNetCore.Hosting.HostingApplication";
     private const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)0x2000;
+
+    public static bool IsOfHost(string path) => Path.GetFileNameWithoutExtension(path)
+        is "Microsoft.Extensions.Hosting" or "Microsoft.Extensions.Hosting.Abstractions" or "Microsoft.AspNetCore.Hosting";
 
     /// <summary>Reads the original code. Invoke the result after the other points have been inserted.</summary>
     public Action PlanProgram()
@@ -29,10 +34,15 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         };
     }
 
-    /// <summary>The services of a program inherit their start and their stop from this class. Returns whether the module has it.</summary>
-    public bool PatchBackgroundService()
+    /// <summary>Shows a host, its requests, and the base class of its services. Returns whether the module has one of them.</summary>
+    public bool PatchHost()
     {
-        MethodDefinition[] entries = module.GetType(BackgroundService) is { } type ? [.. EntriesOf(type)] : [];
+        MethodDefinition[] entries =
+        [
+            .. EntriesOf(module.GetType(BackgroundService)),
+            .. EntriesOf(module.GetType(Host)).Where(static method => method.Name is "StartAsync" or "StopAsync" or "DisposeAsync"),
+            .. EntriesOf(module.GetType(Pipeline)).Where(static method => method.Name is ".ctor" or "ProcessRequestAsync"),
+        ];
         Array.ForEach(entries, Surround);
         return entries is not [];
     }
@@ -41,7 +51,16 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     private static bool IsStop(MethodDefinition method) =>
         method is { IsStatic: false, HasGenericParameters: false } && (method.IsPublic || method.IsAssembly || method.HasOverrides)
         && NameOf(method).Replace("Async", null, StringComparison.Ordinal) is "Dispose" or "Stop" or "Shutdown" or "Close"
-        && method.Parameters.All(static parameter => parameter.ParameterType.Name == nameof(CancellationToken));
+        && method.Parameters.All(static parameter => parameter.ParameterType.Name is nameof(CancellationToken) or nameof(TimeSpan));
+
+    private static bool IsFactory(MethodDefinition method)
+    {
+        TypeReference result = method.ReturnType is GenericInstanceType { Name: "Task`1" or "ValueTask`1" } task
+            ? task.GenericArguments[0]
+            : method.ReturnType;
+        return result.GetElementType() == method.DeclaringType
+            || method.DeclaringType.Interfaces.Any(one => one.InterfaceType.FullName == result.FullName);
+    }
 
     private static string NameOf(MethodDefinition method) => method.IsConstructor ? method.Name : method.Name.Split('.')[^1];
 
@@ -64,9 +83,10 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     private static bool Has(MethodDefinition method, params Code[] codes) =>
         method.HasBody && method.Body.Instructions.Any(one => codes.Contains(one.OpCode.Code));
 
-    private static IEnumerable<MethodDefinition> EntriesOf(TypeDefinition type) =>
-        from method in type.Methods
-        where method is { HasBody: true, IsStatic: false, IsGetter: false, Name: not CollectorStubs.Finalizer }
+    private static IEnumerable<MethodDefinition> EntriesOf(TypeDefinition? type) =>
+        from method in type?.Methods ?? []
+        where method is { HasBody: true, IsGetter: false, Name: not CollectorStubs.Finalizer }
+        where !method.IsStatic || method.IsConstructor || IsFactory(method)
         where !method.ImplAttributes.HasFlag(RuntimeAsync) && !Has(method, Code.Tail, Code.Jmp)
         where IsStop(method) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
         select method;
@@ -126,9 +146,14 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     private Instruction[] Entry(ILProcessor il, MethodDefinition method) =>
     [
         .. il.Notify(hook, ThreadCall.NameMethod, il.Create(OpCodes.Ldstr, NameOf(method))),
-        .. il.Notify(hook, IsStop(method) ? ThreadCall.EnterStop : ThreadCall.EnterObject, il.Create(OpCodes.Ldarg_0)),
-        .. IsStop(method) && method.Parameters is [var token, ..]
-            ? il.Notify(hook, ThreadCall.LimitStop, il.Create(OpCodes.Ldarg_1), il.Create(OpCodes.Box, token.ParameterType))
-            : [],
+        .. method switch
+        {
+            { IsStatic: true, IsConstructor: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldnull)),
+            { IsStatic: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldstr, method.DeclaringType.Name)),
+            { DeclaringType.FullName: Pipeline } => il.Notify(hook, ThreadCall.EnterPipeline, il.Create(OpCodes.Ldarg_0)),
+            _ => il.Notify(hook, IsStop(method) ? ThreadCall.EnterStop : ThreadCall.EnterObject, il.Create(OpCodes.Ldarg_0)),
+        },
+        .. method.Parameters.Where(_ => IsStop(method)).SelectMany(limit =>
+            il.Notify(hook, ThreadCall.LimitStop, il.Create(OpCodes.Ldarg, limit), il.Create(OpCodes.Box, limit.ParameterType))),
     ];
 }

@@ -29,6 +29,9 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     /// </summary>
     public bool KeepsFrames { get; init; }
 
+    /// <summary>Whether to insert <see cref="OwnerPoints"/> into the program's own assemblies, and into those of the host.</summary>
+    public bool ShowsOwners { get; init; }
+
     public OwnAssemblies Own { get; } = new();
 
     // Read on first use: most programs need no patch.
@@ -36,7 +39,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     /// <summary>A quick test, which does not read the assembly's code.</summary>
     public bool MayChange(string path, bool isFramework) =>
-        GetsResets(path) || GetsOnlyOrderPoints(path) || (!isFramework && NeedsPatch(path));
+        GetsResets(path) || GetsOnlyOrderPoints(path) || GetsHostPoints(path) || (!isFramework && NeedsPatch(path));
 
     /// <summary>Returns null if the assembly needs no change.</summary>
     /// <param name="path">The original file.</param>
@@ -60,6 +63,10 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     private bool GetsOnlyOrderPoints(string path) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path);
 
+    private bool GetsOwnerPoints(string path) => ShowsOwners && Own.Contains(path);
+
+    private bool GetsHostPoints(string path) => ShowsOwners && OwnerPoints.IsOfHost(path);
+
     private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
 
     private static bool HasNativeCallOrFinalizer(MetadataReader metadata) => metadata.GetTableRowCount(TableIndex.ModuleRef) > 0
@@ -71,7 +78,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         try
         {
             using var image = new PEReader(File.OpenRead(path));
-            return image.HasMetadata && (GetsSwitchPoints(path) || HasNativeCallOrFinalizer(image.GetMetadataReader()));
+            return image.HasMetadata
+                && (GetsSwitchPoints(path) || GetsOwnerPoints(path) || HasNativeCallOrFinalizer(image.GetMetadataReader()));
         }
         catch (BadImageFormatException)
         {
@@ -94,7 +102,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         if (isPatched)
         {
             bool isPackage = !Own.Contains(path);
-            Action? showOwners = KeepsFrames && !isPackage ? new OwnerPoints(module, Hook).PlanProgram() : null;
+            Action? showOwners = GetsOwnerPoints(path) ? new OwnerPoints(module, Hook).PlanProgram() : null;
             if (GetsSwitchPoints(path))
             {
                 var memory = new MemoryHook(module, Hook);
@@ -113,7 +121,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         }
 
         isPatched |= GetsOnlyOrderPoints(path) && new OrderPoints(module, new MemoryHook(module, Hook)).Insert(module.GetTypes());
-        isPatched |= FindsRaces && new OwnerPoints(module, Hook).PatchBackgroundService();
+        isPatched |= GetsHostPoints(path) && new OwnerPoints(module, Hook).PatchHost();
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();
         return isPatched ? Write(module) : null;
     }

@@ -23,7 +23,10 @@ internal sealed class RewrittenAssemblies
         _patcher = patcher;
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
-        _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces, patcher.KeepsFrames);
+        _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces, patcher.KeepsFrames)
+        {
+            ShowsOwners = patcher.ShowsOwners,
+        };
     }
 
     public bool ResetsStatics => _patcher.ResetsStatics;

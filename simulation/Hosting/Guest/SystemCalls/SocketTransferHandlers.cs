@@ -31,7 +31,7 @@ internal static unsafe class SocketTransferHandlers
     public static int SendMessage(nint socket, MessageHeader* message, int flags, long* sent, ref bool real)
     {
         *sent = 0;
-        Caller.Process?.Observer?.Stops?.OnOutput(isFile: false);
+        Caller.Process?.Stops?.OnOutput(isFile: false);
         HostedSocket? any = CallerSockets.Find(socket, ref real);
         if (any is not StreamSocket found)
         {

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting.Model.Suites;
 
 /// <summary>A moment at which a run stops an object in place of its test.</summary>
@@ -8,4 +10,8 @@ internal sealed record StopMoment(int Owner, string Method, int? Wait)
 {
     /// <summary>Whether a second call overlaps the first.</summary>
     public bool IsDoubled { get; init; }
+
+    /// <summary>The time that the test has passed to the stop, if any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TimeSpan? TimeLimit { get; init; }
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Model.Violations;
 /// <param name="Text">Its description, and the stack that created it if that is known.</param>
 internal sealed record Leftover(string Type, string Text)
 {
-    public static IReadOnlyList<string> Types { get; } = ["thread", "timer", "delay", "socket", "file", "view", "watcher"];
+    public static IReadOnlyList<string> Types { get; } = ["thread", "timer", "delay", "socket", "file", "view", "watcher", "work"];
 
     /// <summary>Whether the user's own code still runs or waits on it. The exit of a process releases anything else without harm.</summary>
     public bool IsOwnWork { get; init; }

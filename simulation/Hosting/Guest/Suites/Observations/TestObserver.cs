@@ -37,7 +37,11 @@ internal sealed class TestObserver
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
-        Stops = session.Run is { Tests: [_], Requests: null or { Target: null } } ? new StopWatcher(session, own, _singleton) : null;
+        if (session.Run is { Tests: [_], Requests: null or { Target: null } })
+        {
+            session.Process.Stops = new StopWatcher(session.Process, own, _singleton);
+        }
+
         Hangs = new TestHangs(session.Process);
         Stops?.Judge.Waiting += Hangs.Restart;
         session.Began += _ =>
@@ -67,19 +71,21 @@ internal sealed class TestObserver
 
     public TestHangs Hangs { get; }
 
-    /// <summary>Null in a run of several tests, and in the trials of a request.</summary>
-    public StopWatcher? Stops { get; }
-
     public OutsideCalls Outside { get; }
 
-    private bool IsWorkOfTest => _session.IsInTest && ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
+    private StopWatcher? Stops => _session.Process.Stops;
+
+    private bool IsWorkOfTest => _session.IsInTest && IsOutsideSingleton;
+
+    private bool IsOutsideSingleton => ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
 
     /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
-        if (_applications.Contains(self))
+        if (_applications.Contains(self) && _singleton.Value is null)
         {
-            _singleton.Value ??= _applications;
+            _singleton.Value = _applications;
+            Stops?.OnMain();
         }
 
         Stops?.OnCall(self, call, subject, milliseconds);
@@ -133,12 +139,7 @@ internal sealed class TestObserver
     /// <param name="resource">A <see cref="HostedThread"/> that has been started, or the number of a new descriptor.</param>
     public void OnCreated(object resource)
     {
-        if (resource is HostedThread started)
-        {
-            Stops?.OnThread(started);
-        }
-
-        if (IsWorkOfTest && resource is HostedThread thread && IsStartingApplication())
+        if (IsOutsideSingleton && resource is HostedThread thread && IsStartingApplication())
         {
             _applications.RemoveAll(static application => application.HasEnded);
             _applications.Add(thread);

@@ -29,7 +29,7 @@ internal sealed class EarlyStop
     /// <summary>Keeps the test from using the stopped object, and from stopping it a second time.</summary>
     public void BeforeCall(HostedThread self, object target, bool isStop)
     {
-        if (self == _thread || _calls.Current is not null || Owner?.Target != target)
+        if (self == _thread || _calls.Current is { IsOfHost: false } || Owner is not { IsHost: false } owner || owner.Target != target)
         {
             return;
         }
@@ -80,9 +80,13 @@ internal sealed class EarlyStop
         Type type = Owner.Type;
         MethodInfo? method = Caller.Unsimulated(() => type.GetInterfaces().Prepend(type)
             .SelectMany(static one => one.GetMethods(Members.OfInstance))
-            .FirstOrDefault(one => one.Name == _moment.Method
-                && one.GetParameters().All(static parameter => parameter.ParameterType == typeof(CancellationToken))));
+            .FirstOrDefault(one => one.Name == _moment.Method && TakesLimits(one)));
         Invoke(method);
+        if (Owner is { IsHost: true, Stops: [var stop] })
+        {
+            DisposeHostAfter(stop);
+        }
+
         if (_moment.IsDoubled && Owner.Stops is [{ Call.IsPending: true } first])
         {
             Invoke(method);
@@ -90,11 +94,22 @@ internal sealed class EarlyStop
         }
     }
 
+    // Services may end their work in their disposal.
+    private void DisposeHostAfter(ObservedStop stop)
+    {
+        _session.Process.WaitUntil(() => !stop.IsPending, "its host to stop");
+        Invoke(Caller.Unsimulated(static () => typeof(IAsyncDisposable).GetMethod(nameof(IAsyncDisposable.DisposeAsync))));
+    }
+
+    private bool TakesLimits(MethodInfo method) => method.GetParameters().Select(static parameter => parameter.ParameterType)
+        .Where(static type => type != typeof(CancellationToken)).SequenceEqual(_moment.TimeLimit is null ? [] : [typeof(TimeSpan)]);
+
     private void Invoke(MethodInfo? method)
     {
         try
         {
-            method?.Invoke(_target, new object?[method.GetParameters().Length]);
+            method?.Invoke(
+                _target, [.. method.GetParameters().Select(one => one.ParameterType == typeof(TimeSpan) ? _moment.TimeLimit : null)]);
         }
         catch (TargetInvocationException)
         {

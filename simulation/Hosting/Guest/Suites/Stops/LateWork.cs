@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
-internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledger)
+internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger ledger)
 {
     private const int ExaminationsMax = 200;
 
@@ -18,13 +18,13 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
     private static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
 
     private readonly AsyncLocal<(WorkOwner? Owner, TimeSpan Since)> _unwinds = new();
-    private readonly StopText _text = new(session, own);
+    private readonly StopText _text = new(process, own);
 
     // A value of an AsyncLocal does not reach the method that awaits the current one.
     private long _unwindingStep = -1;
     private int _examinations;
 
-    private World World => session.Process.Machine.World;
+    private World World => process.Machine.World;
 
     public void OnCall(OwnerCall current, ThreadCall call, object? subject)
     {
@@ -66,7 +66,7 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
         bool unwinds = _unwinds.Value.Owner == origin.Owner && World.Now - _unwinds.Value.Since < Unwinding;
         if (!unwinds && _unwindingStep != World.Scheduler.Steps && StopOf(origin) is { } stop)
         {
-            Examine(stop, action, needsOwnFrame: true);
+            Examine(stop, origin, action, needsOwnFrame: true);
         }
     }
 
@@ -75,14 +75,14 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
     {
         if (StopOf(origin) is { } stop)
         {
-            Examine(stop, "writes to a file", needsOwnFrame: false);
+            Examine(stop, origin, "writes to a file", needsOwnFrame: false);
         }
     }
 
     public void OnResume(StartedWork work)
     {
-        if (work.Call.Origin is { HasRaisedEvent: false } origin && StopOf(origin) is { } stop && World.Now - stop.Ended > Reaction
-            && Caller.Unsimulated(() => IsCallback(work)))
+        if (work.Call.Origin is { HasRaisedEvent: false, IsOfHost: false } origin && StopOf(origin) is { } stop
+            && World.Now - stop.Ended > Reaction && Caller.Unsimulated(() => IsCallback(work)))
         {
             stop.Activity = (work, "continues as a callback", World.Now, Caller.Unsimulated(() => _text.AwaitOf(work)));
         }
@@ -92,7 +92,8 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
     {
         for (; call is { IsPending: true }; call = call.Caller)
         {
-            if (call.Owner is { Stops: [.., var stop], Flags: var flags } && stop.Call == call && !flags.Contains(field))
+            if (call.Owner is { Stops: [.., var stop], Flags: var flags }
+                && (stop.Call == call || stop.Followers.Contains(call)) && !flags.Contains(field))
             {
                 flags.Add(field);
             }
@@ -108,19 +109,20 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
         _ => null,
     };
 
+    // Main itself continues after its host has stopped.
     private static ObservedStop? StopOf(OwnerCall origin) =>
-        origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
+        origin.IsMain ? null : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
 
-    private bool IsCallback(StartedWork work) => work.IsCodeOf(session.Assembly!.GetType(session.Current!.Class));
+    private bool IsCallback(StartedWork work) => process.Tests is { } tests && work.IsCodeOf(tests.Assembly!.GetType(tests.Current!.Class));
 
-    private void Examine(ObservedStop stop, string action, bool needsOwnFrame)
+    private void Examine(ObservedStop stop, OwnerCall origin, string action, bool needsOwnFrame)
     {
         if (++_examinations > ExaminationsMax)
         {
             return;
         }
 
-        StackTrace stack = Caller.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
+        StackTrace stack = Caller.Unsimulated(() => new StackTrace(_text.HasLines));
         if (Caller.Unsimulated(FindWork) is { } work)
         {
             stop.Activity = (work, action, World.Now, Caller.Unsimulated(() => _text.PlaceIn(stack) ?? _text.AwaitOf(work)));
@@ -129,7 +131,7 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
         StartedWork? FindWork()
         {
             // The worker of a shared object keeps the context of whichever caller has started it.
-            StartedWork[] alive = ledger.AliveAfter(stop);
+            StartedWork[] alive = origin.IsOfHost ? ledger.LeftBy(origin) : ledger.AliveAfter(stop);
             bool isShared = alive.Any(one => !stop.Owner.HasCodeOf(one) && !IsCallback(one) && !one.IsAwaitedByAny(alive)
                 && !alive.Any(inner => stop.Owner.HasCodeOf(inner) && one.IsFunction() && inner.IsAwaitedByAny([one])));
             bool hasOwnFrame = stack.GetFrames().Any(frame => own.Contains(frame.GetMethod()));
@@ -142,6 +144,11 @@ internal sealed class LateWork(TestSession session, OwnCode own, WorkLedger ledg
 
             StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
             bool isInOwner = stack.GetFrames().Any(frame => stop.Owner.HasCodeOf(frame.GetMethod()?.DeclaringType));
+            if (outermost is null && origin.IsOfHost)
+            {
+                return Array.Find(stop.Left, one => one.IsTimer && one.Call.Origin == origin && stop.Owner.HasCodeOf(one));
+            }
+
             return outermost ?? (isInOwner ? stop.Owner.LatestWork : null);
         }
     }

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Guest.Suites.Stops;
@@ -8,9 +10,16 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 {
     // A test that gives a stop less time checks how it is cancelled.
     private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4.5);
+    private static readonly TimeSpan TimerSlack = TimeSpan.FromMilliseconds(5);
 
     private readonly int _waits = owner.Waits;
-    private readonly bool _followsUnwinding = owner.HasUnwound;
+    private readonly bool _followsUnwinding = owner is { HasUnwound: true, IsHost: false };
+
+    // The counterpart of a start may leave the constructor's work to the disposal.
+    private readonly bool _hasNoStart = owner.Starts is [".ctor"] && !Caller.Unsimulated(() =>
+        owner.Type.GetMethods(Members.OfInstance).Any(static one => one.Name.Contains("Start", StringComparison.Ordinal)));
+
+    private bool _isCutShort;
 
     public WorkOwner Owner => owner;
 
@@ -25,6 +34,13 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     public StackTrace? Stack { get; init; }
 
     public CancellationToken Limit { get; set; }
+
+    public TimeSpan? TimeLimit { get; set; }
+
+    /// <summary>The further stops and the disposals of a host. Its lifetime and its user both call them, and they count as one.</summary>
+    public List<OwnerCall> Followers { get; } = [];
+
+    public bool IsPending => call.IsPending || Followers.Exists(static follower => follower.IsPending);
 
     public TimeSpan? Ended { get; private set; }
 
@@ -55,7 +71,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     public bool IsAwaited => call.Result is not null;
 
     /// <summary>An object with both a stop and a disposal may keep some work between them.</summary>
-    public bool IsFinal => !owner.IsDisposable || call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
+    public bool IsFinal => !owner.IsDisposable || IsDisposal(call) || Followers.Exists(IsDisposal);
 
     public string Name => $"{StartedWork.NameOf(owner.Type)}.{call.Method}";
 
@@ -63,15 +79,20 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public void End(TimeSpan now)
     {
-        Ended = now;
-        HasTimedOut = Limit.IsCancellationRequested && now - began >= TimeoutMin;
+        if (Ended is null)
+        {
+            _isCutShort = Limit.IsCancellationRequested || (TimeLimit >= TimeSpan.Zero && now - began >= TimeLimit - TimerSlack);
+            HasTimedOut = _isCutShort && now - began >= TimeoutMin;
+        }
+
+        Ended = Activity is null ? now : Ended;
         bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver;
-        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || (hasSucceeded && !Limit.IsCancellationRequested));
+        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || (hasSucceeded && !_isCutShort));
     }
 
     /// <summary>Whether it must end the work of a call.</summary>
     public bool Covers(OwnerCall? origin) => origin?.Owner == owner
-        ? origin.Number <= call.Number && (IsFinal || origin.Method != ".ctor")
+        ? origin.Number <= call.Number && (IsFinal || _hasNoStart || origin.Method != ".ctor")
         : IsFinal && origin is { Owner.WasStopped: false } && origin.Caller?.Owner == owner && Children.Contains(origin.Owner);
 
     public IEnumerable<StopMoment> Moments()
@@ -82,8 +103,8 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield break;
         }
 
-        var asInTest = new StopMoment(owner.Number, call.Method, Wait: null);
-        if (Left is not [])
+        var asInTest = new StopMoment(owner.Number, call.Method, Wait: null) { TimeLimit = TimeLimit };
+        if (Left is not [] && !owner.IsHost)
         {
             yield return asInTest;
         }
@@ -100,4 +121,6 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield return asInTest with { IsDoubled = true };
         }
     }
+
+    private static bool IsDisposal(OwnerCall call) => call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
 }

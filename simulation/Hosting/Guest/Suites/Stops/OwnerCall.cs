@@ -3,6 +3,9 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 /// <summary>A call of an object from outside. It flows with the execution context into all work that it starts.</summary>
 internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
 {
+    /// <summary>The <see cref="Method"/> of an application's entry point, which is a factory of its host.</summary>
+    public const string Main = "Main";
+
     // Two objects that call each other through their work would form an endless chain.
     private const int DepthMax = 64;
 
@@ -25,6 +28,16 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>The class constructor or the application in whose work the call was made, if any.</summary>
     public object? Singleton { get; init; }
 
+    /// <summary>The class of which a static factory creates an object. That object owns the work of the call.</summary>
+    public string? Product { get; init; }
+
+    public bool IsOfHost => Owner?.IsHost ?? IsMain;
+
+    public bool IsMain => Product is not null && method == Main;
+
+    /// <summary>Whether its method is on the stack of a thread.</summary>
+    public bool IsRunning { get; set; }
+
     public bool HasReturned { get; set; }
 
     /// <summary>The task that it has returned, if any.</summary>
@@ -38,7 +51,7 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
 
     public bool HasFailed => !IsPending && (!HasReturned || Result is { IsCompletedSuccessfully: false });
 
-    public bool IsPending => Target is not null || Result is { IsCompleted: false };
+    public bool IsPending => IsRunning || Result is { IsCompleted: false };
 
     /// <summary>The completed call whose work still runs. Until a call completes, its work is that of its caller.</summary>
     public OwnerCall? Origin => HandsWorkOver ? null : IsPending ? Caller?.Origin : this;
@@ -48,7 +61,13 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>Until the call completes, all its waits lead to the same moment for a stop.</summary>
     public void OnWait(string place)
     {
-        if (Origin is { } origin)
+        // Libraries wait all the time in the context of a host, so only the work that its calls leave gives it moments.
+        if (IsOfHost)
+        {
+            return;
+        }
+
+        if (Origin is { IsOfHost: false } origin)
         {
             origin.Owner?.OnWait(place);
         }

@@ -20,6 +20,9 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
 
     public OwnerCall? Current => _current.Value is { } call && call.Singleton == singleton.Value ? call : null;
 
+    /// <summary>See <see cref="WorkOwner.Strangers"/>.</summary>
+    public List<Type> Strangers { get; } = [];
+
     public WorkOwner? Find(object target) => _owners.FindLast(owner => owner.Target == target);
 
     public WorkOwner? WithNumber(int number) => _owners.Find(owner => owner.Number == number);
@@ -36,17 +39,39 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
     public OwnerCall? Enter(HostedThread self, object? target, string method)
     {
         OwnerCall? caller = Current;
-        if (target is null || (caller?.Target ?? caller?.Owner?.Target) == target)
+        if (target is null || ((caller?.Target ?? caller?.Owner?.Target) == target && !caller!.IsOfHost))
         {
             _frames.Add((self, null, null));
             return null;
         }
 
+        if (caller is { Owner: null, Product: { } product } && IsProduct(target, method, product))
+        {
+            caller.Owner = Find(target) ?? Add(target, caller);
+            caller = caller.Caller;
+        }
+
         var call = new OwnerCall(method, caller, ++_calls) { Target = target, Owner = Find(target), Singleton = singleton.Value };
-        _frames.Add((self, call, _current.Value));
-        call.Owner?.LatestCall = call;
-        return _current.Value = call;
+        if (method != ".ctor")
+        {
+            call.Owner?.LatestCall = call;
+        }
+
+        return Push(self, call);
     }
+
+    /// <param name="self">The calling thread.</param>
+    /// <param name="product">See <see cref="OwnerCall.Product"/>. Null for a class constructor, whose work has no owner.</param>
+    /// <param name="method">The name of the method.</param>
+    public void EnterStatic(HostedThread self, string? product, string method) =>
+        Push(self, new OwnerCall(method, product is null ? null : Current, ++_calls) { Product = product, Singleton = singleton.Value });
+
+    /// <summary>Gives the further work of this thread to the host that it starts.</summary>
+    public void EnterMain() =>
+        _current.Value = new OwnerCall(OwnerCall.Main, caller: null, ++_calls) { Product = WorkOwner.Host, Singleton = singleton.Value };
+
+    /// <summary>Returns the host that has created a request pipeline. The execution context does not flow into requests.</summary>
+    public object? HostOf(object pipeline) => _owners.Find(owner => owner.Pipeline?.Target == pipeline)?.Target;
 
     public void Return(HostedThread self, object? result)
     {
@@ -56,13 +81,13 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
         }
 
         call.HasReturned = true;
-        if (call.Owner is not null)
+        if (call.Owner is not null || call.Product is not null)
         {
             object? handle = result is ValueType ? SourceOf(result) : result;
             call.Result = handle as Task;
-            call.HandsWorkOver = handle is Task
-                ? result!.GetType().GenericTypeArguments is [var awaited, ..] && IsHandle(awaited, call.Owner)
-                : handle != result || (result is not null && IsHandle(result.GetType(), call.Owner));
+            call.HandsWorkOver = call is { Product: null, Owner: { } owner } && (handle is Task
+                ? result!.GetType().GenericTypeArguments is [var awaited, ..] && IsHandle(awaited, owner)
+                : handle != result || (result is not null && IsHandle(result.GetType(), owner)));
         }
     }
 
@@ -71,7 +96,7 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
         int top = TopOf(self);
         if (_frames[top] is (_, { } call, var before))
         {
-            call.Target = null;
+            (call.Target, call.IsRunning) = (null, false);
             _current.Value = before;
         }
 
@@ -97,6 +122,16 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
         ? Caller.Unsimulated(() => Members.Read(value, "_obj")) ?? Task.CompletedTask
         : value;
 
+    private static bool IsProduct(object target, string method, string product) =>
+        product == WorkOwner.Host ? WorkOwner.IsAHost(target) : method == ".ctor" && target.GetType().Name == product;
+
+    private OwnerCall Push(HostedThread self, OwnerCall call)
+    {
+        call.IsRunning = true;
+        _frames.Add((self, call, _current.Value));
+        return _current.Value = call;
+    }
+
     private int TopOf(HostedThread self) => _frames.FindLastIndex(frame => frame.Thread == self);
 
     // The first objects usually live longest.
@@ -107,7 +142,7 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
             _owners.RemoveAt(OwnersMax / 2);
         }
 
-        _owners.Add(new WorkOwner(target, ++_created) { LatestCall = call });
+        _owners.Add(new WorkOwner(target, ++_created) { LatestCall = call, Strangers = Strangers });
         return _owners[^1];
     }
 }

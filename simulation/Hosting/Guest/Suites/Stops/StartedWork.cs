@@ -15,6 +15,8 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
 {
     public object Handle => handle;
 
+    public MemberInfo Code => code;
+
     public OwnerCall Call => call;
 
     public TimeSpan At { get; init; }

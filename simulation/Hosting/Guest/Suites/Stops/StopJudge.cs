@@ -3,12 +3,13 @@ using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>Gives the work of stopped objects time to end, and ranks what it has done by its consequence.</summary>
-internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger ledger, IReadOnlyList<ObservedStop> stops, Action endStops)
+internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger ledger, IReadOnlyList<ObservedStop> stops, Action endStops)
 {
     private const int StepsMax = 5000;
 
@@ -26,10 +27,12 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
 
     /// <summary>Whether more time could change the verdict. Call it on a thread of the program.</summary>
     public bool IsOpen => !stops.Any(static stop => stop is { IsAwaited: true, Activity: not null })
-        && stops.Any(stop => stop is { Ended: null } or { Second.IsPending: true }
+        && stops.Any(stop => stop is { Ended: null } or { IsPending: true } or { Second.IsPending: true }
             || (stop.IsInForce && Caller.Unsimulated(() => ledger.AliveAfter(stop)) is not []));
 
-    private World World => session.Process.Machine.World;
+    private StopMoment? Moment => process.Tests?.Run.Stop;
+
+    private World World => process.Machine.World;
 
     public void AwaitWork()
     {
@@ -37,7 +40,7 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
         while (IsOpen && World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? Patience : BusyPatience))
         {
             Waiting?.Invoke();
-            Caller.Threads.Suspend(FirstPause + ((World.Now - start) / 4), () => stops is [.., { Ended: null, Call.IsPending: false }]);
+            Caller.Threads.Suspend(FirstPause + ((World.Now - start) / 4), () => stops is [.., { Ended: null, IsPending: false }]);
             endStops();
         }
 
@@ -47,18 +50,28 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
     /// <summary>Returns null if all work has ended with its owner, or has only unwound.</summary>
     public TestRunResult? Judge(TestRunResult result)
     {
-        var text = new StopText(session, own);
-        (StopVerdict? verdict, string message) = stops.SelectMany(stop => Judge(stop, text))
-            .OrderBy(static one => !one.Verdict.IsError).FirstOrDefault();
+        (StopVerdict? verdict, string message) = Verdicts().FirstOrDefault();
         return verdict is null ? null : result with
         {
             Verdict = TestVerdict.Leak,
-            Test = session.Run.Tests[0].Name,
+            Test = process.Tests!.Run.Tests[0].Name,
             Signature = $"{(verdict.IsError ? "outlives" : "late after")} {verdict.Method}",
             Message = message,
             Stop = verdict,
         };
     }
+
+    /// <summary>Returns the work of a service that has outlived a stop.</summary>
+    public IEnumerable<Leftover> Leftovers() =>
+        from found in Verdicts().DistinctBy(static one => one.Verdict.Method)
+        select new Leftover("work", $"{found.Verdict.Title}\n{found.Message}")
+        {
+            IsOwnWork = found.Verdict.IsError,
+            Place = found.Verdict.Method,
+        };
+
+    private IEnumerable<(StopVerdict Verdict, string Message)> Verdicts() =>
+        stops.SelectMany(stop => Judge(stop, new StopText(process, own))).OrderBy(static one => !one.Verdict.IsError);
 
     private IEnumerable<(StopVerdict Verdict, string Message)> Judge(ObservedStop stop, StopText text)
     {
@@ -72,7 +85,7 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
             yield break;
         }
 
-        if (stop.HasTimedOut && stop.Left.FirstOrDefault(stop.Owner.HasCodeOf) is { } slow)
+        if (stop is { HasTimedOut: true, Owner.IsHost: false } && stop.Left.FirstOrDefault(stop.Owner.HasCodeOf) is { } slow)
         {
             yield return text.TimesOut(stop, slow);
         }
@@ -86,14 +99,14 @@ internal sealed class StopJudge(TestSession session, OwnCode own, WorkLedger led
         if (_hasWaited && stop.IsInForce && EndlessWorkOf(stop) is { } work)
         {
             // A test that is cut short may have been about to end the wait. It cannot end a timer, and the peer of a socket need not.
-            bool isCertain = work.IsTimer || WaitsForPeer(work) || (stop.Activity is not null && session.Run.Stop is null);
-            if (isCertain || session.Run.Stop is null)
+            bool isCertain = work.IsTimer || WaitsForPeer(work) || (stop.Activity is not null && Moment is null);
+            if (isCertain || Moment is null)
             {
                 yield return text.NeverEnds(stop, work, isError: stop.Activity is not null || (stop.IsFinal && !Sleeps(work)));
             }
         }
 
-        if (_hasWaited && !HasRefusedCall && stop.Ended is null && session.Run.Stop is { Wait: not null }
+        if (_hasWaited && !HasRefusedCall && stop.Ended is null && Moment is { Wait: not null } && !stop.Owner.IsHost
             && EndlessWorkOf(stop) is { } awaited)
         {
             yield return text.Hangs(stop, awaited);

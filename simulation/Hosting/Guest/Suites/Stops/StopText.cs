@@ -9,11 +9,15 @@ using SimGraph.Hosting.Model.Violations;
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>Describes work that outlives a stop, as a list of moments with their source lines.</summary>
-internal sealed class StopText(TestSession session, OwnCode own)
+internal sealed class StopText(HostedProcess process, OwnCode own)
 {
     private const string PassToken = "Cancel a token in the stop, pass it to every wait of the work, and await the work.";
+    private const string UseService = "Hand the work to a hosted service that ends or awaits it in StopAsync.";
 
-    private TimeSpan Now => session.Process.Machine.World.Now;
+    /// <summary>A failed test runs again to be described, but a service does not.</summary>
+    public bool HasLines => process.Tests is not { Run.IsDescribed: false };
+
+    private TimeSpan Now => process.Machine.World.Now;
 
     public static (StopVerdict, string) Overlaps(ObservedStop stop, OwnerCall second)
     {
@@ -52,8 +56,13 @@ internal sealed class StopText(TestSession session, OwnCode own)
 
     private (StopVerdict, string) Compose(ObservedStop stop, StartedWork work, string title, bool isError, string repair, Line? last = null)
     {
-        string starter = work.Call.Method == ".ctor" ? "the constructor" : work.Call.Method;
-        string? moved = session.Run.Stop is { Wait: not null } ? ", earlier than in the test" : null;
+        string starter = work.Call switch
+        {
+            { Method: ".ctor" } => "the constructor",
+            { IsOfHost: true, Method: "ProcessRequestAsync" } => "a request",
+            _ => work.Call.Method,
+        };
+        string? moved = process.Tests?.Run.Stop is { Wait: not null } ? ", earlier than in the test" : null;
         Line?[] all =
         [
             new(work.At, $"{starter} starts {work.Name}", PlaceIn(work.Stack)),
@@ -66,15 +75,18 @@ internal sealed class StopText(TestSession session, OwnCode own)
         int width = lines.Max(static line => line.Text.Length);
         IEnumerable<string> story = lines.Select(line => string.Create(
             CultureInfo.InvariantCulture, $"{(line.At - lines[0].At).TotalSeconds,7:0.000} s  {line.Text.PadRight(width)}  {line.Place}"));
-        var verdict = new StopVerdict(title, stop.FullName, isError);
+
+        // All applications have the same host, so its work identifies the finding.
+        var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError);
+        repair = stop.Owner.IsHost ? UseService : repair;
         return (verdict, string.Join('\n', story.Select(static line => line.TrimEnd()).Append($"Repair: {repair}")));
     }
 
     /// <summary>Returns the line at which the work waits; null unless the run is described.</summary>
     public string? AwaitOf(StartedWork work)
     {
-        using var source = new AwaitLines(session.Process.Command.Program);
-        return session.Run.IsDescribed && AsyncFrame.In(work.Handle) is [var frame] && source.Find(frame) is var (file, line)
+        using var source = new AwaitLines(process.Command.Program);
+        return HasLines && AsyncFrame.In(work.Handle) is [var frame] && source.Find(frame) is var (file, line)
             ? $"{Path.GetFileName(file)}:{line}"
             : null;
     }

@@ -11,32 +11,33 @@ internal sealed class StopWatcher
     private const int StopsMax = 1000;
     private const int MomentsMax = 24;
 
-    private readonly TestSession _session;
+    private readonly HostedProcess _process;
     private readonly OwnerCalls _calls;
     private readonly WorkLedger _ledger;
     private readonly LateWork _late;
     private readonly EarlyStop? _early;
     private readonly List<ObservedStop> _stops = [];
     private readonly List<ObservedStop> _pending = [];
+    private readonly List<OwnerCall> _hostCalls = [];
     private string _method = string.Empty;
     private bool _hasLeftWork;
 
-    public StopWatcher(TestSession session, OwnCode own, AsyncLocal<object?> singleton)
+    public StopWatcher(HostedProcess process, OwnCode own, AsyncLocal<object?> singleton)
     {
-        (_session, _calls, _ledger) = (session, new OwnerCalls(singleton), new WorkLedger(session, own));
-        _late = new LateWork(session, own, _ledger);
-        Judge = new StopJudge(session, own, _ledger, _stops, EndStops);
-        _early = session.Run.Stop is { } moment ? new EarlyStop(session, moment, _calls, Judge) : null;
+        (_process, _calls, _ledger) = (process, new OwnerCalls(singleton), new WorkLedger(process, own));
+        _late = new LateWork(process, own, _ledger);
+        Judge = new StopJudge(process, own, _ledger, _stops, EndStops);
+        _early = process.Tests is { Run.Stop: { } moment } session ? new EarlyStop(session, moment, _calls, Judge) : null;
     }
 
     public StopJudge Judge { get; }
 
-    private TimeSpan Now => _session.Process.Machine.World.Now;
+    private TimeSpan Now => _process.Machine.World.Now;
 
     /// <summary>An object that another one stops may rely on that order, so it gets no moments.</summary>
     public StopMoment[] Moments() =>
     [
-        .. _stops.Where(static stop => stop is { Call.Caller: null, Owner.LatestWork: not null })
+        .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.LatestWork: not null })
             .DistinctBy(static stop => stop.Owner.Type.FullName)
             .SelectMany(static stop => stop.Moments())
             .Take(MomentsMax),
@@ -56,8 +57,18 @@ internal sealed class StopWatcher
                 EndStops();
                 Enter(self, subject!, _method, isStop: call == ThreadCall.EnterStop);
                 return;
-            case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current && !stop.Limit.CanBeCanceled:
-                stop.Limit = (CancellationToken)subject!;
+            case ThreadCall.EnterStatic:
+                _calls.EnterStatic(self, (string?)subject, _method);
+                return;
+            case ThreadCall.EnterPipeline:
+                EnterPipeline(self, subject!);
+                return;
+            case ThreadCall.CreatePart when _calls.Current is null && !IsTest(subject!) && !_calls.Strangers.Contains(subject!.GetType()):
+                _calls.Strangers.Add(subject.GetType());
+                return;
+            case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current:
+                stop.TimeLimit ??= subject as TimeSpan?;
+                stop.Limit = !stop.Limit.CanBeCanceled && subject is CancellationToken token ? token : stop.Limit;
                 return;
             case ThreadCall.ReturnResult:
                 _calls.Return(self, subject);
@@ -82,6 +93,9 @@ internal sealed class StopWatcher
             NoteWork(current, call, subject, milliseconds);
         }
     }
+
+    /// <summary>Called on the thread that runs the entry point of an application for a test.</summary>
+    public void OnMain() => _calls.EnterMain();
 
     public void OnThread(HostedThread thread)
     {
@@ -114,18 +128,57 @@ internal sealed class StopWatcher
 
     private OwnerCall? StoppedOrigin() => _calls.Current?.Origin is { Owner.Stops.Count: > 0 } origin ? origin : null;
 
+    private bool IsTest(object target) => _process.Tests is { } tests && target.GetType().FullName == tests.Current!.Class;
+
+    private void EnterPipeline(HostedThread self, object pipeline)
+    {
+        if (_calls.Enter(self, _calls.HostOf(pipeline), _method) is { } request)
+        {
+            EnterHost(request, isStop: false);
+        }
+        else if (_calls.Current?.Owner is { IsHost: true } host)
+        {
+            host.Pipeline ??= new WeakReference(pipeline);
+        }
+    }
+
+    // A host that is only disposed does not notify its services, and so promises nothing.
+    private void EnterHost(OwnerCall call, bool isStop)
+    {
+        _calls.Retain(call);
+        if (isStop && call.Owner!.Stops is [var first])
+        {
+            first.Followers.Add(call);
+            first.IsInForce = false;
+            _pending.Remove(first);
+            _pending.Add(first);
+        }
+        else if (call.Method == "StopAsync")
+        {
+            Observe(new ObservedStop(call.Owner!, call, Now) { Stack = _ledger.Describe() });
+        }
+        else if (!isStop && _process.Tests is not null && _hostCalls.Count < MomentsMax)
+        {
+            _hostCalls.Add(call);
+        }
+    }
+
     private void Enter(HostedThread self, object target, string method, bool isStop)
     {
         _early?.BeforeCall(self, target, isStop);
 
         // The disposal of a test class does not promise to end what its tests have started.
-        bool isTest = _calls.Current is null && target.GetType().FullName == _session.Current!.Class;
+        bool isTest = _calls.Current is null && IsTest(target);
         if (_calls.Enter(self, isTest ? null : target, method) is not { } call)
         {
             return;
         }
 
-        if (method == ".ctor" && call.Caller is { } creator)
+        if (WorkOwner.IsAHost(target))
+        {
+            EnterHost(call, isStop);
+        }
+        else if (method == ".ctor" && call.Caller is { } creator)
         {
             NoteWork(creator, ThreadCall.CreatePart, target, milliseconds: 0);
         }
@@ -155,18 +208,38 @@ internal sealed class StopWatcher
             return;
         }
 
-        var stop = new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) };
+        Observe(new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) });
+    }
+
+    private void Observe(ObservedStop stop)
+    {
         stop.Found = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
-        Array.ForEach([owner.Stops, _stops, _pending], list => list.Add(stop));
+        Array.ForEach([stop.Owner.Stops, _stops, _pending], list => list.Add(stop));
     }
 
     // A continuation on the task of a stop would change the run. No code acts before its next call of the simulator.
     private void EndStops()
     {
-        while (_pending.Find(static stop => !stop.Call.IsPending) is { } stop)
+        while (_pending.Find(static stop => !stop.IsPending) is { } stop)
         {
             _pending.Remove(stop);
             End(stop);
+        }
+
+        while (_hostCalls.Find(static call => !call.IsPending) is { } call)
+        {
+            _hostCalls.Remove(call);
+            NoteMoment(call);
+        }
+    }
+
+    private void NoteMoment(OwnerCall hostCall)
+    {
+        WorkOwner host = hostCall.Owner!;
+        if (Caller.Unsimulated(() => _ledger.LeftBy(hostCall).FirstOrDefault(host.HasCodeOf)) is { } work)
+        {
+            host.LatestWork = work;
+            host.OnWait(Caller.Unsimulated(() => work.Code.Name));
         }
     }
 
@@ -200,7 +273,8 @@ internal sealed class StopWatcher
             case ThreadCall.ChangeTimer when IsCallbackTimer(subject!):
                 _ledger.AddResource(subject!, current);
                 current.OnWait(nameof(Timer));
-                if (milliseconds >= 0 && current is { IsPending: true, Owner.Stops: [.., var last] } && current.Number > last.Call.Number)
+                if (milliseconds >= 0 && current is { IsPending: true, IsOfHost: false, Owner.Stops: [.., var last] }
+                    && current.Number > last.Call.Number)
                 {
                     current.Owner.Restart();
                 }

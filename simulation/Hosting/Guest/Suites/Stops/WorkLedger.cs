@@ -6,7 +6,7 @@ using SimGraph.Hosting.Model.Programs;
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>Lists the tasks, threads and timers that the user's code has started for an object.</summary>
-internal sealed class WorkLedger(TestSession session, OwnCode own)
+internal sealed class WorkLedger(HostedProcess process, OwnCode own)
 {
     private const int CompactionMin = 256;
     private const int WorkMax = 4096;
@@ -42,11 +42,16 @@ internal sealed class WorkLedger(TestSession session, OwnCode own)
     public StartedWork[] AliveAfter(ObservedStop stop) =>
         [.. _work.Where(work => stop.Covers(work.Call.Origin) && work.IsAlive).Reverse()];
 
+    /// <summary>Returns the living work that a completed call has left. Call it unsimulated.</summary>
+    public StartedWork[] LeftBy(OwnerCall call) => [.. _work.Where(work => work.Call.Origin == call && work.IsAlive)];
+
     public StartedWork? Find(Task task) => _work.FindLast(work => work.Handle == task);
 
     /// <summary>Returns null unless the run is described.</summary>
     public StackTrace? Describe() =>
-        session.Run.IsDescribed && ++_descriptions < StacksMax ? Caller.Unsimulated(static () => new StackTrace(true)) : null;
+        process.Tests is { Run.IsDescribed: true } && ++_descriptions < StacksMax
+            ? Caller.Unsimulated(static () => new StackTrace(fNeedFileInfo: true))
+            : null;
 
     private void Add(object handle, MemberInfo? code, OwnerCall call)
     {
@@ -61,7 +66,7 @@ internal sealed class WorkLedger(TestSession session, OwnCode own)
             _untilCompaction = CompactionMin + _work.Count;
         }
 
-        var work = new StartedWork(handle, code, call) { At = session.Process.Machine.World.Now, Stack = Describe() };
+        var work = new StartedWork(handle, code, call) { At = process.Machine.World.Now, Stack = Describe() };
         if (_work.Count < WorkMax)
         {
             _work.Add(work);

@@ -3,6 +3,8 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 /// <summary>An object that can be stopped, and that has started work.</summary>
 internal sealed class WorkOwner(object target, int number)
 {
+    public const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
+
     private const int WaitsMax = 12;
     private const int EqualWaitsMax = 2;
 
@@ -16,6 +18,15 @@ internal sealed class WorkOwner(object target, int number)
     public Type Type { get; } = target.GetType();
 
     public bool IsDisposable { get; } = target is IDisposable or IAsyncDisposable;
+
+    /// <summary>Whether it is a generic host. It owns the work of its requests and services that has no nearer owner.</summary>
+    public bool IsHost { get; } = IsAHost(target);
+
+    /// <summary>The request pipeline of a host.</summary>
+    public WeakReference? Pipeline { get; set; }
+
+    /// <summary>The classes of the objects that were created outside any owner, such as the fakes of a test.</summary>
+    public required IReadOnlyList<Type> Strangers { get; init; }
 
     /// <summary>The classes of the objects that it has created.</summary>
     public List<Type> Parts { get; } = [];
@@ -41,6 +52,8 @@ internal sealed class WorkOwner(object target, int number)
 
     public bool WasStopped { get; set; }
 
+    public static bool IsAHost(object target) => target.GetType() is { Name: nameof(Host), FullName: Host };
+
     public void Restart()
     {
         Stops.ForEach(static stop => stop.IsInForce = false);
@@ -56,7 +69,8 @@ internal sealed class WorkOwner(object target, int number)
     }
 
     /// <summary>Whether work executes the code of this object or of its parts, and not that of a shared object.</summary>
-    public bool HasCodeOf(StartedWork work) => work.IsCodeOf(Type) || Parts.Exists(work.IsCodeOf);
+    public bool HasCodeOf(StartedWork work) =>
+        work.IsCodeOf(Type) || Parts.Exists(work.IsCodeOf) || (IsHost && !Strangers.Any(work.IsCodeOf));
 
     public bool HasCodeOf(Type? code) =>
         code is not null && Parts.Append(Type).Any(type => StartedWork.Inherits(type, StartedWork.ClassOf(code)));
