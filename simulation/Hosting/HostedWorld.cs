@@ -54,7 +54,7 @@ public sealed class HostedWorld
 
     /// <summary>
     /// Leaks that <see cref="ChecksLeaks"/> accepts. Each is a type (<c>thread</c>, <c>timer</c>, <c>delay</c>, <c>socket</c>, <c>file</c>,
-    /// <c>view</c> or <c>watcher</c>), or a name in the report of the leak, such as the class, method or source file that created it.
+    /// <c>view</c>, <c>watcher</c> or <c>work</c>), or a name in its report, such as the class, method or source file that created it.
     /// </summary>
     /// <exception cref="ArgumentException">An item is empty.</exception>
     public IReadOnlyList<string> AllowedLeaks

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace StopTests;
 
@@ -11,7 +12,7 @@ public sealed class MailApi
     public static async Task Main(string[] arguments)
     {
         WebApplicationBuilder builder = WebApplication.CreateBuilder(arguments);
-        builder.Services.AddSingleton<Jobs>();
+        builder.Services.AddSingleton<Jobs>().AddHostedService<Sweeper>();
         WebApplication app = builder.Build();
         var mail = new MailApi();
         app.MapGet("/forgotten", () => { _ = mail.SendAsync(CancellationToken.None); });
@@ -44,5 +45,13 @@ public sealed class MailApi
     private sealed class Jobs : List<Task>, IAsyncDisposable
     {
         public ValueTask DisposeAsync() => new(Task.WhenAll(this));
+    }
+
+    /// <summary>Ends only if the whole host is stopped.</summary>
+    private sealed class Sweeper(IHostApplicationLifetime lifetime) : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => SweepAsync(lifetime.ApplicationStopping);
+
+        private static async Task SweepAsync(CancellationToken stopping) => await Task.Delay(TimeSpan.FromHours(1), stopping);
     }
 }

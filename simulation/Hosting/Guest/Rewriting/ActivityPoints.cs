@@ -30,12 +30,20 @@ internal sealed class ActivityPoints(HookType hook)
         int outerStart = int.MaxValue;
         foreach (Instruction jump in body.Instructions.Reverse())
         {
-            if (jump is { Operand: Instruction start, Next: { } exit } && start.Offset < jump.Offset && jump.Offset < outerStart)
+            if (jump is { Operand: Instruction start, Next: { } exit } && start.Offset < jump.Offset && jump.Offset < outerStart
+                && MayWait(body, start, jump))
             {
                 outerStart = start.Offset;
                 yield return new(exit, ThreadCall.CleanUp);
             }
         }
+    }
+
+    // A stop cannot have ended a loop that only computes. An async method waits only where it awaits.
+    private static bool MayWait(MethodBody body, Instruction start, Instruction end)
+    {
+        Instruction[] awaits = [.. body.Instructions.Where(static one => one.Operand is MethodReference { Name: "GetAwaiter" })];
+        return awaits is [] || Array.Exists(awaits, one => one.Offset >= start.Offset && one.Offset < end.Offset);
     }
 
     private static bool IsInSource(ExceptionHandler handler, MethodDefinition method) =>

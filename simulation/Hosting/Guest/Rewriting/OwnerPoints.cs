@@ -88,7 +88,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         where method is { HasBody: true, IsGetter: false, Name: not CollectorStubs.Finalizer }
         where !method.IsStatic || method.IsConstructor || IsFactory(method)
         where !method.ImplAttributes.HasFlag(RuntimeAsync) && !Has(method, Code.Tail, Code.Jmp)
-        where IsStop(method) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
+        where IsStop(method) || method.ReturnType.Name == nameof(Task) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
         select method;
 
     private static Instruction[] AsObject(VariableDefinition? result) => result?.VariableType switch

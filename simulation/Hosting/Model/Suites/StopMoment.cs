@@ -14,4 +14,8 @@ internal sealed record StopMoment(int Owner, string Method, int? Wait)
     /// <summary>The time that the test has passed to the stop, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TimeSpan? TimeLimit { get; init; }
+
+    /// <summary>The number of the host that is stopped in place of the object, if any.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Host { get; init; }
 }

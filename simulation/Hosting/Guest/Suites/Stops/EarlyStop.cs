@@ -24,7 +24,9 @@ internal sealed class EarlyStop
         session.Finished += () => session.Process.WaitUntil(() => _target is null, "the work of a stopped object");
     }
 
-    private WorkOwner? Owner => _calls.WithNumber(_moment.Owner);
+    private WorkOwner? Owner => _calls.WithNumber(_moment.Host ?? _moment.Owner);
+
+    private string Method => _moment.Host is null ? _moment.Method : "StopAsync";
 
     /// <summary>Keeps the test from using the stopped object, and from stopping it a second time.</summary>
     public void BeforeCall(HostedThread self, object target, bool isStop)
@@ -59,7 +61,8 @@ internal sealed class EarlyStop
     }
 
     // An object need not allow a stop during another call.
-    private bool IsDue() => Owner is { LatestCall.IsPending: false, Stops: [] } owner && owner.Waits >= _moment.Wait;
+    private bool IsDue() =>
+        Owner is { LatestCall.IsPending: false, Stops: [] } && _calls.WithNumber(_moment.Owner)?.Waits >= _moment.Wait;
 
     private void Run()
     {
@@ -80,7 +83,7 @@ internal sealed class EarlyStop
         Type type = Owner.Type;
         MethodInfo? method = Caller.Unsimulated(() => type.GetInterfaces().Prepend(type)
             .SelectMany(static one => one.GetMethods(Members.OfInstance))
-            .FirstOrDefault(one => one.Name == _moment.Method && TakesLimits(one)));
+            .FirstOrDefault(one => one.Name == Method && TakesLimits(one)));
         Invoke(method);
         if (Owner is { IsHost: true, Stops: [var stop] })
         {

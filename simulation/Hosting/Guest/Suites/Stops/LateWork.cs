@@ -33,13 +33,14 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
             NoteFlag(current, (string)subject!);
         }
 
-        if (current.Origin is not { Owner: { } owner } origin)
+        if (current.Origin is not { } origin)
         {
             return;
         }
 
         // These actions may also be part of noticing the stop.
-        if (StopOf(origin) is { } stop && World.Now - stop.Ended > Reaction && ActionOf(call, subject) is { } action)
+        if ((StopOf(origin) ?? StopOf(origin.HostCall)) is { } stop && World.Now - stop.Ended > Reaction
+            && ActionOf(call, subject) is { } action)
         {
             OnEffect(origin, action);
         }
@@ -50,12 +51,12 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
             OnEffect(origin, "invokes a callback");
         }
         else if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
-            || (call is ThreadCall.ReadFlag or ThreadCall.ResetState && owner.Flags.Contains((string)subject!)))
+            || (call is ThreadCall.ReadFlag or ThreadCall.ResetState && IsFlag(origin, (string)subject!)))
         {
-            owner.HasUnwound = true;
-            if (owner.Stops is not [])
+            origin.Owner?.HasUnwound = true;
+            if (origin.Owner?.Stops.Count > 0 || origin.HostCall?.Owner?.Stops.Count > 0)
             {
-                (_unwinds.Value, _unwindingStep) = ((owner, World.Now), World.Scheduler.Steps);
+                (_unwinds.Value, _unwindingStep) = ((origin.Owner, World.Now), World.Scheduler.Steps);
             }
         }
     }
@@ -64,20 +65,14 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
     public void OnEffect(OwnerCall origin, string action)
     {
         bool unwinds = _unwinds.Value.Owner == origin.Owner && World.Now - _unwinds.Value.Since < Unwinding;
-        if (!unwinds && _unwindingStep != World.Scheduler.Steps && StopOf(origin) is { } stop)
+        if (!unwinds && _unwindingStep != World.Scheduler.Steps)
         {
-            Examine(stop, origin, action, needsOwnFrame: true);
+            Examine(origin, action, needsOwnFrame: true);
         }
     }
 
     /// <summary>A last flush is too late as well. An asynchronous write runs on a thread without the user's frames.</summary>
-    public void OnFileWrite(OwnerCall origin)
-    {
-        if (StopOf(origin) is { } stop)
-        {
-            Examine(stop, origin, "writes to a file", needsOwnFrame: false);
-        }
-    }
+    public void OnFileWrite(OwnerCall origin) => Examine(origin, "writes to a file", needsOwnFrame: false);
 
     public void OnResume(StartedWork work)
     {
@@ -88,12 +83,14 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         }
     }
 
+    private static bool IsFlag(OwnerCall origin, string field) =>
+        origin.Owner?.Flags.Contains(field) == true || origin.HostCall?.Owner?.Flags.Contains(field) == true;
+
     private static void NoteFlag(OwnerCall? call, string field)
     {
         for (; call is { IsPending: true }; call = call.Caller)
         {
-            if (call.Owner is { Stops: [.., var stop], Flags: var flags }
-                && (stop.Call == call || stop.Followers.Contains(call)) && !flags.Contains(field))
+            if (call.Owner is { Stops: [.., var stop], Flags: var flags } && stop.Includes(call) && !flags.Contains(field))
             {
                 flags.Add(field);
             }
@@ -110,10 +107,24 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
     };
 
     // Main itself continues after its host has stopped.
-    private static ObservedStop? StopOf(OwnerCall origin) =>
-        origin.IsMain ? null : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
+    private static ObservedStop? StopOf(OwnerCall? origin) => origin is null or { IsMain: true }
+        ? null
+        : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
 
     private bool IsCallback(StartedWork work) => process.Tests is { } tests && work.IsCodeOf(tests.Assembly!.GetType(tests.Current!.Class));
+
+    private void Examine(OwnerCall origin, string action, bool needsOwnFrame)
+    {
+        if (!origin.IsOfHost && StopOf(origin) is { } nearest)
+        {
+            Examine(nearest, origin, action, needsOwnFrame);
+        }
+
+        if (StopOf(origin.HostCall) is { } ofHost)
+        {
+            Examine(ofHost, origin, action, needsOwnFrame);
+        }
+    }
 
     private void Examine(ObservedStop stop, OwnerCall origin, string action, bool needsOwnFrame)
     {
@@ -131,7 +142,9 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         StartedWork? FindWork()
         {
             // The worker of a shared object keeps the context of whichever caller has started it.
-            StartedWork[] alive = origin.IsOfHost ? ledger.LeftBy(origin) : ledger.AliveAfter(stop);
+            StartedWork[] alive = stop.Owner.IsHost
+                ? Array.FindAll(ledger.LeftBy(origin), one => one.Call.Origin == origin)
+                : ledger.AliveAfter(stop);
             bool isShared = alive.Any(one => !stop.Owner.HasCodeOf(one) && !IsCallback(one) && !one.IsAwaitedByAny(alive)
                 && !alive.Any(inner => stop.Owner.HasCodeOf(inner) && one.IsFunction() && inner.IsAwaitedByAny([one])));
             bool hasOwnFrame = stack.GetFrames().Any(frame => own.Contains(frame.GetMethod()));
@@ -144,9 +157,10 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
 
             StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
             bool isInOwner = stack.GetFrames().Any(frame => stop.Owner.HasCodeOf(frame.GetMethod()?.DeclaringType));
-            if (outermost is null && origin.IsOfHost)
+            if (stop.Owner.IsHost)
             {
-                return Array.Find(stop.Left, one => one.IsTimer && one.Call.Origin == origin && stop.Owner.HasCodeOf(one));
+                outermost ??= Array.Find(stop.Left, one => one.IsTimer && one.Call.Origin == origin && stop.Owner.HasCodeOf(one));
+                return outermost?.HostCall is null ? null : outermost;
             }
 
             return outermost ?? (isInOwner ? stop.Owner.LatestWork : null);

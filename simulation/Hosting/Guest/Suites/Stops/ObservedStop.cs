@@ -37,7 +37,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public TimeSpan? TimeLimit { get; set; }
 
-    /// <summary>The further stops and the disposals of a host. Its lifetime and its user both call them, and they count as one.</summary>
+    /// <summary>The later calls that count as part of it, such as the second stop and the disposal of a host.</summary>
     public List<OwnerCall> Followers { get; } = [];
 
     public bool IsPending => call.IsPending || Followers.Exists(static follower => follower.IsPending);
@@ -68,6 +68,10 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Whether its caller awaits the remaining work separately.</summary>
     public bool IsWorkAwaited { get; set; }
 
+    /// <summary>Whether it can no longer lead to a finding. Read it unsimulated.</summary>
+    public bool HasEndedCleanly =>
+        this is { Ended: not null, Activity: null, HasTimedOut: false, Owner.IsHost: false } && !Left.Any(static work => work.IsAlive);
+
     public bool IsAwaited => call.Result is not null;
 
     /// <summary>An object with both a stop and a disposal may keep some work between them.</summary>
@@ -82,13 +86,18 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         if (Ended is null)
         {
             _isCutShort = Limit.IsCancellationRequested || (TimeLimit >= TimeSpan.Zero && now - began >= TimeLimit - TimerSlack);
-            HasTimedOut = _isCutShort && now - began >= TimeoutMin;
+            HasTimedOut = Limit.IsCancellationRequested && now - began >= TimeoutMin;
+
+            // A long time limit is a grace period, after which the work must end, unless the stop reports the outcome.
+            _isCutShort &= now - began < TimeoutMin || call.Result is null or Task<bool>;
         }
 
         Ended = Activity is null ? now : Ended;
         bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver;
         IsInForce = owner.Stops.Contains(this) && (HasTimedOut || (hasSucceeded && !_isCutShort));
     }
+
+    public bool Includes(OwnerCall other) => other == call || Followers.Contains(other);
 
     /// <summary>Whether it must end the work of a call.</summary>
     public bool Covers(OwnerCall? origin) => origin?.Owner == owner
@@ -109,9 +118,12 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield return asInTest;
         }
 
+        // A service may rely on the notifications and the order of its host.
+        int? host = call.Caller?.Owner is { IsHost: true, Stops: [var ofHost] } && ofHost.Includes(call.Caller)
+            ? ofHost.Owner.Number : null;
         for (int wait = 1; wait <= _waits; wait++)
         {
-            yield return asInTest with { Wait = wait };
+            yield return asInTest with { Wait = wait, Host = host };
         }
 
         // A disposal must tolerate further calls, and a host may be stopped both by its lifetime and by its user.

@@ -33,6 +33,9 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
 
     public bool IsOfHost => Owner?.IsHost ?? IsMain;
 
+    /// <summary>The nearest call of a host that has led to this call.</summary>
+    public OwnerCall? HostCall => IsOfHost ? this : Caller?.HostCall;
+
     public bool IsMain => Product is not null && method == Main;
 
     /// <summary>Whether its method is on the stack of a thread.</summary>

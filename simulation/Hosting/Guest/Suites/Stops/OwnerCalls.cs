@@ -23,7 +23,20 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
     /// <summary>See <see cref="WorkOwner.Strangers"/>.</summary>
     public List<Type> Strangers { get; } = [];
 
-    public WorkOwner? Find(object target) => _owners.FindLast(owner => owner.Target == target);
+    // Each call of an object comes here, and reading a weak reference costs more than comparing types.
+    public WorkOwner? Find(object target)
+    {
+        Type type = target.GetType();
+        for (int i = _owners.Count - 1; i >= 0; i--)
+        {
+            if (ReferenceEquals(_owners[i].Type, type) && _owners[i].Target == target)
+            {
+                return _owners[i];
+            }
+        }
+
+        return null;
+    }
 
     public WorkOwner? WithNumber(int number) => _owners.Find(owner => owner.Number == number);
 

@@ -13,6 +13,8 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 /// <param name="call">The call in which it has started.</param>
 internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call)
 {
+    private bool? _isOfSingleton;
+
     public object Handle => handle;
 
     public MemberInfo Code => code;
@@ -45,6 +47,15 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
             return IsTimer ? $"a timer of {full}" : handle is HostedThread ? $"a thread of {full}" : isLambda ? $"a task of {full}" : full;
         }
     }
+
+    /// <summary>Whether its class keeps an instance for the whole process.</summary>
+    public bool IsOfSingleton => _isOfSingleton ??= Caller.Unsimulated(() =>
+        Class.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == Class));
+
+    /// <summary>The call of a host that must end it. Null if the stop of a nearer owner was responsible.</summary>
+    public OwnerCall? HostCall => call.Origin is var origin && origin?.Owner is { WasStopped: true } owner && owner.HasCodeOf(this)
+        ? null
+        : origin?.HostCall;
 
     private Type Class { get; } = ClassOf(code as Type ?? code.DeclaringType!);
 

@@ -71,7 +71,8 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
         };
 
     private IEnumerable<(StopVerdict Verdict, string Message)> Verdicts() =>
-        stops.SelectMany(stop => Judge(stop, new StopText(process, own))).OrderBy(static one => !one.Verdict.IsError);
+        stops.OrderBy(static stop => stop.Owner.IsHost).SelectMany(stop => Judge(stop, new StopText(process, own)))
+            .OrderBy(static one => !one.Verdict.IsError);
 
     private IEnumerable<(StopVerdict Verdict, string Message)> Judge(ObservedStop stop, StopText text)
     {
@@ -87,7 +88,9 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
 
         if (stop is { HasTimedOut: true, Owner.IsHost: false } && stop.Left.FirstOrDefault(stop.Owner.HasCodeOf) is { } slow)
         {
-            yield return text.TimesOut(stop, slow);
+            // After an early stop, the test may have failed before it could end the wait.
+            bool isCertain = Moment is null || !slow.IsAlive || WaitsForPeer(slow) || DelayOf(slow) is not null;
+            yield return isCertain ? text.TimesOut(stop, slow) : text.Hangs(stop, slow);
         }
 
         // An object may count its users, and stop at the call of the last one.
@@ -114,8 +117,10 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
     }
 
     // A delay that is longer than the patience may be the last one.
-    private static bool Sleeps(StartedWork work) => AsyncFrame.AwaitedIn(work.Handle) is Task delay
-        && Members.Read(delay, "_timer", "_dueTime") is uint due && TimeSpan.FromMilliseconds(due) > Patience;
+    private static bool Sleeps(StartedWork work) => DelayOf(work) > Patience;
+
+    private static TimeSpan? DelayOf(StartedWork work) => AsyncFrame.AwaitedIn(work.Handle) is Task delay
+        && Members.Read(delay, "_timer", "_dueTime") is uint due ? TimeSpan.FromMilliseconds(due) : null;
 
     private static bool WaitsForPeer(StartedWork work) => AwaitedOperation.DescriptorOf(AsyncFrame.AwaitedIn(work.Handle)) is not null;
 

@@ -12,6 +12,7 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 internal sealed class StopText(HostedProcess process, OwnCode own)
 {
     private const string PassToken = "Cancel a token in the stop, pass it to every wait of the work, and await the work.";
+    private const string DisposeTimer = "Dispose the timer in the Dispose of a service, which the host then calls.";
     private const string UseService = "Hand the work to a hosted service that ends or awaits it in StopAsync.";
 
     /// <summary>A failed test runs again to be described, but a service does not.</summary>
@@ -78,7 +79,7 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
 
         // All applications have the same host, so its work identifies the finding.
         var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError);
-        repair = stop.Owner.IsHost ? UseService : repair;
+        repair = stop.Owner.IsHost ? (work.IsTimer ? DisposeTimer : UseService) : repair;
         return (verdict, string.Join('\n', story.Select(static line => line.TrimEnd()).Append($"Repair: {repair}")));
     }
 

@@ -63,8 +63,8 @@ internal sealed class StopWatcher
             case ThreadCall.EnterPipeline:
                 EnterPipeline(self, subject!);
                 return;
-            case ThreadCall.CreatePart when _calls.Current is null && !IsTest(subject!) && !_calls.Strangers.Contains(subject!.GetType()):
-                _calls.Strangers.Add(subject.GetType());
+            case ThreadCall.CreatePart when _calls.Current is null:
+                NoteStranger(subject!);
                 return;
             case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current:
                 stop.TimeLimit ??= subject as TimeSpan?;
@@ -111,7 +111,7 @@ internal sealed class StopWatcher
     public void OnOutput(bool isFile)
     {
         EndStops();
-        if (StoppedOrigin() is not { } origin)
+        if (_calls.Current?.Origin is not { } origin)
         {
             return;
         }
@@ -126,9 +126,15 @@ internal sealed class StopWatcher
         }
     }
 
-    private OwnerCall? StoppedOrigin() => _calls.Current?.Origin is { Owner.Stops.Count: > 0 } origin ? origin : null;
-
     private bool IsTest(object target) => _process.Tests is { } tests && target.GetType().FullName == tests.Current!.Class;
+
+    private void NoteStranger(object created)
+    {
+        if (!IsTest(created) && !_calls.Strangers.Contains(created.GetType()))
+        {
+            _calls.Strangers.Add(created.GetType());
+        }
+    }
 
     private void EnterPipeline(HostedThread self, object pipeline)
     {
@@ -146,12 +152,14 @@ internal sealed class StopWatcher
     private void EnterHost(OwnerCall call, bool isStop)
     {
         _calls.Retain(call);
+        if (call.Method == "StartAsync" && _process.Tests?.Assembly!.ManifestModule is { } tests)
+        {
+            call.Owner!.Fakes = _ledger.ModuleOfCaller() is { } starter && starter != tests ? tests : null;
+        }
+
         if (isStop && call.Owner!.Stops is [var first])
         {
-            first.Followers.Add(call);
-            first.IsInForce = false;
-            _pending.Remove(first);
-            _pending.Add(first);
+            Prolong(first, call);
         }
         else if (call.Method == "StopAsync")
         {
@@ -182,9 +190,19 @@ internal sealed class StopWatcher
         {
             NoteWork(creator, ThreadCall.CreatePart, target, milliseconds: 0);
         }
+        else if (method == ".ctor")
+        {
+            NoteStranger(target);
+        }
         else if (isStop)
         {
             BeginStop(call, target);
+        }
+        else if (call is { Method: "StoppedAsync", Caller.IsOfHost: true, Owner.Stops: [var stop, ..] })
+        {
+            // An IHostedLifecycleService may await its work in this last phase of its stop.
+            stop.Activity = null;
+            Prolong(stop, call);
         }
         else if (call.Owner is { } owner && owner.Starts.Contains(method) && call.Caller?.IsWithin(owner) != true)
         {
@@ -200,15 +218,28 @@ internal sealed class StopWatcher
             _calls.Retain(call);
         }
 
+        if (_stops.Count >= StopsMax)
+        {
+            Caller.Unsimulated(() => _stops.RemoveAll(static stop => stop.HasEndedCleanly));
+        }
+
         // Work cannot await its own end, and a second stop may return at once while the first one waits.
         call.Owner?.WasStopped = true;
         if (call.Owner is not { } owner || call.Caller?.IsWithin(owner) == true || _pending.Exists(stop => stop.Owner == owner)
-            || _stops.Count == StopsMax)
+            || _stops.Count >= StopsMax)
         {
             return;
         }
 
         Observe(new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) });
+    }
+
+    private void Prolong(ObservedStop stop, OwnerCall follower)
+    {
+        stop.Followers.Add(follower);
+        stop.IsInForce = false;
+        _pending.Remove(stop);
+        _pending.Add(stop);
     }
 
     private void Observe(ObservedStop stop)

@@ -40,10 +40,15 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
 
     /// <summary>Returns the living work that a stop should have ended, the latest first. Call it unsimulated.</summary>
     public StartedWork[] AliveAfter(ObservedStop stop) =>
-        [.. _work.Where(work => stop.Covers(work.Call.Origin) && work.IsAlive).Reverse()];
+        [.. _work.Where(work => stop.Covers(stop.Owner.IsHost ? work.HostCall : work.Call.Origin) && work.IsAlive).Reverse()];
 
     /// <summary>Returns the living work that a completed call has left. Call it unsimulated.</summary>
-    public StartedWork[] LeftBy(OwnerCall call) => [.. _work.Where(work => work.Call.Origin == call && work.IsAlive)];
+    public StartedWork[] LeftBy(OwnerCall call) =>
+        [.. _work.Where(work => (work.Call.Origin == call || work.HostCall == call) && work.IsAlive)];
+
+    /// <summary>Returns the module of the nearest of the user's methods on the stack.</summary>
+    public Module? ModuleOfCaller() => Caller.Unsimulated(() =>
+        new StackTrace().GetFrames().Select(static frame => frame.GetMethod()).FirstOrDefault(own.Contains)?.Module);
 
     public StartedWork? Find(Task task) => _work.FindLast(work => work.Handle == task);
 
@@ -72,7 +77,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
             _work.Add(work);
         }
 
-        if (call.Owner is { } owner && owner.HasCodeOf(work))
+        if (call.Owner is { IsHost: false } owner && owner.HasCodeOf(work))
         {
             owner.LatestWork = work;
             owner.Starts.AddRange(owner.Starts.Contains(call.Method) ? [] : [call.Method]);

@@ -1,3 +1,5 @@
+using System.Reflection;
+
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>An object that can be stopped, and that has started work.</summary>
@@ -21,6 +23,9 @@ internal sealed class WorkOwner(object target, int number)
 
     /// <summary>Whether it is a generic host. It owns the work of its requests and services that has no nearer owner.</summary>
     public bool IsHost { get; } = IsAHost(target);
+
+    /// <summary>The module of the tests, if another one has started this host. Its classes are fakes.</summary>
+    public Module? Fakes { get; set; }
 
     /// <summary>The request pipeline of a host.</summary>
     public WeakReference? Pipeline { get; set; }
@@ -69,8 +74,9 @@ internal sealed class WorkOwner(object target, int number)
     }
 
     /// <summary>Whether work executes the code of this object or of its parts, and not that of a shared object.</summary>
-    public bool HasCodeOf(StartedWork work) =>
-        work.IsCodeOf(Type) || Parts.Exists(work.IsCodeOf) || (IsHost && !Strangers.Any(work.IsCodeOf));
+    public bool HasCodeOf(StartedWork work) => IsHost
+        ? work.Code.Module != Fakes && !work.IsOfSingleton && (Parts.Exists(work.IsCodeOf) || !Strangers.Any(work.IsCodeOf))
+        : work.IsCodeOf(Type) || Parts.Exists(work.IsCodeOf);
 
     public bool HasCodeOf(Type? code) =>
         code is not null && Parts.Append(Type).Any(type => StartedWork.Inherits(type, StartedWork.ClassOf(code)));
