@@ -113,7 +113,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         }
 
         var asInTest = new StopMoment(owner.Number, call.Method, Wait: null) { TimeLimit = TimeLimit };
-        if (Left is not [] && !owner.IsHost)
+        if (Left is not [] && !owner.IsHost && Followers is [])
         {
             yield return asInTest;
         }
@@ -128,7 +128,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
         // A disposal must tolerate further calls, and a host may be stopped both by its lifetime and by its user.
         bool mayOverlap = call.Method == nameof(IAsyncDisposable.DisposeAsync) || owner.Type.GetInterface("IHostedService") is not null;
-        if (IsAwaited && Ended > began && mayOverlap)
+        if (IsAwaited && Ended > began && mayOverlap && Followers is [])
         {
             yield return asInTest with { IsDoubled = true };
         }
