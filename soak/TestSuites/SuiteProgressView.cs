@@ -16,16 +16,21 @@ internal static class SuiteProgressView
         string Status(string assembly, SuiteProgress progress) =>
             $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}"
             + (progress.Slow is [] ? null : $"; slow: {TestText.Line(FindingText.List(progress.Slow))}");
+        HashSet<string> obstructed = [];
         if (terminal.IsInteractive)
         {
-            return terminal.Console.Status().Start(
-                "Listing the tests", status => explore((assembly, progress) => status.Status(Markup.Escape(Status(assembly, progress)))));
+            return terminal.Console.Status().Start("Listing the tests", status => explore((assembly, progress) =>
+            {
+                WriteObstacle(assembly, progress, terminal.Console.WriteLine);
+                status.Status(Markup.Escape(Status(assembly, progress)));
+            }));
         }
 
         var schedule = new ProgressSchedule(isVerbose: false);
         HashSet<string> named = [];
         return explore((assembly, progress) =>
         {
+            WriteObstacle(assembly, progress, terminal.Error.WriteLine);
             bool hasNewName = named.Count < SlowLinesMax && progress.Slow.Any(named.Add);
             if (schedule.TryTake(clock.Elapsed) || hasNewName)
             {
@@ -33,6 +38,15 @@ internal static class SuiteProgressView
                 terminal.Out.Flush();
             }
         });
+
+        // What stops one test often stops all, and the report comes only after each has been tried.
+        void WriteObstacle(string assembly, SuiteProgress progress, Action<string> write)
+        {
+            if (progress.Obstacle is var (test, message) && obstructed.Add(assembly))
+            {
+                write($"{TestText.Line(test)}: {TestText.Lines(message, 1).FirstOrDefault()}");
+            }
+        }
     }
 
     private static string Describe(SuiteProgress progress) => progress switch

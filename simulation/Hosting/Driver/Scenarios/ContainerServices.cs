@@ -78,6 +78,11 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
         using var folder = ScratchFolder.Create();
         ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
         HostedService service = images.Describe(request, cancellation);
+        if (request.LocalPort is { } port)
+        {
+            presets.AnnounceLocal(service, port);
+        }
+
         service = service with { Volumes = [.. service.Volumes, .. files] };
         var system = new HostedSystem([service], service.Name);
         SystemValidation.Check(system);

@@ -39,6 +39,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         new(plans is [var first, ..] ? first.ContainerImages : null, Environment.GetEnvironmentVariable, Console.Error.WriteLine);
 
     private readonly TestPaths _testPaths = new();
+    private readonly ClosedPorts _closedPorts = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private ContainerServices? _containers;
@@ -144,28 +145,31 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         if (plan.Test is null)
         {
             var standIns = new StandInEvidence();
-            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns);
+            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, isOpen: static _ => false);
             return outcome with { Result = standIns.Annotate(outcome.Result) };
         }
 
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
         plan = RequestResults.WithReferences(plan, references => Run(quiet, references, Warm, static _ => { }));
         bool isWatched = warm is null || request.TraceListener is not null;
-        return _testPaths.Run(plan, isWatched, Tests(request, warm, print), Tests(quiet, Warm, null));
+        ClosedPorts.Execution execute = Tests(request, warm, print), probe = Tests(quiet, Warm, null);
+        return _testPaths.Run(
+            plan, isWatched, chosen => _closedPorts.Run(chosen, isWatched, execute, probe),
+            chosen => _closedPorts.Run(chosen, isWatched: false, probe, probe));
 
-        Func<HostedPlan, ScenarioOutcome> Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
-            chosen => RunTests(asked, chosen, pool, output);
+        ClosedPorts.Execution Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
+            (chosen, isOpen) => RunTests(asked, chosen, pool, output, isOpen);
     }
 
-    private ScenarioOutcome RunTests(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
+    private ScenarioOutcome RunTests(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, Predicate<int> isOpen)
     {
         var standIns = new StandInEvidence();
-        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns));
+        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns, isOpen));
         return outcome with { Result = standIns.Judge(outcome.Result, TestPlan.RunOf(plan)) };
     }
 
     private ScenarioOutcome Execute(
-        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns)
+        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns, Predicate<int> isOpen)
     {
         var printed = new LastLines(plan);
         RunHistory? events = null;
@@ -209,7 +213,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             calls = plan.ListsCalls ? new ServiceCalls() : null;
             caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
-            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, request.Abort)));
+            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, isOpen, request.Abort)));
         }
 
         void Keep(string line)
@@ -231,8 +235,15 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         AsksForChoices = forwardsChoices && request.Choices is not null,
     };
 
-    private PreparedContainer StartContainer(ContainerRequest request, StandInEvidence standIns, CancellationToken cancellation)
+    private PreparedContainer StartContainer(
+        ContainerRequest request, StandInEvidence standIns, Predicate<int> isOpen, CancellationToken cancellation)
     {
+        if (request.LocalPort is { } port && !isOpen(port))
+        {
+            return new PreparedContainer(Service: null, Problem: null);
+        }
+
+        standIns.Add(request.LocalPort is null ? [] : [ServerDifference.OfLocalServer]);
         PreparedContainer container = _containers!.Prepare(request, _launcher!, cancellation);
         standIns.Add(_presets.DifferencesOf(container.Service));
         return container;

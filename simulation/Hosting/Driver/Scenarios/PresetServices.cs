@@ -74,6 +74,17 @@ internal sealed class PresetServices(Action<string> progress)
         }
     }
 
+    /// <summary>Says that a server starts on <c>localhost</c>, in place of the line about its image.</summary>
+    public void AnnounceLocal(HostedService service, int port)
+    {
+        lock (_gate)
+        {
+            InstalledServer server = InstalledServer.Of(service);
+            _announced.Add(DescribeUse(service, server));
+            Announce($"A test connects to localhost:{port}, so {server.Name} ({server.Path}) starts there inside the simulation.");
+        }
+    }
+
     /// <summary>Returns none unless the service is an installed server.</summary>
     public ServerDifference[] DifferencesOf(HostedService? service)
     {
@@ -90,6 +101,9 @@ internal sealed class PresetServices(Action<string> progress)
 
     /// <summary>Removes the data folders that killed commands have begun.</summary>
     public static void RemoveUnfinished(RunLauncher launcher) => ScratchFolder.RemoveAbandonedIn(CacheOf(launcher));
+
+    private static string DescribeUse(HostedService service, InstalledServer server) =>
+        $"{service.Name} uses {server.Describe(service.Image!)}.";
 
     private static string CacheOf(RunLauncher launcher) => Path.Join(launcher.Cache, "data");
 
@@ -198,7 +212,7 @@ internal sealed class PresetServices(Action<string> progress)
         if (!_servers.TryGetValue(key, out InstalledServer? server))
         {
             _servers[key] = server = InstalledServer.Of(service);
-            Announce($"{service.Name} uses {server.Describe(service.Image!)}.");
+            Announce(DescribeUse(service, server));
             if (Preset.OfOfficial(service.Image) is null)
             {
                 Announce($"{server.DescribeMirror(service.Image!)}. If it is none, {ServerDifference.UseImage}.");

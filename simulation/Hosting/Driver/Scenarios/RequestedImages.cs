@@ -32,7 +32,7 @@ internal sealed class RequestedImages(
     /// <exception cref="FormatException">The container cannot run.</exception>
     public HostedService Describe(ContainerRequest request, CancellationToken cancellation)
     {
-        if (FolderOf(request.Image, cancellation) is not { } folder)
+        if (request.LocalPort is not null || FolderOf(request.Image, cancellation) is not { } folder)
         {
             return OfPreset(request);
         }
@@ -59,6 +59,11 @@ internal sealed class RequestedImages(
     {
         string image = request.Image;
         Preset preset = Preset.Of(image)!;
+        if (request.LocalPort is not null && InstalledServer.Find(image, Environment.GetEnvironmentVariable) is null)
+        {
+            throw new FormatException($"it is not installed. To get it, {InstalledServer.HowToInstall(preset)}");
+        }
+
         InstalledServer server = InstalledServer.Require(preset.Repository, image);
         string[] words = [.. request.EntryPoint.Where(static word => word.Length > 0), .. request.Command];
         string folder = request.WorkingFolder ?? preset.WorkingFolder;

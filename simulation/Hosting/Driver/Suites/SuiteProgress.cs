@@ -10,6 +10,9 @@ internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsE
     /// <summary>The distinct requests, while they are being swept.</summary>
     public (int Finished, int All)? Requests { get; init; }
 
+    /// <summary>The first test that cannot be simulated, unless it is the only test.</summary>
+    public (string Test, string Message)? Obstacle { get; init; }
+
     /// <summary>The tests whose current run is slow.</summary>
     public IReadOnlyList<string> Slow { get; init; } = [];
 }

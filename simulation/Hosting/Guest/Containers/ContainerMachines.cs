@@ -9,8 +9,6 @@ using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Containers;
 
@@ -27,9 +25,6 @@ internal sealed class ContainerMachines(
 
     private const int StopSeconds = 10;
     private const int ReadableNameMax = 24;
-
-    private static readonly TimeSpan StartTimeMax = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(10);
 
     private readonly HashSet<string> _usedVolumes = new(StringComparer.Ordinal);
 
@@ -57,7 +52,9 @@ internal sealed class ContainerMachines(
         Replica replica = container.Replica ??= AddService(container);
         container.OnStart();
         tasks.Run("container", async token => OnExit(container, await machines.RunAsync(replica.Machine, null, token) ?? KilledCode));
-        await WaitUntilReadyAsync(container, replica);
+
+        // Each attempt of a wait strategy starts processes, and is followed by a second in which idle servers cost time.
+        await ServerReadiness.WaitAsync(replica, () => container.IsRunning, clock, tasks.Stopping);
         if (container is { Program: not null, Check: { } check })
         {
             tasks.Run("health", new ContainerHealth(container, check, objects.Host, clock).RunAsync);
@@ -114,30 +111,6 @@ internal sealed class ContainerMachines(
         }
 
         container.OnExit(code);
-    }
-
-    // Each attempt of a wait strategy starts processes, and is followed by a second in which idle servers cost time.
-    private async Task WaitUntilReadyAsync(Container container, Replica replica)
-    {
-        World world = replica.Machine.World;
-        TimeSpan deadline = world.Now + StartTimeMax;
-        HealthCheck? check = Preset.OfServer(replica.Service)?.Health;
-        var ports = new ImagePorts(replica);
-        HealthProbe? probe = null;
-        int attempts = 0;
-        do
-        {
-            if (container.Program is { HasListened: true } && check is not null && probe is null or { HasEnded: true })
-            {
-                probe = new HealthProbe(replica, check, attempts++);
-            }
-
-            await clock.DelayAsync(Poll, tasks.Stopping);
-        }
-        while (container.IsRunning && world.Now < deadline && IsStarting());
-
-        bool IsStarting() => check is not null ? probe is not { HasEnded: true, Failure: null }
-            : container.Program is { } program && ports.FindProblem(program) is not null;
     }
 
     private void Publish(Container container)

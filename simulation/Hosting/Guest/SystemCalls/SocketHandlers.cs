@@ -102,6 +102,7 @@ internal static unsafe class SocketHandlers
 
     private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
+        Caller.Process!.Observer?.Outside.OnConnecting(socket, SocketAddress.ReadTarget(address));
         int error = socket.Connect(address);
         Caller.Process!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
         return error == ErrorNumber.InProgress

@@ -105,6 +105,7 @@ internal static unsafe class SocketTransferHandlers
     {
         sent = 0;
         UnixSocketHandlers.RequireStream(socket);
+        Caller.Process?.Observer?.Outside.OnSending(socket, bytes);
         Caller.Process?.Detector?.Order.Send(ThreadControl.Self!.Actor!, socket.LocalPort, socket.RemotePort);
         int error;
         do

@@ -15,6 +15,9 @@ internal sealed record ContainerRequest(
 
     /// <summary>Null for that of the image.</summary>
     public string? User { get; init; }
+
+    /// <summary>The port of <c>localhost</c> on which a test may expect the installed server; null for a container.</summary>
+    public int? LocalPort { get; init; }
 }
 
 /// <summary>A file of a container.</summary>
@@ -25,5 +28,5 @@ internal sealed record ContainerFile(string Path, int Mode, string Base64);
 
 /// <summary>The answer to a <see cref="ContainerRequest"/>.</summary>
 /// <param name="Service">The service with its data folder, but without the files; null if it cannot run.</param>
-/// <param name="Problem">Why it cannot run.</param>
+/// <param name="Problem">Why it cannot run. Both are null if the test expects no server on its port.</param>
 internal sealed record PreparedContainer(HostedService? Service, string? Problem);

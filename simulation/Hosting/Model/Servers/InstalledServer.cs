@@ -62,9 +62,11 @@ internal sealed partial record InstalledServer(Preset Preset, string Path, Versi
     public static string DescribeMissing(string image)
     {
         Preset preset = Preset.Of(image)!;
-        return $"is the image {image}, but {preset.Title} is not installed: run `apt-get install {preset.Package}`, "
-            + $"or add the folder of {preset.Program} to PATH";
+        return $"is the image {image}, but {preset.Title} is not installed: {HowToInstall(preset)}";
     }
+
+    public static string HowToInstall(Preset preset) =>
+        $"run `apt-get install {preset.Package}`, or add the folder of {preset.Program} to PATH";
 
     /// <summary>Says which server stands in for an image.</summary>
     public string Describe(string image) => Preset.MajorOf(image) is { } major && major != Version.Major

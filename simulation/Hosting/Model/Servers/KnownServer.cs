@@ -18,11 +18,18 @@ internal sealed class KnownServer
         new()
         {
             Preset = new PostgreSqlPreset(),
+            Local = new LocalPostgres(),
             Decoder = new PostgresProtocol(),
             CreateConversation = static () => new PostgresConversation(),
             CreateRows = static (server, login, gaps) => new PostgresRows(server, login, gaps),
         },
-        new() { Preset = new RedisPreset(), Decoder = new RedisProtocol(), CreateConversation = static () => new RedisConversation() },
+        new()
+        {
+            Preset = new RedisPreset(),
+            Local = new LocalRedis(),
+            Decoder = new RedisProtocol(),
+            CreateConversation = static () => new RedisConversation(),
+        },
         new() { Preset = new NatsPreset() },
         new() { Decoder = new AmqpProtocol() },
         new()
@@ -36,6 +43,9 @@ internal sealed class KnownServer
 
     /// <summary>Lets an installed server stand in for its image.</summary>
     public Preset? Preset { get; private init; }
+
+    /// <summary>Lets the preset start when a test connects to <c>localhost</c>.</summary>
+    public ILocalServer? Local { get; private init; }
 
     /// <summary>Shows its messages in reports.</summary>
     public IProtocol? Decoder { get; private init; }

@@ -8,6 +8,9 @@ namespace SimGraph.Hosting.Model.Violations;
 /// </summary>
 internal static class ViolationText
 {
+    public const string AvoidChildProcess = "Host an application with WebApplicationFactory, start a server with Testcontainers or "
+        + "--compose, or leave the test out with --filter";
+
     public static string Of(Violation violation)
     {
         IEnumerable<ViolationSection> sections = violation.Without(SectionKind.Hint, SectionKind.Tasks).Sections;
@@ -36,7 +39,7 @@ internal static class ViolationText
     {
         { Name: "liveness.deadlock" } => "The test never ends: all threads and tasks wait, and no timer is set.",
         { Class: ViolationClass.Harness } when violation.Frames.Any(StartsProcess) =>
-            "The test starts a child process, which is not simulated",
+            $"The test starts a child process, which is not simulated. {AvoidChildProcess}.\nIt is started here",
         _ => null,
     };
 

@@ -33,6 +33,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     private TrialShare[] _shares = [];
     private long _started;
     private long _runs;
+    private (string Test, string Message)? _obstacle;
 
     private enum Stage
     {
@@ -70,6 +71,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
     {
         Requests = _stage == Stage.Sweeping ? (Sweeps.Finished, Sweeps.Count) : null,
+        Obstacle = _obstacle,
         Slow =
         [
             .. _running.Where(run => run is { Tests.Tests: [_], Trial: not SweepTrial } && run.WarmAge >= RunPatience.Slow + startUp)
@@ -188,6 +190,11 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         test.IsSlow = false;
         _first.Observe(test);
+        if (test.Quiet is { Verdict: TestVerdict.NotSimulated } refused && tests.Length > 1)
+        {
+            _obstacle ??= (test.Test.Name, refused.Message);
+        }
+
         if (test.Predecessors is null)
         {
             _seeds.Add(test);

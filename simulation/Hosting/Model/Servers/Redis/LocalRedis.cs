@@ -1,0 +1,56 @@
+using System.Text;
+using SimGraph.Hosting.Model.Rows;
+
+namespace SimGraph.Hosting.Model.Servers.Redis;
+
+/// <summary>A Redis server that has the users and the passwords that clients name.</summary>
+internal sealed class LocalRedis : ILocalServer
+{
+    // The simulator needs a user of its own once the default user has a password.
+    private const string Administrator = "simgraph";
+
+    public int Port => 6379;
+
+    public IReadOnlyList<string> Libraries => ["StackExchange.Redis"];
+
+    public IReadOnlyList<string> Command => ["redis-server", "--user", Administrator, "on", "nopass", "+@all"];
+
+    /// <summary>Each need is an encoded command.</summary>
+    public string[] NeedsOf(byte[] sent)
+    {
+        // A login is the first command of a connection. A line with its length precedes each word.
+        return Encoding.Latin1.GetString(sent).Split("\r\n") switch
+        {
+            ["*2", _, "AUTH", _, var password, ..] => [AddUser("default", password)],
+            ["*3", _, "AUTH", _, var user, _, var password, ..] => [AddUser(user, password)],
+            [_, _, "HELLO", _, _, _, "AUTH", _, var user, _, var password, ..] => [AddUser(user, password)],
+            _ => [],
+        };
+    }
+
+    public void Create(IDatabaseServer server, IReadOnlyList<string> needs)
+    {
+        IServerLink link = server.Connect();
+        try
+        {
+            foreach (string command in needs.Prepend(Encode("AUTH", Administrator, "any")))
+            {
+                link.Send(Encoding.Latin1.GetBytes(command));
+                if (link.Receive("+OK\r\n".Length) is not [(byte)'+', ..])
+                {
+                    throw new DatabaseException("Redis refuses to add the user");
+                }
+            }
+        }
+        finally
+        {
+            link.Close();
+        }
+    }
+
+    private static string AddUser(string user, string password) =>
+        Encode("ACL", "SETUSER", user, "on", $">{password}", "~*", "&*", "+@all");
+
+    private static string Encode(params string[] words) =>
+        $"*{words.Length}\r\n{string.Concat(words.Select(static word => $"${word.Length}\r\n{word}\r\n"))}";
+}
