@@ -41,7 +41,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations,
+        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -61,6 +61,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchDate();
             new CollectorStubs(core, hook).PatchCore();
             new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
+            new PackageHook(core, hook).Define();
             return [];
         }
         catch (MissingMethodException missing)

@@ -31,6 +31,9 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
     // References that are stored atomically, as those of events are. A plain read of one also sees the contents of its object.
     private readonly HashSet<(string Type, string Field)> _published = [];
 
+    /// <summary>Whether the module also reports plain accesses, for which the detector needs the object of every address.</summary>
+    public bool HasAccessPoints { get; init; } = true;
+
     /// <summary>Whether an assembly of the framework passes a program's objects between threads.</summary>
     public static bool Applies(string path) =>
         Array.Exists(FrameworkAssemblies, start => Path.GetFileName(path).StartsWith(start, StringComparison.Ordinal));
@@ -64,7 +67,7 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         MethodDefinition[] methods = [.. types.SelectMany(static type => type.Methods).Where(static one => one.HasBody)];
         _published.UnionWith(
             from method in methods
-            where method.Body.Instructions.Any(static one => one.Operand is MethodReference called && IsAtomic(called))
+            where HasAtomicCall(method)
             from instruction in method.Body.Instructions
             where instruction is { OpCode.Code: Code.Ldflda or Code.Ldsflda, Operand: FieldReference { FieldType.IsValueType: false } }
             select NameOf((FieldReference)instruction.Operand));
@@ -72,6 +75,9 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
     }
 
     private static (string Type, string Field) NameOf(FieldReference field) => (field.DeclaringType.Name, field.Name);
+
+    private static bool HasAtomicCall(MethodDefinition method) =>
+        method.Body.Instructions.Any(static one => one.Operand is MethodReference called && IsAtomic(called));
 
     private static bool IsAtomic(MethodReference called) =>
         called is { DeclaringType: { Namespace: Threading, Name: "Interlocked" or "Volatile" }, HasParameters: true };
@@ -119,13 +125,31 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         return hasChanged;
     }
 
-    private IEnumerable<Insertion> Plan(MethodDefinition method) => method.Body.Instructions.Select(one => one switch
+    private IEnumerable<Insertion> Plan(MethodDefinition method)
+    {
+        bool needsAllAddresses = HasAccessPoints || HasAtomicCall(method);
+        return method.Body.Instructions.Where(one => needsAllAddresses || !IsAddressOfPlainAccess(one))
+            .Select(one => Plan(one, method)).OfType<Insertion>();
+    }
+
+    private Insertion? Plan(Instruction one, MethodDefinition method) => one switch
     {
         { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference called } => OfCall(one, called),
         { OpCode.Code: >= Code.Ldfld and <= Code.Stsfld, Operand: FieldReference field } => OfField(one, field, method),
         { OpCode.Code: Code.Ldelema } => new Insertion(one, hook.OfElement(MemoryEvent.TakeAddress)),
         _ => null,
-    }).OfType<Insertion>();
+    };
+
+    private bool IsAddressOfPlainAccess(Instruction one) =>
+        one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && IsPlainUse(one.Next);
+
+    // Recognizes "array[i].Field" and "array[i] ^= value", whose address reaches no atomic operation.
+    private bool IsPlainUse(Instruction use) => use.OpCode.Code switch
+    {
+        Code.Ldfld => !_published.Contains(NameOf((FieldReference)use.Operand)),
+        Code.Dup => use.Next.OpCode.Code is >= Code.Ldind_I1 and <= Code.Ldind_R8,
+        _ => false,
+    };
 
     private Insertion? OfField(Instruction access, FieldReference field, MethodDefinition method)
     {

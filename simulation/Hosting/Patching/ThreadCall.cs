@@ -78,7 +78,7 @@ internal enum ThreadCall
     /// <summary><c>Lock.TryEnterSlow</c>: the lock.</summary>
     ContendLock = 24,
 
-    /// <summary>Like <see cref="Switch"/>, in a package.</summary>
+    /// <summary>Like <see cref="Switch"/>, in a package. The number of a <see cref="PackageHook"/> point replaces the timeout.</summary>
     SwitchInPackage = 60,
 
     /// <summary>Before a program reads a collection that may not be thread-safe: the collection.</summary>

@@ -113,13 +113,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void Races_are_found_in_an_assembly_that_counts_as_a_package()
     {
-        string[] files = Directory.GetFiles(Path.GetDirectoryName(Programs)!);
-        foreach (string file in files.Where(static file => file.Split('.') is not ([.., "pdb"] or [.., "deps", "json"])))
-        {
-            File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
-        }
-
-        string command = $"m={Path.Join(_folder, Path.GetFileName(Programs))} shared";
+        string command = $"m={CopyProgramAsPackage()} shared";
         RunResult result = RunWithFrequentSwitches(
             $"{command} initializer array concurrent dictionary readonly locked elements stress", out List<string[]> lines);
         Assert.Null(result.Violation);
@@ -127,6 +121,14 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
 
         // The stress pattern alone passes four million switch points.
         Assert.InRange(result.Steps, 1_000, 20_000);
+    }
+
+    [Fact]
+    public void A_computation_in_a_package_takes_little_virtual_time_and_hides_no_later_race_or_timer()
+    {
+        RunResult result = RunWithFrequentSwitches($"m={CopyProgramAsPackage()} shared computed quick spin", out List<string[]> lines);
+        Assert.Null(result.Violation);
+        Assert.Equal(["computed"], lines.Select(static line => line[^1]));
     }
 
     [Fact]
@@ -185,6 +187,17 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         result = Run(plan, out List<string[]> lines);
         Assert.Null(result.Violation);
         return lines.ToDictionary(static line => $"{line[0]}.{line[2]}", static line => int.Parse(line[3], CultureInfo.InvariantCulture));
+    }
+
+    private string CopyProgramAsPackage()
+    {
+        string[] files = Directory.GetFiles(Path.GetDirectoryName(Programs)!);
+        foreach (string file in files.Where(static file => file.Split('.') is not ([.., "pdb"] or [.., "deps", "json"])))
+        {
+            File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
+        }
+
+        return Path.Join(_folder, Path.GetFileName(Programs));
     }
 
     private RunResult RunWithFrequentSwitches(string machine, out List<string[]> lines, params string[] ignored)

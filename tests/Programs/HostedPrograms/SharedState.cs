@@ -27,6 +27,9 @@ internal static class SharedState
         "readonly" => new Journal().WriteTwice(),
         "elements" => ReplaceElements(),
         "initializer" => ReadTable(),
+        "computed" => IncrementAfterComputing(),
+        "spin" => SpinUntilTimer(),
+        "quick" => ComputesQuickly(),
         _ => Stress(),
     };
 
@@ -43,6 +46,55 @@ internal static class SharedState
         int[] counts = [0];
         Together(_ => counts[0]++);
         return counts[0] == 2;
+    }
+
+    private static void Compute(int rounds)
+    {
+        int[] state = [1, 2];
+        for (int i = 0; i < rounds; i++)
+        {
+            state[i & 1] ^= state[0] + i;
+        }
+    }
+
+    // The threads meet without waiting, so both are still in their computation.
+    private static bool IncrementAfterComputing()
+    {
+        int[] counts = [0];
+        int arrived = 0;
+        Thread.Sleep(TimeSpan.FromSeconds(1));
+        Together(_ =>
+        {
+            Compute(rounds: 10_000);
+            Interlocked.Increment(ref arrived);
+            while (Volatile.Read(ref arrived) < 2)
+            {
+            }
+
+            for (int i = 0; i < 20; i++)
+            {
+                counts[0]++;
+            }
+        });
+        return counts[0] == 40;
+    }
+
+    private static bool SpinUntilTimer()
+    {
+        bool[] hasFired = [false];
+        using var timer = new Timer(_ => hasFired[0] = true, null, dueTime: 2, Timeout.Infinite);
+        while (!hasFired[0])
+        {
+        }
+
+        return true;
+    }
+
+    private static bool ComputesQuickly()
+    {
+        long start = Environment.TickCount64;
+        Compute(rounds: 4_000_000);
+        return Environment.TickCount64 - start < 100;
     }
 
     private static bool CheckThenAdd(IDictionary<int, int> values, bool isLocked)

@@ -24,6 +24,11 @@ internal sealed unsafe class AddressOwners
 
     public void Add(object owner)
     {
+        if (_objects[0] == owner)
+        {
+            return;
+        }
+
         object? moved = owner;
         for (int i = 0; i < Capacity && moved is not null; i++)
         {

@@ -29,6 +29,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
 
     private readonly HashSet<IMetadataScope> _missing = [];
     private readonly AccessLabels _labels = new();
+    private readonly PackageHook _package = new(module, hook);
 
     // A switch in a test framework finds nothing that its user could correct. Its static constructors are still marked.
     private readonly bool _isTestFramework = TestFrameworks.Contains(Path.GetFileNameWithoutExtension(module.Name));
@@ -41,8 +42,8 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     public void Insert(MemoryHook memory)
     {
         var accesses = new AccessPoints(memory, Resolve);
-        new OrderPoints(module, memory).Insert(module.GetTypes(), method => _isTestFramework || IsTable(method) ? []
-            : [.. isPackage ? [] : accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. Plan(method)]);
+        var order = new OrderPoints(module, memory) { HasAccessPoints = !isPackage };
+        order.Insert(module.GetTypes(), method => Plan(method, accesses));
         foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
             .Where(static one => one is { HasBody: true }))
         {
@@ -59,16 +60,62 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
 
     private bool IsTable(MethodDefinition method) => isPackage && method.Body.Instructions.Count > PackageInstructionsMax;
 
-    private IEnumerable<Insertion> Plan(MethodDefinition method)
+    private Insertion[] Plan(MethodDefinition method, AccessPoints accesses)
+    {
+        if (_isTestFramework || IsTable(method))
+        {
+            return [];
+        }
+
+        return isPackage ? [.. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
+            : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method)];
+    }
+
+    private IEnumerable<Insertion> PlanInPackage(MethodBody body)
+    {
+        HashSet<Instruction> accesses = [.. FindAccesses(body)];
+        HashSet<Instruction> targets = [.. body.Instructions.SelectMany(TargetsOf)];
+        bool isFirstOfBlock = true;
+        foreach (Instruction instruction in body.Instructions)
+        {
+            isFirstOfBlock |= targets.Contains(instruction);
+            if (!accesses.Contains(instruction))
+            {
+                continue;
+            }
+
+            if (IsSynchronization(instruction))
+            {
+                yield return new(instruction, Call(body.GetILProcessor(), ThreadCall.SwitchInPackage));
+            }
+            else
+            {
+                yield return new(instruction, _package.NextPoint(isFirstOfBlock));
+                isFirstOfBlock = false;
+            }
+        }
+    }
+
+    private static Instruction[] TargetsOf(Instruction jump) => jump.Operand switch
+    {
+        Instruction target => [target],
+        Instruction[] cases => cases,
+        _ => [],
+    };
+
+    private static bool IsSynchronization(Instruction access) => access.Previous?.OpCode.Code == Code.Volatile
+        || (access.Operand is MethodReference called && Synchronization.Contains(called.DeclaringType.FullName));
+
+    private IEnumerable<Insertion> PlanInProgram(MethodDefinition method)
     {
         ILProcessor il = method.Body.GetILProcessor();
         Instruction[] accesses = FindAccesses(method.Body);
-        Dictionary<Instruction, string> labels = _labels.Of(method, isPackage ? [] : accesses);
+        Dictionary<Instruction, string> labels = _labels.Of(method, accesses);
         foreach (Instruction access in accesses)
         {
-            Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
+            Instruction[]? checkedPoint = CollectionCall.Show(il, hook, access);
             Instruction label = labels.TryGetValue(access, out string? text) ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
-            yield return new(access, checkedPoint ?? il.Notify(hook, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch, label));
+            yield return new(access, checkedPoint ?? il.Notify(hook, ThreadCall.Switch, label));
         }
     }
 

@@ -14,6 +14,9 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
     private const int CoarseReadingsPerRound = 50_000;
     private const int SpinsPerRound = 1_000;
 
+    // Skipped code is fast. At full weight, a password hash would take seconds of virtual time.
+    private const int SkippedBlocksPerAccess = 8;
+
     private const int DurationPerPause = 32;
     private const int ComputingPauseMillisecondsMax = 25;
     private const int PollingPauseMillisecondsMax = 250;
@@ -43,6 +46,9 @@ internal sealed class BusyLoops(Machine machine, ThreadControl threads)
         Pause(Now, ComputingPauseMillisecondsMax);
         return true;
     }
+
+    /// <summary>Counts the basic blocks whose switch points were <see cref="HotPoints"/>.</summary>
+    public void OnSkipped(int blocks) => _accesses += blocks / SkippedBlocksPerAccess;
 
     /// <summary>Called before a precise clock is read. Ensures that it has advanced since the last reading.</summary>
     public void OnPreciseReading()

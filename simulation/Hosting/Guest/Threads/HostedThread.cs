@@ -9,6 +9,8 @@ namespace SimGraph.Hosting.Guest.Threads;
 /// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker.</summary>
 internal sealed class HostedThread
 {
+    private readonly HotPoints _hotPoints = new();
+    private readonly HotPoints _hotPointsOfInitializers = new();
     private int _waits;
 
     public HostedThread(string name) => (Name, Allocations) = (name, new AllocationMeter(this));
@@ -36,6 +38,9 @@ internal sealed class HostedThread
     public AddressOwners Addresses { get; } = new();
 
     public AllocationMeter Allocations { get; }
+
+    /// <summary>Static constructors have their own, because they run at other times in a warm process.</summary>
+    public HotPoints HotPoints => Initializers > 0 ? _hotPointsOfInitializers : _hotPoints;
 
     /// <summary>When the thread's latest busy loop began, and when its last pause ended.</summary>
     public (TimeSpan Since, TimeSpan Resumed)? BusyLoop { get; set; }

@@ -35,6 +35,18 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         }
     }
 
+    /// <param name="self">The calling thread.</param>
+    /// <param name="point">Its number in <see cref="HotPoints"/>; negative for synchronization, which is never skipped.</param>
+    public void ReachInPackage(HostedThread self, int point)
+    {
+        if (point >= 0 && self.HotPoints.Visit(point) && self.Initializers == 0)
+        {
+            process.BusyLoops.OnSkipped(HotPoints.BlocksPerSample);
+        }
+
+        Reach(self, ThreadCall.SwitchInPackage, subject: null);
+    }
+
     /// <summary>Called by the race detector before an access.</summary>
     public void Reach(PendingAccess access)
     {
@@ -87,7 +99,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private void AwaitReport(Access other) => threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
 
     // The closures are created here, so that a point without a switch allocates nothing.
-    private Action Yield(bool pauses) => () => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
+    private Action Yield(bool pauses) => () => threads.WaitInComputation(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
 
     private Action Reverse(HostedThread self, PendingAccess access) => () => _reversal!.Pause(self, access);
 

@@ -72,6 +72,7 @@ internal sealed class ThreadControl(World world, int[] processor)
         thread.Process!.Mappings.Load();
         Enter(thread.Process);
         _running = thread;
+        thread.HotPoints.Activate();
         _scheduler.IsLent = true;
         HostedThread? self = t_self;
         if (thread != self)
@@ -107,6 +108,13 @@ internal sealed class ThreadControl(World world, int[] processor)
     /// <param name="milliseconds">The timeout; negative for none.</param>
     /// <param name="what">A description of the condition, for reports.</param>
     public bool Wait(Func<bool> until, int milliseconds, string what)
+    {
+        t_self!.HotPoints.Reset();
+        return WaitInComputation(until, milliseconds, what);
+    }
+
+    /// <summary>Like <see cref="Wait"/>, for a thread that is only switched out. It keeps its <see cref="HotPoints"/>.</summary>
+    public bool WaitInComputation(Func<bool> until, int milliseconds, string what)
     {
         TestSchedule? tests = t_self!.Process!.Races.Schedule;
         tests?.Note(t_self, "blocks");
@@ -323,6 +331,7 @@ internal sealed class ThreadControl(World world, int[] processor)
         if (Current is { } process)
         {
             Leave();
+            HotPoints.Deactivate();
             AwaitRealEnd();
             SynchronizationContext.SetSynchronizationContext(_scheduler.Current);
             process.Mappings.Store();
@@ -368,6 +377,7 @@ internal sealed class ThreadControl(World world, int[] processor)
 
         // A static constructor that throws does not report its end.
         self.Initializers = 0;
+        self.HotPoints.Reset();
         _idleWorkers.Add(self);
         self.Process.Pool.Finish(self);
     }
