@@ -24,22 +24,24 @@ internal sealed class ReadyToRunCompiler
 
     public string Version { get; }
 
-    private static string Packages => Path.GetFullPath(
-        Environment.GetEnvironmentVariable("NUGET_PACKAGES") is [_, ..] configured ? configured
-        : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages"));
-
     /// <summary>Like <see cref="Find"/>, but downloads a missing compiler. Returns null if that fails.</summary>
     public static ReadyToRunCompiler? Ensure(
-        string runtimeVersion, string cache, Action<string> progress, CancellationToken cancellation) =>
-        Find(runtimeVersion, cache)
-        ?? (CompilerDownload.Try(runtimeVersion, Packages, cache, progress, cancellation) ? Find(runtimeVersion, cache) : null);
+        string runtimeVersion, string cache, Action<string> progress, CancellationToken cancellation)
+    {
+        var download = new PackageDownload(Package, runtimeVersion)
+        {
+            Title = $"crossgen2-{runtimeVersion}",
+            Purpose = "hosted programs start faster",
+        };
+        return Find(runtimeVersion, cache) ?? (download.Try(cache, progress, cancellation) ? Find(runtimeVersion, cache) : null);
+    }
 
     /// <summary>Finds the newest compiler in the user's package folder that targets this runtime, or returns null.</summary>
     /// <param name="runtimeVersion">The version of the shared framework.</param>
     /// <param name="cache">The cache folder, in which compiled assemblies are kept.</param>
     public static ReadyToRunCompiler? Find(string runtimeVersion, string cache)
     {
-        string package = Path.Join(Packages, Package);
+        string package = Path.Join(PackageDownload.Folder, Package);
         string major = runtimeVersion[..(runtimeVersion.IndexOf('.', StringComparison.Ordinal) + 1)];
         return !Directory.Exists(package) ? null : Directory.GetDirectories(package, major + "*")
             .Select(folder => new ReadyToRunCompiler(Path.Join(folder, "tools", "crossgen2"), Path.GetFileName(folder), cache))

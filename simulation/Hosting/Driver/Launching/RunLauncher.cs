@@ -26,8 +26,9 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     ];
 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
+    private readonly IReadOnlyList<string> _machines = machines;
     private readonly Lock _repair = new();
-    private string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
+    private string _simulator = Prepare(runtime, machines, cancellation);
     private int _hasPrecompiled;
 
     public SecretValues Secrets { get; init; } = SecretValues.None;
@@ -66,7 +67,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         lock (_repair)
         {
             runtime.Repair(Console.Error.WriteLine, CancellationToken.None);
-            _simulator = File.Exists(_simulator) ? _simulator : PrecompiledSimulator.Ensure(runtime, CancellationToken.None);
+            _simulator = File.Exists(_simulator) ? _simulator : Prepare(runtime, _machines, CancellationToken.None);
         }
 
         return new RunProcess(StartInfoOf(request)) { Secrets = Secrets };
@@ -75,6 +76,14 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
     public string SettingsOf(HostedRequest request) =>
         $"{request.Plan.FindsRaces} {request.Plan.ChecksLeaks} {string.Join('\n', StartInfoOf(request).Environment)}";
+
+    /// <summary>Adds what the runs need to the private runtime. Returns the path of the simulator.</summary>
+    private static string Prepare(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
+    {
+        IEnumerable<string> programs = machines.Select(static machine => HostedCommandText.Parse(machine).Program);
+        new EarlierFrameworks(Path.GetDirectoryName(runtime.Dotnet)!).Ensure(programs, Console.Error.WriteLine, cancellation);
+        return PrecompiledSimulator.Ensure(runtime, cancellation);
+    }
 
     private ProcessStartInfo StartInfoOf(HostedRequest request)
     {

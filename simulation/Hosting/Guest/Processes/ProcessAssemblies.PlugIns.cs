@@ -38,7 +38,7 @@ internal sealed partial class ProcessAssemblies
     /// <summary>The path that a process asked for, not that of the patched copy; empty for memory, and null for other assemblies.</summary>
     public static string? Locate(Assembly assembly) => Of(assembly)?._loaded.FirstOrDefault(known => known.Assembly == assembly).Location;
 
-    public static bool IsFramework(Assembly assembly) => Locate(assembly)?.StartsWith(SharedFrameworks, StringComparison.Ordinal) ?? true;
+    public static bool IsFramework(Assembly assembly) => Locate(assembly) is not { } path || ProgramFrameworks.Contains(path);
 
     /// <summary>Whether the real default load context has an assembly with this name.</summary>
     public static bool IsSimulatorDependency(AssemblyName name) => SimulatorDependencies.Contains(name.Name ?? string.Empty);

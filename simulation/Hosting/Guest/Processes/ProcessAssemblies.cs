@@ -16,37 +16,33 @@ namespace SimGraph.Hosting.Guest.Processes;
 internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 {
     private const string CoreName = "System.Private.CoreLib";
-    private static readonly string Framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
-    private static readonly string SharedFrameworks = Path.GetFullPath(Path.Combine(Framework, "../.."));
     private readonly AssemblyDependencyResolver _resolver;
     private readonly string _program;
     private readonly string _link;
     private readonly RewrittenAssemblies _rewritten;
-    private readonly string[] _frameworks;
+    private readonly ProgramFrameworks _frameworks;
     private readonly HashSet<string> _newer;
 
     /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
     /// <param name="number">Unique within the operating system process.</param>
+    /// <param name="frameworks">Those of the program.</param>
     /// <param name="rewritten">Loads the assemblies.</param>
-    public ProcessAssemblies(string program, int number, RewrittenAssemblies rewritten)
+    public ProcessAssemblies(string program, int number, ProgramFrameworks frameworks, RewrittenAssemblies rewritten)
         : base("Default")
     {
         _program = program;
         _rewritten = rewritten;
         _resolver = new AssemblyDependencyResolver(program);
-        _link = LinkOf(number);
+        _link = frameworks.CreateLinks(number);
         Statics = rewritten.ResetsStatics ? new UsedStatics() : null;
-        _frameworks = UsesWeb(program) ? Frameworks : Frameworks[..1];
+        _frameworks = frameworks;
         string[] own = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll");
         _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
-        IEnumerable<string> names = own.Concat(_frameworks.SelectMany(static folder => Directory.GetFiles(folder, "*.dll")))
+        IEnumerable<string> names = own.Concat(frameworks.Used.SelectMany(static folder => Directory.GetFiles(folder, "*.dll")))
             .Select(static path => Path.GetFileNameWithoutExtension(path)).Distinct().Order(StringComparer.Ordinal);
         Properties = RuntimeProperties.Of(
-            program, _frameworks, names.Select(name => PathOf(new AssemblyName { Name = name })).OfType<string>().Select(WithoutLink));
+            program, frameworks.Used, names.Select(name => PathOf(new AssemblyName { Name = name })).OfType<string>().Select(WithoutLink));
     }
-
-    /// <summary>The framework folders of the private runtime. The first contains the core library.</summary>
-    public static string[] Frameworks { get; } = FindFrameworks();
 
     /// <summary>Null if the assemblies cannot be reused.</summary>
     public UsedStatics? Statics { get; }
@@ -113,7 +109,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     private Assembly LoadPatched(AssemblyLoadContext context, string path)
     {
-        bool isFramework = WithoutLink(path).StartsWith(SharedFrameworks, StringComparison.Ordinal);
+        bool isFramework = ProgramFrameworks.Contains(WithoutLink(path));
         LoadListener?.Invoke(true);
         try
         {
@@ -126,26 +122,23 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     }
 
     private string WithoutLink(string path) =>
-        path.StartsWith(_link, StringComparison.Ordinal) ? SharedFrameworks + path[_link.Length..] : path;
+        path.StartsWith(_link, StringComparison.Ordinal) ? ProgramFrameworks.Runtime + path[_link.Length..] : path;
 
     private string? PathOf(AssemblyName name)
     {
         string file = $"{name.Name}.dll";
-        return !_newer.Contains(file) && FrameworkFileOf(file) is { } path ? _link + path[SharedFrameworks.Length..]
+        return !_newer.Contains(file) && _frameworks.Find(file) is { } path ? _link + path[ProgramFrameworks.Runtime.Length..]
             : _resolver.ResolveAssemblyToPath(name) ?? UnlistedFileOf(file);
     }
 
     private string? UnlistedFileOf(string file) =>
         SearchesOwnFolder && Path.Join(Path.GetDirectoryName(_program), file) is var path && File.Exists(path) ? path : null;
 
-    private string? FrameworkFileOf(string file) =>
-        _frameworks.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
-
     // Follows the rule of the .NET host: a package of the program replaces the framework's assembly if its version is higher. A file
     // that deps.json does not list is left from an earlier build.
     private bool IsNewerThanFramework(string path)
     {
-        if (FrameworkFileOf(Path.GetFileName(path)) is not { } other
+        if (_frameworks.Find(Path.GetFileName(path)) is not { } other
             || _resolver.ResolveAssemblyToPath(new AssemblyName { Name = Path.GetFileNameWithoutExtension(path) }) is null)
         {
             return false;
@@ -163,39 +156,5 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     {
         FileVersionInfo version = FileVersionInfo.GetVersionInfo(path);
         return new Version(version.FileMajorPart, version.FileMinorPart, version.FileBuildPart, version.FilePrivatePart);
-    }
-
-    private static bool UsesWeb(string program)
-    {
-        string configuration = Path.ChangeExtension(program, ".runtimeconfig.json");
-        return !File.Exists(configuration)
-            || File.ReadAllText(configuration).Contains("\"Microsoft.AspNetCore.App\"", StringComparison.Ordinal);
-    }
-
-    private static string[] FindFrameworks()
-    {
-        string web = Path.Combine(SharedFrameworks, "Microsoft.AspNetCore.App");
-        return [Framework, .. Directory.Exists(web) ? Directory.GetDirectories(web).Order(StringComparer.Ordinal).Reverse() : []];
-    }
-
-    // The runtime uses precompiled code only once per file path, so each process loads the framework through its own link.
-    private static string LinkOf(int number)
-    {
-        string link = Path.Combine(Path.GetDirectoryName(SharedFrameworks)!, "links", $"{number}");
-        if (!Directory.Exists(link))
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(link)!);
-            try
-            {
-                // Relative, so that the cache can be moved or copied.
-                Directory.CreateSymbolicLink(link, Path.Join("..", Path.GetFileName(SharedFrameworks)));
-            }
-            catch (IOException) when (Directory.Exists(link))
-            {
-                // Another run created the link first.
-            }
-        }
-
-        return link;
     }
 }

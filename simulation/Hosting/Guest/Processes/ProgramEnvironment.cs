@@ -68,7 +68,7 @@ internal static class ProgramEnvironment
     /// <summary>Sets the real files that a .NET program sees.</summary>
     public static void ExposeFiles(MachineProgram process, HostedCommand command)
     {
-        string cache = Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../../.."));
+        string cache = Path.GetDirectoryName(ProgramFrameworks.Runtime)!;
         PrivateFolders folders = command.ImageFolder is null ? new(ProgramUser.Home[1..], ProgramUser.TemporaryFolder[1..])
             : new(ProgramUser.Home[1..], HomeOfRoot[1..], "tmp", "var/tmp", "app");
 

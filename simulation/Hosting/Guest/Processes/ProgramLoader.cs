@@ -8,30 +8,18 @@ namespace SimGraph.Hosting.Guest.Processes;
 /// <summary>
 /// Provides each hosted process with assemblies: new copies or, in warm mode, those of an ended process with their statics reset.
 /// </summary>
-internal sealed class ProgramLoader
+internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
 {
-    private readonly RewrittenAssemblies _rewritten;
+    private readonly Dictionary<string, RewrittenAssemblies> _rewritten = new(StringComparer.Ordinal);
     private readonly List<Copy> _copies = [];
-
-    public ProgramLoader(HostedPlan plan, bool isWarm)
-    {
-        bool isOfTests = plan.Test is not null;
-        var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks)
-        {
-            FindsRaces = plan.FindsRaces,
-            ResetsStatics = isWarm || isOfTests,
-            KeepsFrames = isOfTests,
-            ShowsOwners = isOfTests || plan.ChecksLeaks,
-        };
-        _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
-    }
+    private readonly bool _resetsStatics = isWarm || plan.Test is not null;
 
     /// <summary>See <see cref="ProcessAssemblies.LoadListener"/>.</summary>
     public Action<bool>? LoadListener { get; init; }
 
     public ProcessAssemblies Load(string program, Incarnation process)
     {
-        if (_rewritten.ResetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
+        if (_resetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
@@ -40,7 +28,9 @@ internal sealed class ProgramLoader
             return free.Assemblies;
         }
 
-        var assemblies = new ProcessAssemblies(program, _copies.Count, _rewritten) { LoadListener = LoadListener };
+        var frameworks = new ProgramFrameworks(program);
+        RewrittenAssemblies rewritten = RewrittenFor(frameworks);
+        var assemblies = new ProcessAssemblies(program, _copies.Count, frameworks, rewritten) { LoadListener = LoadListener };
         _copies.Add(new Copy(program, assemblies) { User = process });
         return assemblies;
     }
@@ -50,6 +40,24 @@ internal sealed class ProgramLoader
     {
         _copies.ForEach(static copy => copy.User = null);
         CoreLibrary.ClearWaitThreads();
+    }
+
+    private RewrittenAssemblies RewrittenFor(ProgramFrameworks frameworks)
+    {
+        bool isOfTests = plan.Test is not null;
+        var patcher = new ProgramPatcher(frameworks.All)
+        {
+            FindsRaces = plan.FindsRaces,
+            ResetsStatics = _resetsStatics,
+            KeepsFrames = isOfTests,
+            ShowsOwners = isOfTests || plan.ChecksLeaks,
+        };
+        if (!_rewritten.TryGetValue(patcher.Versions, out RewrittenAssemblies? rewritten))
+        {
+            _rewritten[patcher.Versions] = rewritten = new RewrittenAssemblies(patcher, ProgramFrameworks.Runtime);
+        }
+
+        return rewritten;
     }
 
     private sealed record Copy(string Program, ProcessAssemblies Assemblies)

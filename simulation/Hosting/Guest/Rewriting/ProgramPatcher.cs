@@ -14,7 +14,7 @@ using ModuleDefinition = Mono.Cecil.ModuleDefinition;
 namespace SimGraph.Hosting.Guest.Rewriting;
 
 /// <summary>Rewrites the assemblies that hosted processes load.</summary>
-/// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
+/// <param name="frameworks">Folders of the private runtime. The first contains the core library; later ones take precedence.</param>
 internal sealed class ProgramPatcher(params string[] frameworks)
 {
     /// <summary>Whether to insert <see cref="SwitchPoints"/> into the program and its packages.</summary>
@@ -34,6 +34,9 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     public OwnAssemblies Own { get; } = new();
 
+    /// <summary>The versions of the frameworks, on which the rewritten code depends.</summary>
+    public string Versions => string.Join(' ', frameworks.Select(Path.GetFileName));
+
     // Read on first use: most programs need no patch.
     private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
 
@@ -47,7 +50,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     public PatchedAssembly? Patch(string path, params string[] folders)
     {
         // Writing a parameter's default value requires its type, which may be an enum in another assembly.
-        using IAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. frameworks]);
+        using IAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. Enumerable.Reverse(frameworks)]);
         try
         {
             return Patch(path, folders is [], resolver, keepsSymbols: folders is not []);

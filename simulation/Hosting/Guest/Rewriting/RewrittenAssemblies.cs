@@ -23,7 +23,8 @@ internal sealed class RewrittenAssemblies
         _patcher = patcher;
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
-        _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces, patcher.KeepsFrames)
+        string settings = $"{Path.GetFileName(runtime)} {patcher.Versions} {patcher.ResetsStatics}";
+        _keys = new AssemblyKeys(settings, patcher.FindsRaces, patcher.KeepsFrames)
         {
             ShowsOwners = patcher.ShowsOwners,
         };

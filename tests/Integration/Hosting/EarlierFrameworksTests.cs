@@ -1,0 +1,30 @@
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Processes;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Programs for earlier versions of .NET use their own libraries.</summary>
+public sealed class EarlierFrameworksTests(PatchingFixture fixture)
+{
+    [Fact]
+    public async Task A_program_for_version_8_prints_what_it_does_on_that_runtime()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        string project = RepositoryFiles.Find("tests", "Programs", "Net8Program");
+        var command = new ChildCommand(ChildCommand.Dotnet, ["build", "-c", "Release", "-m:1", "-v", "q"], project, RealTime.NoTimeout);
+        ChildResult built = await ChildProcess.RunAsync(command, cancellation);
+        Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
+        var lines = new List<string>();
+        var plan = new HostedPlan { Machines = [$"m={project}/bin/Release/net8.0/Net8Program.dll"], RunTimeout = RealTime.NoTimeout };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+
+        RunResult result = scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result;
+
+        Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.Equal(await File.ReadAllLinesAsync(Path.Join(project, "expected.txt"), cancellation), lines);
+    }
+}
