@@ -66,7 +66,7 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         }
 
         // The second patcher has no framework, so it could not rewrite anything.
-        foreach (string framework in (string[])[fixture.Framework, _folder])
+        foreach (string framework in (string[])[fixture.Framework, Path.Join(_folder, fixture.Runtime.Version)])
         {
             var patcher = new ProgramPatcher(framework) { ResetsStatics = true };
             var context = new AssemblyLoadContext(name: null, isCollectible: true);

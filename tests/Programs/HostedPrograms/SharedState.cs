@@ -48,39 +48,32 @@ internal static class SharedState
         return counts[0] == 2;
     }
 
-    private static void Compute(int rounds)
+    private static void Increment(int[] counts, int times)
     {
-        int[] state = [1, 2];
-        for (int i = 0; i < rounds; i++)
+        for (int i = 0; i < times; i++)
         {
-            state[i & 1] ^= state[0] + i;
+            counts[0]++;
         }
     }
 
-    // The threads meet without waiting, so both are still in their computation.
+    // Both threads first repeat the racing code on their own data.
     private static bool IncrementAfterComputing()
     {
         int[] counts = [0];
-        int arrived = 0;
-        Thread.Sleep(TimeSpan.FromSeconds(1));
+        using var barrier = new Barrier(participantCount: 2);
         Together(_ =>
         {
-            Compute(rounds: 10_000);
-            Interlocked.Increment(ref arrived);
-            while (Volatile.Read(ref arrived) < 2)
-            {
-            }
-
-            for (int i = 0; i < 20; i++)
-            {
-                counts[0]++;
-            }
+            Increment([0], times: 20_000);
+            Thread.Sleep(TimeSpan.FromSeconds(1));
+            barrier.SignalAndWait();
+            Increment(counts, times: 500);
         });
-        return counts[0] == 40;
+        return counts[0] == 1_000;
     }
 
     private static bool SpinUntilTimer()
     {
+        Thread.Sleep(TimeSpan.FromMilliseconds(10));
         bool[] hasFired = [false];
         using var timer = new Timer(_ => hasFired[0] = true, null, dueTime: 2, Timeout.Infinite);
         while (!hasFired[0])
@@ -92,9 +85,10 @@ internal static class SharedState
 
     private static bool ComputesQuickly()
     {
+        Thread.Sleep(TimeSpan.FromMilliseconds(10));
         long start = Environment.TickCount64;
-        Compute(rounds: 4_000_000);
-        return Environment.TickCount64 - start < 100;
+        Increment([0], times: 8_000_000);
+        return Environment.TickCount64 - start < 300;
     }
 
     private static bool CheckThenAdd(IDictionary<int, int> values, bool isLocked)
