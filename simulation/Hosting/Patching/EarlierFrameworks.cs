@@ -1,5 +1,5 @@
 // The patches fit only the core library of .NET 10 and later. But ASP.NET Core and Microsoft.Extensions, where most behavior changes
-// between versions, use only its public members. So a program for .NET 6 to 9 loads its own version of them.
+// between versions, use only its public members. So a program for .NET 8 or 9 loads its own version of them.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Cache;
@@ -7,7 +7,7 @@ using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Copies of the shared frameworks of .NET 6 to 9, as far as they work on the private runtime.</summary>
+/// <summary>Copies of the shared frameworks of .NET 8 and 9, as far as they work on the private runtime.</summary>
 /// <param name="runtime">The folder of the private runtime.</param>
 internal sealed class EarlierFrameworks(string runtime)
 {
@@ -48,8 +48,9 @@ internal sealed class EarlierFrameworks(string runtime)
 
     private static Framework[] NeededBy(string program)
     {
+        // ASP.NET Core 6 needs preview types of System.Net.Quic that no longer exist.
         int major = RuntimeProperties.MajorOf(program);
-        if (major is < 6 or > 9)
+        if (major is not (8 or 9))
         {
             return [];
         }
