@@ -4,6 +4,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.TestRunner.Aspire;
 using SimGraph.TestRunner.MSTest;
 using SimGraph.TestRunner.NUnit;
 using SimGraph.TestRunner.TUnit;
@@ -40,6 +41,11 @@ internal static class EntryPoint
         {
             session.Refuse($"{assembly.GetName().Name} uses none of xunit, NUnit, MSTest and TUnit");
             return;
+        }
+
+        if (IsAvailable("Aspire.Hosting.Testing"))
+        {
+            AppHosts.Watch(session);
         }
 
         RuntimeHelpers.RunModuleConstructor(assembly.ManifestModule.ModuleHandle);
@@ -84,8 +90,10 @@ internal static class EntryPoint
     private static Framework? FrameworkOf(Assembly assembly)
     {
         AssemblyName[] references = assembly.GetReferencedAssemblies();
-        string available = $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}";
         return Array.Find(Frameworks, one => Array.Exists(references, name => name.Name == one.Library))
-            ?? Array.Find(Frameworks, one => available.Contains($"/{one.Library}.dll", StringComparison.Ordinal));
+            ?? Array.Find(Frameworks, static one => IsAvailable(one.Library));
     }
+
+    private static bool IsAvailable(string library) =>
+        $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}".Contains($"/{library}.dll", StringComparison.Ordinal);
 }

@@ -29,6 +29,9 @@ internal sealed class Session(Action<string, string?[]> report)
     /// <summary>Reports a line that a test has written to its framework's output.</summary>
     public void Print(string text) => report(nameof(Print), [text]);
 
+    /// <summary>Reports something that is not simulated, and explains a later failure.</summary>
+    public void Lacks(string reason) => report(nameof(Lacks), [reason]);
+
     /// <summary>Reports that the tests cannot be run at all.</summary>
     public void Refuse(string reason) => report(nameof(Refuse), [reason]);
 }

@@ -17,7 +17,7 @@ internal sealed class ModelReader(Reflected application)
         return [.. resources.Zip(described, Evaluate)];
     }
 
-    private static AppResource Describe(Reflected resource) =>
+    public static AppResource Describe(Reflected resource) =>
         new(resource["Name"].Text!, [.. resource.Classes.Select(static type => type.Name)])
         {
             Parent = resource["Parent"]["Name"].Text,
@@ -62,7 +62,7 @@ internal sealed class ModelReader(Reflected application)
     });
 
     // The failure of a callback matters only if its resource becomes part of the system.
-    private AppResource Evaluate(Reflected resource, AppResource described)
+    public AppResource Evaluate(Reflected resource, AppResource described)
     {
         try
         {

@@ -57,6 +57,17 @@ internal sealed class ModelValues(Reflected application)
         });
     }
 
+    /// <summary>Gives each endpoint of a resource a port of <c>localhost</c>, for a test in whose process the AppHost runs.</summary>
+    public AppResource.Endpoint[] Publish(Reflected resource, Func<int> takePort) =>
+        Array.ConvertAll(resource.All("EndpointAnnotation"), endpoint =>
+        {
+            // In tests, Aspire keeps a fixed port only if it has no proxy.
+            int published = endpoint["IsProxied"].Value is false && endpoint["Port"].Number is { } own ? own : takePort();
+            int target = endpoint["TargetPort"].Number ?? published;
+            Allocate(endpoint.Set("TargetPort", target), "localhost", published);
+            return new AppResource.Endpoint(endpoint["Name"].Text!, endpoint["UriScheme"].Text!, target, published);
+        });
+
     public AppResource.Variable[] VariablesOf(Reflected resource)
     {
         Dictionary<string, object> variables = [];
@@ -168,7 +179,7 @@ internal sealed class ModelValues(Reflected application)
     {
         Type type = TypeOf("AllocatedEndpoint");
         (string, object?)[] address =
-            [("endpoint", endpoint.Value), ("address", host), ("port", port), ("targetPortExpression", $"{port}")];
+            [("endpoint", endpoint.Value), ("address", host), ("port", port), ("targetPortExpression", endpoint["TargetPort"].Text)];
         if (FindType("KnownNetworkIdentifiers") is not { } networks)
         {
             endpoint.Set("AllocatedEndpoint", Reflected.Create(type, address).Value);

@@ -1,0 +1,100 @@
+using Microsoft.Extensions.Hosting;
+using SimGraph.Hosting.Driver.Aspire;
+using SimGraph.Hosting.Driver.Aspire.Inspection;
+using SimGraph.Hosting.Driver.Compose.Images;
+
+namespace SimGraph.TestRunner.Aspire;
+
+/// <summary>Runs the containers of one AppHost in the simulated container engine.</summary>
+/// <param name="events">Informs Aspire.</param>
+/// <param name="takePort">Returns a free port of <c>localhost</c>.</param>
+/// <param name="session">Receives what cannot run.</param>
+internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, Session session) : IHostedService
+{
+    private readonly Stack<string> _containers = [];
+    private readonly List<string> _unsupported = [];
+    private Reflected _application;
+
+    /// <summary>With the same passwords, all runs share the cached data folders.</summary>
+    public void Attach(Reflected application)
+    {
+        _application = application;
+        var values = new ModelValues(application);
+        Array.ForEach(values.Resources, values.SetPasswords);
+    }
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        var values = new ModelValues(_application);
+        Reflected[] programs = Array.FindAll(values.Resources, IsProgram);
+        AppResource[] described =
+            Array.ConvertAll(programs, one => ModelReader.Describe(one) with { Endpoints = values.Publish(one, takePort) });
+        await events.PreparedAsync(cancellationToken);
+        foreach (Reflected program in programs)
+        {
+            await events.AllocatedAsync(program, cancellationToken);
+        }
+
+        await Task.WhenAll(programs.Zip(described, (program, resource) => StartAsync(program, resource, cancellationToken)));
+
+        // The first reason is reported, and a container that has failed is the likelier one.
+        if (_unsupported is not [])
+        {
+            session.Lacks($"its AppHost starts '{string.Join("', '", _unsupported)}', but inside a test only resources with an image run. "
+                + "Host the application with WebApplicationFactory, or pass the AppHost to `simgraph host`");
+        }
+
+        await events.CreatedAsync(cancellationToken);
+    }
+
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        while (_containers.TryPop(out string? id))
+        {
+            await EngineClient.RemoveAsync(id, cancellationToken);
+        }
+    }
+
+    private static bool IsProgram(Reflected resource) =>
+        resource.All("ContainerImageAnnotation") is not [] || resource.Is("ProjectResource") || resource.Is("ExecutableResource");
+
+    // A resource that fails matters only to the tests that use it.
+    private async Task StartAsync(Reflected program, AppResource resource, CancellationToken cancellation)
+    {
+        if (resource.StartsExplicitly || SideCars.Contains(resource.Image))
+        {
+            return;
+        }
+
+        if (resource.Image is null || program.All("DockerfileBuildAnnotation") is not [])
+        {
+            _unsupported.Add(resource.Name);
+            await events.FailedAsync(program, cancellation);
+            return;
+        }
+
+        try
+        {
+            await events.StartingAsync(program, cancellation);
+            await StartContainerAsync(new ModelReader(_application).Evaluate(program, resource), cancellation);
+            await events.RunningAsync(program, cancellation);
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            session.Lacks($"its Aspire resource '{resource.Name}' cannot start: {failure.GetBaseException().Message.TrimEnd('.')}");
+            await events.FailedAsync(program, cancellation);
+        }
+    }
+
+    private async Task StartContainerAsync(AppResource resource, CancellationToken cancellation)
+    {
+        if ((resource.Error ?? Array.Find(resource.Variables, static one => one.Error is not null)?.Error) is { } error)
+        {
+            throw new InvalidOperationException(error);
+        }
+
+        string id = await EngineClient.CreateAsync(resource, cancellation);
+        _containers.Push(id);
+        await EngineClient.StartAsync(id, resource, cancellation);
+    }
+}

@@ -1,0 +1,38 @@
+using Aspire.Hosting;
+using Aspire.Hosting.ApplicationModel;
+using Aspire.Hosting.Testing;
+using Npgsql;
+using StackExchange.Redis;
+using Xunit;
+
+public sealed class ResourceTests
+{
+    [Fact]
+    public async Task Uses_its_servers()
+    {
+        var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.Shop_AppHost>();
+        builder.CreateResourceBuilder<PostgresServerResource>("postgres").WithContainerFiles(
+            "/docker-entrypoint-initdb.d", [new ContainerFile { Name = "clerk.sql", Contents = "create role clerk" }]);
+        await using DistributedApplication app = await builder.BuildAsync();
+        await app.StartAsync();
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("orders");
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("cache");
+
+        await using var orders = NpgsqlDataSource.Create((await app.GetConnectionStringAsync("orders"))!);
+        await using NpgsqlCommand query =
+            orders.CreateCommand("select current_database() || count(*) from pg_roles where rolname in ('auditor', 'clerk')");
+        await using var cache = await ConnectionMultiplexer.ConnectAsync((await app.GetConnectionStringAsync("cache"))!);
+
+        Assert.Equal("shop-orders2", await query.ExecuteScalarAsync());
+        Assert.Equal(1, await cache.GetDatabase().StringIncrementAsync("visits"));
+    }
+
+    [Fact]
+    public async Task Calls_a_project()
+    {
+        var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.Shop_AppHost>();
+        await using DistributedApplication app = await builder.BuildAsync();
+        await app.StartAsync();
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("api");
+    }
+}
