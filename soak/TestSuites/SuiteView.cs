@@ -54,8 +54,10 @@ internal static class SuiteView
 
     private static void WriteSummary(SuiteReport report, ILookup<FindingRank, TestFinding> ranks, Terminal terminal)
     {
+        TestFinding[] minor = [.. report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, Routes: not [] })];
         (long Count, string Text)[] extras =
         [
+            (minor.Length, "minor"),
             (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
             (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
@@ -73,6 +75,12 @@ internal static class SuiteView
         Array.ForEach([.. exercised, .. SweepText.Lines(report)], terminal.Out.WriteLine);
         WriteFaults(report.Tests, terminal.Out);
         WriteNotes(report, terminal.Out);
+        if (minor.SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
+        {
+            string list = TestText.Line(FindingText.List(routes));
+            terminal.Out.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");
+        }
+
         report.BaselineNotes.ToList().ForEach(terminal.Out.WriteLine);
         terminal.Out.WriteLine(
             $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
@@ -87,7 +95,7 @@ internal static class SuiteView
         ILookup<bool, string> unfinished = report.Unfinished.ToLookup(static one => one.IsSlow, static one => one.Test.Name);
         (string Label, IEnumerable<string> Tests)[] notes =
         [
-            ("Leaks that touch nothing shared, which --fail-on leak shows", Found(static one => one.IsMinor)),
+            ("Leaks that touch nothing shared, which --fail-on leak shows", Found(static one => one.IsMinor && one.Result.IsHarmless)),
             ("Set aside as slow", unfinished[true].Concat(Ran(static one => one.IsSetAside))),
             ("Not reached in time", unfinished[false]),
             ("No time for a second seed", Ran(static one => one.LacksSeeds)),

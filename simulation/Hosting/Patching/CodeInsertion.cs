@@ -43,6 +43,14 @@ internal static class CodeInsertion
         ];
     }
 
+    /// <summary>Creates code that loads an array of the objects that the elements load.</summary>
+    public static Instruction[] NewArray(this ILProcessor il, Instruction[][] elements) =>
+    [
+        il.Create(OpCodes.Ldc_I4, elements.Length), il.Create(OpCodes.Newarr, il.Body.Method.Module.TypeSystem.Object),
+        .. elements.SelectMany((element, index) =>
+            (Instruction[])[il.Create(OpCodes.Dup), il.Create(OpCodes.Ldc_I4, index), .. element, il.Create(OpCodes.Stelem_Ref)]),
+    ];
+
     public static void InsertFirst(MethodDefinition method, Func<Instruction, IEnumerable<Instruction>> before)
     {
         method.Body.SimplifyMacros();

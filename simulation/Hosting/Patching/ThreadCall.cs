@@ -206,4 +206,25 @@ internal enum ThreadCall
 
     /// <summary>The request pipeline of a host is created, or begins a request: the pipeline.</summary>
     EnterPipeline = 142,
+
+    /// <summary>A test is about to call a method: its object. The answer is 1 if the simulator wants to see the call.</summary>
+    AskService = 160,
+
+    /// <summary>The same for a method that resolves a service: the provider, or the fixture that has one.</summary>
+    AskProvider = 161,
+
+    /// <summary>Such a call begins: an array of the handles of its method and type, its object, and its arguments.</summary>
+    CallService = 162,
+
+    /// <summary>Such a call has returned: its result.</summary>
+    ServiceReturned = 163,
+
+    /// <summary>A fake is called: the name of the method, or the invocation of a dynamic proxy.</summary>
+    CallFake = 164,
+
+    /// <summary>EF Core's InMemory provider reads or saves: an array of its store, and of the entity type or the entries.</summary>
+    UseMemoryStore = 165,
+
+    /// <summary>The program asks for a transaction, or whether its database has transactions.</summary>
+    ExpectTransaction = 166,
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.Extensions.DependencyInjection;
@@ -39,8 +40,8 @@ internal sealed class RequestInterceptor(
     }
 
     // Its body or its response may last as long as the test.
-    private static bool IsStream(HttpContext context) => context.WebSockets.IsWebSocketRequest
-        || context.Request.ContentType?.StartsWith("application/grpc", StringComparison.Ordinal) == true
+    private bool IsStream(HttpContext context) => context.WebSockets.IsWebSocketRequest
+        || (GrpcCalls.IsGrpc(context.Request.ContentType) && !GrpcCalls.IsUnary(context.Request, services))
         || context.Request.Headers.Accept == "text/event-stream";
 
     private static async Task<WebMessage> ReadAsync(HttpRequest request)
@@ -66,6 +67,11 @@ internal sealed class RequestInterceptor(
         {
             await original.Body.WriteAsync(body);
         }
+
+        foreach (var trailer in response.TrailingHeaders.Where(_ => original.SupportsTrailers()))
+        {
+            original.AppendTrailer(trailer.Key, trailer.Value.ToArray());
+        }
     }
 
     private async Task ContinueAsync(HttpContext context, Action<string, int> report)
@@ -74,7 +80,7 @@ internal sealed class RequestInterceptor(
         try
         {
             await application(context);
-            status = context.Response.StatusCode;
+            status = GrpcCalls.StatusOf(context.Response);
         }
         finally
         {
@@ -87,6 +93,13 @@ internal sealed class RequestInterceptor(
     {
         using var request = new HttpRequestMessage(new HttpMethod(message.Method), message.Url);
         request.Content = message.Body is [] ? null : new ByteArrayContent(message.Body);
+        bool isGrpc = message.Headers.Any(static line =>
+            line.StartsWith("Content-Type:application/grpc", StringComparison.OrdinalIgnoreCase));
+        if (isGrpc)
+        {
+            (request.Version, request.VersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
+        }
+
         request.Headers.Add(CopyHeader, _copies.Count.ToString(CultureInfo.InvariantCulture));
         _copies.Add(context =>
         {
@@ -106,7 +119,8 @@ internal sealed class RequestInterceptor(
             using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
             string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
-            return ((int)response.StatusCode, location, body, () => RelayAsync(original, response, body));
+            return (GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body,
+                () => RelayAsync(original, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)

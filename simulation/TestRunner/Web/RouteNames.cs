@@ -12,8 +12,9 @@ internal static class RouteNames
     public static List<string> Of(IServiceProvider services) =>
     [
         .. from endpoint in services.GetService<EndpointDataSource>()?.Endpoints.OfType<RouteEndpoint>() ?? []
-           from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? []
-           where method is not ("GET" or "HEAD") || !endpoint.Metadata.Any(MarksContent)
+           from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is [_, ..] named ? named : ["*"]
+           where !IsFallback(endpoint)
+           where method is not ("GET" or "HEAD" or "*") || !endpoint.Metadata.Any(MarksContent)
            select $"{method} {PathOf(endpoint.RoutePattern)}",
     ];
 
@@ -22,6 +23,11 @@ internal static class RouteNames
         Endpoint? endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
         return $"{context.Request.Method} {(endpoint is RouteEndpoint route ? PathOf(route.RoutePattern) : context.Request.Path.Value)}";
     }
+
+    // These endpoints only build links, or answer the requests that match nothing else.
+    private static bool IsFallback(RouteEndpoint endpoint) => endpoint.Order == int.MaxValue
+        || endpoint.Metadata.GetMetadata<ISuppressMatchingMetadata>() is { SuppressMatching: true }
+        || endpoint.RoutePattern.GetParameter("unimplementedMethod") is not null;
 
     // Static files and the pages that describe an API need no tests.
     private static bool MarksContent(object metadata) =>

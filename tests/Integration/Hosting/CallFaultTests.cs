@@ -76,7 +76,7 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
     {
         string reasons = string.Join('\n', Run("Gaps", new() { Target = 0 }).Gaps.Select(static gap => gap.Reason));
 
-        Assert.Contains("share one connection", reasons, StringComparison.Ordinal);
+        Assert.DoesNotContain("share one connection", reasons, StringComparison.Ordinal);
         Assert.Contains("not decoded", reasons, StringComparison.Ordinal);
     }
 

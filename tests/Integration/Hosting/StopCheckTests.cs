@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Processes;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -14,10 +13,7 @@ public sealed class StopCheckTests(PatchingFixture fixture)
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         string project = RepositoryFiles.Find("tests", "Programs", "StopTests");
-        var command = new ChildCommand(ChildCommand.Dotnet, ["build", "-c", "Release", "-m:1", "-v", "q"], project, RealTime.NoTimeout);
-        ChildResult built = await ChildProcess.RunAsync(command, cancellation);
-        Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
-        using var assembly = new TestAssembly(Path.Join(project, "bin/Release/net10.0/StopTests.dll"), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync("StopTests"), fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0 };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);

@@ -47,6 +47,12 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
                 yield return screening = new SweepRun(_tests, plan);
             }
 
+            // A handler may need what its test has put into the scope.
+            if (round == 1 && plan.IsHandler && ObstacleOf(screening.Result) is not null)
+            {
+                yield return screening = new SweepRun(_tests, plan = plan with { IsDirect = true });
+            }
+
             Log.Add(screening.Result.Requests?.Gaps ?? []);
             if (ObstacleOf(screening.Result) is { } obstacle)
             {
@@ -119,7 +125,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         from sweep in sweeps
         from run in sweep.Log.Confirmed
         where !sweeps.SelectMany(static other => other.Log.Confirmed).Any(copies => Implies(copies, run))
-        orderby !run.IsError
+        orderby !run.IsError, run.Result.RequestVerdict is { IsMinor: true }
         group (Sweep: sweep, Run: run) by run.Result.Signature into cause
         let first = cause.First()
         select new RequestFinding(first.Run, [.. cause.Select(static one => one.Sweep.Log).Distinct()]);
@@ -151,6 +157,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     {
         Target = target.Request.Number,
         IsDirect = target.Request.IsDirect,
+        IsHandler = target.Request.IsHandler,
+        SeesHandlers = !target.Request.IsHttp,
         Route = target.Request.Route,
         AcceptedTables = acceptedTables,
         Partners = [.. partners.Select(static one => one.ToPartner())],
@@ -160,6 +168,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     {
         { Obstacle: { } obstacle } => obstacle,
         { References: [var first, ..] } and not { Trials: [], Remaining: [] } when target.IsRepeatedBy(first.First) => null,
+        { References: [var first, ..], Gaps: [var reason, ..] } when target.IsRepeatedBy(first.First) && screening.HasPassed => reason,
         _ => GapOf(screening),
     };
 

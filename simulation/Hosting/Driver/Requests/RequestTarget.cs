@@ -39,6 +39,7 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
     public bool IsRepeatedBy(RequestOutcome outcome) =>
         outcome.Status == Request.Status
+        && (!Request.IsHandler || WrittenTables.Count == 0 || WrittenTables.Overlaps(outcome.Calls.SelectMany(TableNames.WrittenBy)))
         && (Predecessors is [] || Tables.Count == 0
             || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
 

@@ -27,6 +27,7 @@ internal sealed class RequestTargets
             return;
         }
 
+        listing = listing with { Requests = TestData.Without(listing.Requests) };
         _listings.Add(listing);
         _successful.AddRange(
             from request in listing.Requests
@@ -48,7 +49,7 @@ internal sealed class RequestTargets
     {
         IEnumerable<RequestTarget> candidates =
             from other in WithCalls
-            where target is { Writes: true, Request.IsDirect: false }
+            where target is { Writes: true, Request.IsHttp: true }
             where other is { Writes: true, Request.Message: not null } && other.Request.Route != target.Request.Route
             let sharesTable = other.WrittenTables.Overlaps(target.Tables)
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
@@ -68,9 +69,10 @@ internal sealed class RequestTargets
             from request in All
             where (HttpStatusCode)request.Status is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
                 || declared.Contains(request.Route)
-            where request is not { IsDirect: true, Calls: [], Gaps: [] }
+            where request is not { IsHttp: false, Calls: [], Gaps: [] }
             select request.Route;
-        return declared.Select(static route => new RouteCoverage(route))
+        HashSet<string> withAnyMethod = [.. reached.Select(static route => $"* {route.Split(' ', 2)[^1]}")];
+        return declared.Except(withAnyMethod).Select(static route => new RouteCoverage(route))
             .Concat(reached.Distinct()
                 .Select(route => new RouteCoverage(route) { IsReached = true, Gaps = GapsOf([.. successful[route]]) }));
     }

@@ -42,6 +42,7 @@ internal sealed class SweepLog(string route)
     /// <summary>An error of another rule needs its own run, because a baseline may accept only one of the rules.</summary>
     public bool IsConfirmed(RequestVerdict verdict) =>
         Confirmed.Exists(known => known.Result.Signature == verdict.Cause
+        && (verdict.IsMinor || known.Result.RequestVerdict is not { IsMinor: true })
             && (!verdict.IsError || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);

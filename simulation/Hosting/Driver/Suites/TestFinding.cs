@@ -84,7 +84,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 
     /// <summary>Whether the report only counts it.</summary>
-    public bool IsMinor => Result.IsHarmless && !IsForbidden;
+    public bool IsMinor => Result is { IsHarmless: true } or { RequestVerdict.IsMinor: true } && !IsForbidden;
 
     /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
     public (FindingRank, bool, bool, TimeSpan) Order =>

@@ -64,6 +64,34 @@ internal sealed class SqliteCalls(CallWatch watch)
         };
     }
 
+    private static bool UsesLatestWrite(ObservedCall call) => call.Statements.Any(static sql =>
+        sql.Contains("last_insert_rowid", StringComparison.OrdinalIgnoreCase)
+        || sql.Contains("changes(", StringComparison.OrdinalIgnoreCase));
+
+    private bool IsShared(nint connection) =>
+        Text("sqlite3_db_filename", connection) is [] && !Sqlite.Connections.Contains((connection, watch.Owner.Value));
+
+    private bool IsIdle(nint connection)
+    {
+        nint statement = Sqlite.Call("sqlite3_next_stmt", connection);
+        while (statement != 0 && !Is("sqlite3_stmt_busy", statement))
+        {
+            statement = Sqlite.Call("sqlite3_next_stmt", connection, statement);
+        }
+
+        return statement == 0 && Is("sqlite3_get_autocommit", connection);
+    }
+
+    // A held statement must not join the transaction that another request has begun in the meantime.
+    private void AwaitTurn(nint connection)
+    {
+        TimeSpan limit = World.Now + LockTime;
+        while (World.Now < limit && IsShared(connection) && !IsIdle(connection))
+        {
+            Caller.Threads.Suspend(RetryPauseMax);
+        }
+    }
+
     private Execution? Begin(nint statement, Execution? previous)
     {
         // The address of a statement may be reused, so a retry is recognized by its text. Addresses must not influence the run.
@@ -91,7 +119,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             return null;
         }
 
-        if (!entry.Call.Faults.Contains(MachineFaultKind.Hold))
+        if (!entry.Call.Faults.Contains(MachineFaultKind.Hold) && !call.Writes && !UsesLatestWrite(call))
         {
             watch.AddGap(entry.Call.Owner, CallGaps.SharedConnection);
         }
@@ -100,27 +128,14 @@ internal sealed class SqliteCalls(CallWatch watch)
         bool isHeld = entry.ActionOn(CallPart.Request) == CallAction.Hold;
         if (isHeld)
         {
-            AwaitRelease(entry);
+            watch.AwaitRelease(entry);
+            AwaitTurn(connection);
         }
 
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
         _running.RemoveRange(0, _running.Count < RunningMax ? 0 : 1);
         _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = isHeld ? null : fault });
         return _running[^1];
-    }
-
-    private void AwaitRelease(RunningCall call)
-    {
-        bool isReleased = false;
-        call.Hold(() =>
-        {
-            isReleased = true;
-            if (Caller.Process is null)
-            {
-                watch.Process.CheckWaits();
-            }
-        });
-        watch.Process.WaitUntil(() => isReleased, "a delayed statement of SQLite");
     }
 
     // After an exception, the next attempt is the application's.
@@ -137,8 +152,8 @@ internal sealed class SqliteCalls(CallWatch watch)
             : Is("sqlite3_get_autocommit", connection) ? 0 : Writing;
         List<MachineFaultKind> faults = held < needed ? [.. CallFault.With(CallPart.Request, CallAction.Refuse)] : [];
 
-        // Tests keep a database in memory by giving one connection to all requests. Those must not overlap, unlike in production.
-        if (Text("sqlite3_db_filename", connection).Length > 0 || Sqlite.Connections.Contains((connection, watch.Owner.Value)))
+        // Tests keep a database in memory by giving one connection to all requests. Those can overlap only while it is idle.
+        if (!IsShared(connection) || (IsIdle(connection) && !UsesLatestWrite(call)))
         {
             faults.AddRange(CallFault.With(CallPart.Request, CallAction.Hold));
         }

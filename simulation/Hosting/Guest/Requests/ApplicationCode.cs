@@ -42,8 +42,41 @@ internal sealed class ApplicationCode(HostedProcess process)
 
         Type testClass = Outermost(stack[start].DeclaringType!);
         int entry = Array.FindLastIndex(stack, start, method => IsInTestAssembly ? !Supports(testClass, method) : !IsOfTests(method));
-        return entry < 0 || Outermost(stack[entry].DeclaringType!).Name is "Program" or "Startup" ? -1 : entry;
+        return entry < 0 || IsSetUp(Outermost(stack[entry].DeclaringType!)) ? -1 : entry;
     }
+
+    /// <summary>Returns a name such as <c>Orders.PayAsync</c> or <c>Send(PayOrder)</c>; null if the call is no request.</summary>
+    public string? RouteOf(HandlerCall call)
+    {
+        Type service = call.Service.Instance.GetType();
+        if (IsSetUp(service) || call.Arguments.Any(static argument => argument is Delegate or (IDisposable and not Stream)))
+        {
+            return null;
+        }
+
+        if (call.Arguments is [{ } message, ..] && IsOfApplication(message.GetType()) && Dispatches(call.Method))
+        {
+            return $"{call.Method.Name}({MessageName(message.GetType())})";
+        }
+
+        // A proxy for interceptors has no name of its own.
+        Type named = service.Assembly.IsDynamic ? call.Service.Type : service;
+        return IsOfApplication(named) ? $"{Outermost(named).Name.Split('`')[0]}.{call.Method.Name}" : null;
+    }
+
+    private static string MessageName(Type type) => $"{type.DeclaringType?.Name}.{type.Name.Split('`')[0]}".TrimStart('.');
+
+    // A mediator takes messages of any type, and a repository only the type of its entities.
+    private static bool Dispatches(MethodInfo method) => !method.DeclaringType!.IsGenericType
+        && method.ReturnType.Namespace == typeof(Task).Namespace
+        && (method.IsGenericMethod ? method.GetGenericMethodDefinition() : method).GetParameters()[0].ParameterType is var type
+        && (type.IsGenericParameter || type == typeof(object) || (type.IsAbstract && type.Assembly != typeof(object).Assembly));
+
+    // With these, a test starts the application or reaches its database.
+    private static bool IsSetUp(Type? type) => type is not null && (type.Name is "Program" or "Startup" or "DbContext"
+        || type.GetInterface("Microsoft.EntityFrameworkCore.Diagnostics.IInterceptor") is not null || IsSetUp(type.BaseType));
+
+    private bool IsOfApplication(Type type) => process.OwnCode.Contains(type) && (IsInTestAssembly || !IsOfTests(type));
 
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 
@@ -51,7 +84,7 @@ internal sealed class ApplicationCode(HostedProcess process)
         && (type.IsAssignableFrom(testClass) || type.Name.EndsWith("Fixture", StringComparison.Ordinal));
 
     // A project of shared fixtures refers to a test framework or to the test host.
-    private bool IsOfTests(MethodBase method) =>
-        method.Module.Assembly == process.Assemblies.Entry || method.Module.Assembly.GetReferencedAssemblies().Any(static used =>
-            TestFrameworks.Contains(used.Name!) || used.Name is "Microsoft.AspNetCore.Mvc.Testing" or "Testcontainers");
+    private bool IsOfTests(MemberInfo method) =>
+        method.Module.Assembly == process.Assemblies.Entry
+        || method.Module.Assembly.GetReferencedAssemblies().Any(static used => TestFrameworks.MarksTests(used.Name!));
 }

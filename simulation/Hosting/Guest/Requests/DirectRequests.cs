@@ -1,5 +1,4 @@
 using System.Reflection;
-using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Calls;
@@ -10,19 +9,17 @@ using SimGraph.Hosting.Patching;
 namespace SimGraph.Hosting.Guest.Requests;
 
 /// <summary>
-/// Treats a method of the application that a test calls as a request. The request begins with its first call to a server. It has ended
+/// Treats a method that a test calls on an object of its own as a request. That begins with its first call to a server. It has ended
 /// when the test resumes, makes a call from another statement, closes its database, or ends.
 /// </summary>
 internal sealed class DirectRequests(RequestRun run)
 {
     private Invocation? _open;
-    private ArmedFault? _fault;
+    private DirectTrial? _trial;
     private bool _hasEnded;
 
     // The calls and rows of methods that a test runs together cannot be separated.
     private bool _isConcurrent;
-
-    private RequestTrial Trial => run.Plan.Trial ?? new RequestTrial(TrialKind.Once);
 
     /// <summary>Whether the first call recurs. A loop of the test around a synchronous method looks like one request.</summary>
     public static bool MayBeLoop(IReadOnlyList<ObservedCall> calls) =>
@@ -61,7 +58,7 @@ internal sealed class DirectRequests(RequestRun run)
         {
             End(hasFailed: false);
             ObservedRequest request = run.Begin(name, isDirect: true);
-            _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions, run.World.Scheduler.Steps);
+            _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions);
         }
 
         return _open.Owner;
@@ -94,9 +91,7 @@ internal sealed class DirectRequests(RequestRun run)
             return run.NewOwner();
         }
 
-        run.Rows.Mark();
-        run.Calls.Begin();
-        _fault = run.Arm(Trial);
+        _trial = new DirectTrial(run);
         return CallOwners.Request;
     }
 
@@ -132,25 +127,8 @@ internal sealed class DirectRequests(RequestRun run)
         }
 
         _hasEnded = true;
-        run.Calls.Disarm();
-        new BackgroundWork(run).AwaitQuiet();
-        Add(run.Observe(status, open.Step) with { Errors = error is null ? [] : [error] });
-        run.Session.Abandon();
+        _trial!.End(status == RequestOutcome.Threw, error);
     }
 
-    private void Add(RequestOutcome outcome)
-    {
-        var result = new TrialResult(Trial, outcome) { HasStruck = _fault is { HasStruck: true } };
-        if (run.Plan.Trial is not null)
-        {
-            run.Trials.Add(result);
-            return;
-        }
-
-        run.References.Add(result);
-        run.Remaining.AddRange(TrialList.Failures(outcome, CallOwners.Request).Where(trial => !run.Plan.Skipped.Contains(trial)));
-    }
-
-    private sealed record Invocation(
-        ObservedRequest Request, int Owner, MethodBase[] Methods, MethodBase[] Callers, string Positions, long Step);
+    private sealed record Invocation(ObservedRequest Request, int Owner, MethodBase[] Methods, MethodBase[] Callers, string Positions);
 }

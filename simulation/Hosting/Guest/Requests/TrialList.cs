@@ -13,7 +13,7 @@ internal static class TrialList
     public static List<RequestTrial> OfRequest(RequestOutcome reference, IReadOnlyList<int> partners)
     {
         bool hasEffect = reference.Rows.Count + reference.Effects.Count > 0;
-        List<RequestTrial> overlaps = hasEffect ? At(reference, CallOwners.Request, new(TrialKind.Overlap)) : [];
+        List<RequestTrial> overlaps = hasEffect && !LacksGuard(reference) ? At(reference, CallOwners.Request, new(TrialKind.Overlap)) : [];
         return
         [
             .. At(reference, CallOwners.Background, new(TrialKind.Redelivery)),
@@ -24,6 +24,8 @@ internal static class TrialList
             .. Failures(reference, CallOwners.Background).Where(static trial => trial.Occurrence == 0),
         ];
     }
+
+    public static bool LacksGuard(RequestOutcome reference) => reference.Calls.Any(static call => call.LacksGuard);
 
     public static List<RequestTrial> Failures(RequestOutcome reference, int owner) =>
     [

@@ -116,7 +116,13 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             showOwners?.Invoke();
             if (KeepsFrames && !isPackage)
             {
+                new ServicePoints(module, Hook).Insert();
                 PreventInlining(module);
+            }
+
+            if (KeepsFrames)
+            {
+                new FakePoints(module, Hook).Insert(isPackage);
             }
 
             new NativeCallStubs(module, Hook).Insert();

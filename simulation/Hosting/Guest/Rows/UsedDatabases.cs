@@ -16,6 +16,7 @@ internal sealed class UsedDatabases(
 {
     private readonly List<(Machine Server, int Port, IMarkedDatabase Rows)> _onServers = [];
     private readonly List<object> _inSqlite = [];
+    private readonly List<object> _inMemory = [];
     private readonly List<string> _attachedFiles = [];
 
     private SqliteLibraries Sqlite => process.Assemblies.Sqlite;
@@ -30,6 +31,12 @@ internal sealed class UsedDatabases(
             {
                 calls.Sessions.Remove((protocol, server, port, user, name));
             }
+        }
+
+        foreach (object store in calls.Memory.Stores.FindAll(store => !_inMemory.Contains(store)))
+        {
+            _inMemory.Add(store);
+            mark(new MemoryRows(store, calls.Memory.Entities));
         }
 
         List<object> missing = [];
@@ -49,7 +56,7 @@ internal sealed class UsedDatabases(
     public string[] UnmarkedServers() =>
     [
         .. calls.Calls.Where(static call => call is { Protocol.HasRows: true, Writes: true, IsError: false })
-            .Where(call => !IsKnown(call)).Select(static call => call.Server),
+            .Where(call => call.Protocol != CallProtocol.InMemory && !IsKnown(call)).Select(static call => call.Server),
     ];
 
     /// <summary>Receives each statement of SQLite that the program has completed, and notices the databases that it attaches.</summary>

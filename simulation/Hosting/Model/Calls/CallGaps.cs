@@ -9,8 +9,18 @@ internal static class CallGaps
 
     public static CoverageGap SharedConnection { get; } = new(
         GapKind.NotTried,
-        "Requests do not overlap, because they share one connection to a SQLite database in memory.",
+        "Requests do not overlap inside a transaction, because they share one connection to a SQLite database in memory.",
         "Keep the database in a file, and let each request open its own connection.");
+
+    public static CoverageGap InMemory { get; } = new(
+        GapKind.NotTried,
+        "EF Core's InMemory provider has no transactions and no constraints, so the faults that depend on them are not tried.",
+        "Run the tests on the real database, or on SQLite.");
+
+    public static CoverageGap Fake(string method) => new(
+        GapKind.NotCompared,
+        $"{method} is a fake of the test, so its calls get no faults, and a lost or repeated one is not seen.",
+        "If it stands for another server, keep the real client, and replace that server or its HTTP handler.");
 
     public static CoverageGap TooMany(int calls) => new(
         GapKind.NotCompared,

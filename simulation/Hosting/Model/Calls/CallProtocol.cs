@@ -8,6 +8,9 @@ internal sealed record CallProtocol(string Name, ServerRole Role)
     /// <summary>SQLite is a library, so it has no folder among the servers.</summary>
     public static CallProtocol Sqlite { get; } = new("SQLite", ServerRole.Database) { HasRows = true };
 
+    /// <summary>The InMemory provider of EF Core, whose calls are written like SQL.</summary>
+    public static CallProtocol InMemory { get; } = new("InMemory", ServerRole.Database) { HasRows = true };
+
     /// <summary>Whether it has transactions of SQL, and rows that trials compare and restore.</summary>
     public bool HasRows { get; init; }
 

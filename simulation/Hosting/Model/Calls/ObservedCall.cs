@@ -52,6 +52,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether an earlier call has begun its transaction.</summary>
     public bool IsInTransaction { get; init; }
 
+    /// <summary>Whether a real database would guard it against overlaps, by a constraint or a transaction that the fake lacks.</summary>
+    public bool LacksGuard { get; init; }
+
     /// <summary>The faults that are possible at this call with a real server.</summary>
     public IReadOnlyList<MachineFaultKind> Faults { get; init; } = [];
 

@@ -3,7 +3,7 @@ namespace SimGraph.Hosting.Model.Coverage;
 /// <summary>The reasons for which a request gets fewer trials or comparisons. Those of calls and rows stand where they arise.</summary>
 internal static class RequestGaps
 {
-    private const string UseHttp = "If no checked route calls it, add a test that reaches it through an HTTP request.";
+    private const string UseHttp = "If no checked route calls it, add a test that reaches it through HTTP, or as a service of a new scope.";
     private const string Assert = "Check it in the test, after the request.";
 
     public static CoverageGap Unfinished => new(GapKind.Unfinished, "The time has ended before all trials.", "Allow more with --time.");
@@ -16,7 +16,7 @@ internal static class RequestGaps
         "If a fake replaces its database or another server, use the real one. Otherwise there is nothing to try.");
 
     public static CoverageGap Stream =>
-        NotTried("A stream or a gRPC call cannot be sent again.", "Run the service from a Compose file, with simgraph host.");
+        NotTried("A stream cannot be sent again.", "Run the service from a Compose file, with simgraph host.");
 
     public static CoverageGap TransactionOfTest => NotTried(
         "The request runs in a transaction of the test, and so commits nothing.", "Let the test clean up without a transaction.");

@@ -22,6 +22,9 @@ internal sealed record Judgement
     /// <summary>The changes that are wrong.</summary>
     public Effect Difference { get; private init; } = Effect.None;
 
+    /// <summary>Whether it is a warning that few teams would act on.</summary>
+    public bool IsMinor { get; init; }
+
     public RequestError? Exception { get; init; }
 
     /// <summary>Identifies a cause that many routes share; null if the cause lies in the route.</summary>

@@ -16,6 +16,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Further causes under which a baseline may list it.</summary>
     public IReadOnlyList<string> OtherCauses { get; init; } = [];
 
+    /// <summary>See <see cref="Judgement.IsMinor"/>.</summary>
+    public bool IsMinor { get; init; }
+
     public string Title { get; init; } = string.Empty;
 
     /// <summary>The answers and the committed rows, with and without the fault.</summary>

@@ -43,13 +43,20 @@ internal sealed class VerdictText(Evidence evidence)
             OtherCauses = judgement.IsError || tables is [] ? [] : [ownCause, RequestVerdict.CauseOf(tables)],
             Title = $"{subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
+            IsMinor = judgement.IsMinor,
             Tables = tables,
             DoubtfulTable = judgement.DoubtfulTable,
         };
     }
 
-    private static string Describe(int status, AnswerContent answer, AnswerReader usual) =>
-        status == RequestOutcome.Hung ? "none" : $"{status}{(Statuses.IsSuccess(status) ? usual.Describe(answer) : null)}";
+    private string Describe(int status, AnswerContent answer, AnswerReader usual) => status switch
+    {
+        RequestOutcome.Hung => "none",
+        _ when Statuses.IsSuccess(status) => $"{Success(status)}{usual.Describe(answer)}",
+        _ => Expected.Plan.IsHandler ? $"{answer.Body}" : $"{status}",
+    };
+
+    private string Success(int status) => Expected.Plan.IsHandler ? "success" : $"{status}";
 
     private string Place()
     {
@@ -99,8 +106,8 @@ internal sealed class VerdictText(Evidence evidence)
         RequestOutcome second = order.Second!;
         Effect effect = Expected.Reader.Read(second);
         string answers = order.Trial.Kind == TrialKind.PartnerFirst
-            ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {order.First.Status}"
-            : $"In sequence: {order.First.Status} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
+            ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
+            : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
         return $"{answers}, with {(effect.Is(Committed) ? "the same effect" : EffectText.Of(effect, Committed))}.";
     }
 

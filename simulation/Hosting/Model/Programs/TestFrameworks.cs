@@ -20,4 +20,8 @@ internal static class TestFrameworks
 
     public static bool Contains(string assembly) =>
         Names.Contains(assembly) || Array.Exists(Prefixes, prefix => assembly.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Whether an assembly that references this one has tests or their fixtures.</summary>
+    public static bool MarksTests(string assembly) =>
+        Contains(assembly) || assembly is "Microsoft.AspNetCore.Mvc.Testing" or "Testcontainers";
 }

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Model.Coverage;
 namespace SimGraph.Hosting.Model.Requests;
 
 /// <summary>A request of a test to its application.</summary>
-/// <param name="Number">Its position in its test, from 0. Direct requests are counted separately.</param>
+/// <param name="Number">Its position in its test, from 0. Direct requests and handlers are counted separately.</param>
 /// <param name="Route">Such as <c>POST /orders/{id}/pay</c>, or <c>OrderService.PayAsync</c> for a direct request.</param>
 internal sealed record ObservedRequest(int Number, string Route)
 {
@@ -13,6 +13,11 @@ internal sealed record ObservedRequest(int Number, string Route)
 
     /// <summary>Whether the test calls a method of the application. That cannot be copied, so each trial needs a run.</summary>
     public bool IsDirect { get; init; }
+
+    /// <summary>Whether the test calls a service that it has resolved, which can be called again in a new scope.</summary>
+    public bool IsHandler { get; init; }
+
+    public bool IsHttp => !IsDirect && !IsHandler;
 
     /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
     public int Status { get; init; }

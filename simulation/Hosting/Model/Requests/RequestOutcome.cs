@@ -16,6 +16,9 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The status of every request that its client has cancelled.</summary>
     public const int Cancelled = 499;
 
+    /// <summary>The status of a handler that throws on purpose.</summary>
+    public const int Refused = 409;
+
     public const int Threw = 500;
 
     /// <summary>Longer than the default timeouts of database clients and of <see cref="HttpClient"/>.</summary>

@@ -14,6 +14,14 @@ internal sealed record RequestPlan
     /// <summary>See <see cref="ObservedRequest.IsDirect"/>.</summary>
     public bool IsDirect { get; init; }
 
+    /// <summary>See <see cref="ObservedRequest.IsHandler"/>. With <see cref="IsDirect"/>, it runs only in the test's own scope.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHandler { get; init; }
+
+    /// <summary>False in the recordings that count handlers among the direct requests.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SeesHandlers { get; init; }
+
     public RequestTrial? Trial { get; init; }
 
     /// <summary>The trials that screening omits, because other runs have had them.</summary>
@@ -42,6 +50,8 @@ internal sealed record RequestPlan
 
     /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
+    internal bool IsDeletion => Route.Split(' ')[0] == "DELETE";
 
     internal bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
 

@@ -198,7 +198,8 @@ public sealed class EvidenceTests
     [InlineData("conflicting-answers?", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~9 t#1:n=7>9")]
     [InlineData("sound", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~8 t#1:n=7>9")]
     [InlineData("conflicting-answers?", "~a t#1:c=a", "~b t#1:c=b", "200 ~b t#1:c=b", "~c ~d t#1:c=d")]
-    [InlineData("unhandled-conflict?", "~a -links#1", "~b -links#1", "404 -links#1", "~c ~d -links#1")]
+    [InlineData("double-use", "~a -links#1", "~b -links#1", "404 -links#1", "~c ~d -links#1")]
+    [InlineData("unhandled-conflict?", "~a -links#1", "~b -links#1", "404 ~e -links#1", "~c ~d -links#1")]
     [InlineData("write-skew?", "t#1:ms=99>0", null, "200 t#1:ms=99>0", "t#1:ms=99>5")]
     public void An_overlap_is_compared_with_both_answers(string verdict, string once, string? again, string twice, string overlap)
     {

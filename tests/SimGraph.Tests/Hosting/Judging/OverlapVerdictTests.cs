@@ -25,6 +25,8 @@ public sealed class OverlapVerdictTests
     [InlineData("duplicate-row", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
     [InlineData("unhandled-conflict?", "201 +users", "409 +users", "500/201 +users")]
     [InlineData("unhandled-conflict?", $"200 {Shipped}", $"409 {Shipped}", $"200/200 {Shipped}")]
+    [InlineData("unhandled-conflict?", $"200 {Shipped}", $"404 {Shipped}", $"200/200 {Shipped}")]
+    [InlineData("unhandled-conflict?", "200 +pages", "200 +pages", "404/200 +pages")]
     [InlineData("sound", "204 -users#1", "404 -users#1", "204/204 -users#1")]
     [InlineData("duplicate-row?", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
     public void Two_copies_equal_a_sequence(string verdict, string once, string twice, string overlap) =>

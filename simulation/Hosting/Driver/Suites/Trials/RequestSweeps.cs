@@ -51,8 +51,8 @@ internal sealed class RequestSweeps
     {
         HostedService[] services = [.. system.Services.Where(service => service.Name != system.Workload)];
         bool hasOnlyServers = services.All(static service => Preset.OfServer(service) is not null || service.Program.Root is not null);
-        bool isSwept = _targets.RequestsOf(test).Any(request => hasOnlyServers || !request.IsDirect)
-            || _targets.All.Any(request => !request.IsDirect && request.Test == test.Name);
+        bool isSwept = _targets.RequestsOf(test).Any(request => hasOnlyServers || request.IsHttp)
+            || _targets.All.Any(request => request.IsHttp && request.Test == test.Name);
         return services is not [] && (!isSwept || system.RandomFaults is [_, ..]);
     }
 

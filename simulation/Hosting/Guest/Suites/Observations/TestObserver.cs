@@ -69,6 +69,9 @@ internal sealed class TestObserver
     /// <summary>Raised for each call of <see cref="OnCall"/>, with its subject.</summary>
     public event Action<ThreadCall, object?>? Called;
 
+    /// <summary>Answers the calls from <see cref="ThreadCall.AskService"/> on. It may block and throw.</summary>
+    public Func<ThreadCall, object?, bool>? Intercept { get; set; }
+
     public TestHangs Hangs { get; }
 
     public OutsideCalls Outside { get; }

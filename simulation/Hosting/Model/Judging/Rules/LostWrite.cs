@@ -20,6 +20,7 @@ internal sealed class LostWrite : RequestRule
     {
         // The remains of a request that may have failed are a partial write.
         if (evidence.Fault is not { HasFailed: false } fault || evidence.IsDirect
+            || evidence is { Expected.Plan.IsHandler: true, IsBackground: false, Answer: >= AnswerKind.OtherText }
             || (fault.MayHaveFailed && (!fault.Effect.IsEmpty || fault.MarksFailure)))
         {
             return Judgement.Sound;

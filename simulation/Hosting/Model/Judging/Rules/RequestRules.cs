@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Requests;
+
 namespace SimGraph.Hosting.Model.Judging.Rules;
 
 /// <summary>All rules. If a trial breaks several, the first error counts, or else the first warning.</summary>
@@ -16,6 +18,7 @@ internal static class RequestRules
         new PartialWrite(),
         new LostWrite(),
         new WriteSkew(),
+        new DoubleUse(),
         new UnhandledConflict(),
         new ConflictingAnswers(),
         new IgnoredFailure(),
@@ -26,12 +29,13 @@ internal static class RequestRules
 
     public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
         All.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
-            .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound));
+            .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound, one.Judgement.IsMinor));
 
-    // HTTP lets clients repeat or omit a query, so its changes cannot be essential.
+    // HTTP lets clients repeat or omit a query, so its changes cannot be essential, unless a repetition is refused.
     private static Judgement Check(RequestRule rule, Evidence evidence)
     {
         Judgement judgement = rule.Check(evidence);
-        return judgement.Unless(evidence.Expected.IsQuery && !judgement.Difference.IsEmpty, "the changes of this query are optional");
+        bool isOptional = evidence.Expected.IsQuery && evidence.Expected.Orders.All(static one => Statuses.IsSuccess(one.Second!.Status));
+        return judgement.Unless(isOptional && !judgement.Difference.IsEmpty, "the changes of this query are optional");
     }
 }

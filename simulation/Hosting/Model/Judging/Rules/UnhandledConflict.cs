@@ -24,16 +24,24 @@ internal sealed class UnhandledConflict : RequestRule
 
         // Two deletions of one row may both succeed, unless each is answered with a new value.
         int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
-        if (overlap.AcceptsTooMany && (!usual.Contains(Statuses.NotFound) || evidence.Expected.Answers.IssuesValue))
+        bool deletes = overlap.IsPair || evidence.Once.Has(static part => part.IsDeletion) || evidence.Expected.Plan.IsDeletion;
+        bool isGone = deletes && usual.Contains(evidence.Expected.Plan.IsHandler ? RequestOutcome.Refused : Statuses.NotFound);
+        if (overlap.AcceptsTooMany && (!isGone || evidence.Expected.Answers.IssuesValue))
         {
             return Judgement.Warning("both clients may believe that they were first");
         }
 
         RequestOutcome both = evidence.Trial.First;
         int[] statuses = [both.Status, both.OtherStatus ?? both.Status];
+        if (statuses.Contains(Statuses.NotFound) && usual.All(Statuses.IsSuccess))
+        {
+            return Judgement.Warning("clients accept 404 for something that exists in every sequence");
+        }
+
+        // The data is right, and only the loser of a rare race sees the failure.
         bool fails = statuses.Except(usual).Any(static status => Statuses.IsServerError(status) && !Statuses.InvitesRetry(status));
         return fails && !both.Calls.Any(static call => call.IsSerializationFailure)
-            ? Judgement.Warning("clients repeat a failed request") with { Exception = evidence.Errors.LastOrDefault() }
+            ? Judgement.Warning("clients repeat a failed request") with { Exception = evidence.Errors.LastOrDefault(), IsMinor = true }
             : Judgement.Sound;
     }
 }

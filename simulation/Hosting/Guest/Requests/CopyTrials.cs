@@ -6,7 +6,7 @@ using SimGraph.Hosting.Model.Requests;
 namespace SimGraph.Hosting.Guest.Requests;
 
 /// <summary>Executes trials on copies of a held request. Its methods block the calling thread of the test process.</summary>
-internal sealed class WebTrials(RequestRun run, WebArrival original, BackgroundWork background)
+internal sealed class CopyTrials(RequestRun run, CopyTrials.Sender send, BackgroundWork background, CancellationToken hostStopping)
 {
     private const int ClientErrors = 400;
     private const int BodyBytesMax = 256 * 1024;
@@ -16,7 +16,24 @@ internal sealed class WebTrials(RequestRun run, WebArrival original, BackgroundW
     // A pool may still have a broken connection, and a circuit breaker may be open.
     private static readonly TimeSpan[] RetryPauses = [TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(61)];
 
+    /// <summary>Starts a copy of the request or of its partner, and calls the action in the execution context of its handler.</summary>
+    public delegate Task<WebAnswer> Sender(RequestMessage? partner, Action enter, CancellationToken cancellation);
+
     public WebAnswer? LatestAnswer { get; private set; }
+
+    /// <summary>Returns the result of the plan's trial; null after screening.</summary>
+    public TrialResult? ExecutePlan()
+    {
+        background.Prepare();
+        if (run.Plan.Trial is not { } trial)
+        {
+            new Screening(run, this, background).Execute();
+            return null;
+        }
+
+        run.Trials.Add(Execute(trial));
+        return run.Trials[^1];
+    }
 
     public TrialResult Execute(RequestTrial trial)
     {
@@ -104,10 +121,7 @@ internal sealed class WebTrials(RequestRun run, WebArrival original, BackgroundW
     private Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
         RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
-        WebMessage message = partner is null ? original.Message!.Value
-            : (partner.Method, partner.UrlWithKeysOf(run.Plan.Route, original.Message!.Value.Url), [.. partner.Headers],
-                Convert.FromBase64String(partner.Body));
-        return original.Send(message, () => run.Calls.Owner.Value = owner, cancellation);
+        return send(partner, () => run.Calls.Owner.Value = owner, cancellation);
     }
 
     private int StatusOf(Task<WebAnswer> request)
@@ -121,7 +135,7 @@ internal sealed class WebTrials(RequestRun run, WebArrival original, BackgroundW
     private RequestOutcome Observe(RequestTrial trial, int status, int? otherStatus, long step, int earlierCalls)
     {
         background.Await(trial);
-        bool hasStopped = original.HostStopping.IsCancellationRequested;
+        bool hasStopped = hostStopping.IsCancellationRequested;
         RequestOutcome outcome = run.Observe(status, step);
         RequestError?[] errors =
         [

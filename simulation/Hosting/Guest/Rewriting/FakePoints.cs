@@ -1,0 +1,85 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Rewriting;
+
+/// <summary>Shows the simulator the calls of what tests put in the place of servers: fakes, mocks and the InMemory provider.</summary>
+internal sealed class FakePoints(ModuleDefinition module, HookType hook)
+{
+    private const string Storage = "Microsoft.EntityFrameworkCore.InMemory.Storage.Internal";
+
+    public void Insert(bool isPackage)
+    {
+        if (isPackage)
+        {
+            PatchPackage();
+            return;
+        }
+
+        bool hasTests = module.AssemblyReferences.Any(static used => TestFrameworks.MarksTests(used.Name));
+        foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        {
+            if (hasTests && FakedName(method) is { } name)
+            {
+                Show([method], ThreadCall.CallFake, il => [il.Create(OpCodes.Ldstr, name)]);
+            }
+
+            ShowTransactions(method.Body);
+        }
+    }
+
+    // A TransactionScope does not reach the InMemory provider, and a program that asks for its provider may omit the transaction.
+    private static bool ExpectsTransaction(Instruction instruction) => instruction.Operand
+        is MethodReference { Name: ".ctor", DeclaringType.Name: "TransactionScope" }
+        or MethodReference { Name: "IsInMemory" or "IsRelational" or "get_ProviderName" };
+
+    private string? FakedName(MethodDefinition method)
+    {
+        if (method is not { IsVirtual: true, IsNewSlot: true, HasParameters: true, IsSpecialName: false })
+        {
+            return null;
+        }
+
+        TypeReference? faked = method.DeclaringType.Interfaces.Select(static one => one.InterfaceType)
+            .FirstOrDefault(type => type.Scope != module && Fakes.MayHideEffect(type.Namespace, method.ReturnType.Name));
+        return faked is null ? null : Fakes.NameOf(faked.Name, method.Name);
+    }
+
+    private void PatchPackage()
+    {
+        Show(Find("Castle.DynamicProxy.AbstractInvocation", "Proceed"), ThreadCall.CallFake, static il => [il.Create(OpCodes.Ldarg_0)]);
+        Show(
+            Find($"{Storage}.InMemoryStore", "GetTables", "ExecuteTransaction"), ThreadCall.UseMemoryStore,
+            static il => il.NewArray([[il.Create(OpCodes.Ldarg_0)], [il.Create(OpCodes.Ldarg_1)]]));
+        Show(
+            Find($"{Storage}.InMemoryTransactionManager", "BeginTransaction", "BeginTransactionAsync"), ThreadCall.ExpectTransaction,
+            static il => [il.Create(OpCodes.Ldarg_0)]);
+    }
+
+    private MethodDefinition[] Find(string type, params string[] names) =>
+        [.. module.GetType(type)?.Methods.Where(method => method is { HasBody: true, HasThis: true } && names.Contains(method.Name)) ?? []];
+
+    private void Show(MethodDefinition[] methods, ThreadCall call, Func<ILProcessor, Instruction[]> subject)
+    {
+        foreach (MethodDefinition method in methods)
+        {
+            ILProcessor il = method.Body.GetILProcessor();
+            CodeInsertion.InsertFirst(method, _ => il.Notify(hook, call, subject(il)));
+        }
+    }
+
+    private void ShowTransactions(MethodBody body)
+    {
+        if (body.Instructions.Where(ExpectsTransaction).Where(static one => one.OpCode.FlowControl == FlowControl.Call).ToArray()
+            is [_, ..] places)
+        {
+            ILProcessor il = body.GetILProcessor();
+            body.SimplifyMacros();
+            Array.ForEach(places, place => il.Precede(place, il.Notify(hook, ThreadCall.ExpectTransaction, il.Create(OpCodes.Ldnull))));
+            body.OptimizeMacros();
+        }
+    }
+}

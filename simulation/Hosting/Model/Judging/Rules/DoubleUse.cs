@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Model.Effects;
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Model.Judging.Rules;
+
+internal sealed class DoubleUse : RequestRule
+{
+    public override string Name => "double-use";
+
+    public override string Claim => "What is valid once gives a result to only one client.";
+
+    public override string Predicate => "accepts a single-use token twice";
+
+    public override string Repair => "Mark it as used with a conditional UPDATE or DELETE, and continue only if that has changed a row.";
+
+    public override string FamilyOf(Evidence evidence) => "overlap-status";
+
+    public override Judgement Check(Evidence evidence)
+    {
+        if (evidence.Overlap is not { Difference.IsEmpty: true, IsPair: false, AcceptsTooMany: true })
+        {
+            return Judgement.Sound;
+        }
+
+        // A value that a refusal has too, such as the ID of a trace, grants nothing.
+        AnswerReader answers = evidence.Expected.Answers;
+        RequestOutcome both = evidence.Trial.First;
+        string[] inRefusal =
+        [
+            .. from pair in answers.Pair(both.Answer, evidence.Expected.Orders[0].Second!.Answer)
+               where pair.Second.New?.Length == pair.First.New?.Length
+               select pair.First.Path,
+        ];
+        bool grantsTwice = answers.Pair(both.Answer, both.OtherAnswer).Any(pair =>
+            AnswerReader.IsIssued(pair.First) && pair.First.New != pair.Second.New && !inRefusal.Contains(pair.First.Path)
+            && Values.NumberOf(pair.First.New) is null && pair.First.New?.Any(char.IsWhiteSpace) == false);
+        return grantsTwice ? Judgement.Error() : Judgement.Sound;
+    }
+}

@@ -1,0 +1,109 @@
+using System.Collections;
+using System.Globalization;
+using System.Reflection;
+using System.Text.Json.Nodes;
+
+namespace SimGraph.Hosting.Model.Programs;
+
+/// <summary>Copies and describes the data objects of a program by their fields, without executing its code or hashing them.</summary>
+internal sealed class ObjectGraph
+{
+    private const int ObjectsMax = 2000;
+    private const int DepthMax = 32;
+
+    private readonly List<(object Original, object Copy)> _seen = [];
+
+    /// <summary>Services, delegates and the objects of the framework, except its collections, are shared with the original.</summary>
+    public static object?[] Copy(object?[] values) => (object?[])new ObjectGraph().Copy(values, depth: 0)!;
+
+    /// <summary>Returns JSON, or the plain text of a simple value.</summary>
+    public static string? TextOf(object? value) => new ObjectGraph().Describe(value, depth: 0) switch
+    {
+        JsonValue simple => simple.ToString(),
+        var document => document?.ToJsonString(),
+    };
+
+    private static bool IsOfCore(Type type) => type.Assembly == typeof(object).Assembly;
+
+    private static bool IsData(object value) => value switch
+    {
+        Array { Rank: 1 } or MemoryStream => true,
+        Array or Delegate or Enum or IDisposable or IAsyncDisposable or IServiceProvider or Exception => false,
+        _ => value.GetType() is var type && (type.Namespace?.Split('.')[0] is not ("System" or "Microsoft")
+            || type.Namespace is "System.Collections.Generic" or "System.Collections.ObjectModel"
+            || value is System.Runtime.CompilerServices.ITuple),
+    };
+
+    // Programs compare the static instances of a class by their identity.
+    private static bool IsConstant(Type type) => !type.IsValueType
+        && type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == type);
+
+    private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null ? []
+        : FieldsOf(type.BaseType).Concat(type.GetFields(Members.OfInstance | BindingFlags.DeclaredOnly)
+            .Where(static one => !one.FieldType.IsPointer).OrderBy(static one => one.MetadataToken));
+
+    private static object ShallowCopy(object value) => typeof(object).GetMethod(nameof(MemberwiseClone), Members.OfInstance)!
+        .CreateDelegate<Func<object, object>>()(value);
+
+    private object? Copy(object? value, int depth)
+    {
+        if (value is null || !IsData(value) || IsConstant(value.GetType()) || _seen.Count == ObjectsMax || depth == DepthMax)
+        {
+            return value;
+        }
+
+        if (_seen.Find(known => known.Original == value).Copy is { } earlier)
+        {
+            return earlier;
+        }
+
+        object copy = ShallowCopy(value);
+        _seen.Add((value, copy));
+        if (copy is Array array && !array.GetType().GetElementType()!.IsPrimitive)
+        {
+            for (int i = 0; i < array.Length; i++)
+            {
+                array.SetValue(Copy(array.GetValue(i), depth + 1), i);
+            }
+        }
+
+        foreach (FieldInfo member in FieldsOf(copy.GetType()))
+        {
+            member.SetValue(copy, Copy(member.GetValue(copy), depth + 1));
+        }
+
+        return copy;
+    }
+
+    private JsonNode? Describe(object? value, int depth) => value switch
+    {
+        null => null,
+        bool flag => flag,
+        string text => text,
+        byte[] bytes => Convert.ToBase64String(bytes),
+        Enum label => label.ToString(),
+        DateTime or DateTimeOffset or DateOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
+        int or long or short or decimal => Convert.ToDecimal(value, CultureInfo.InvariantCulture),
+        IFormattable simple when IsOfCore(value.GetType()) => simple.ToString(format: null, CultureInfo.InvariantCulture),
+        _ when !IsData(value) || _seen.Count == ObjectsMax || depth == DepthMax || _seen.Exists(known => known.Original == value) =>
+            value.GetType().Name,
+        _ => DescribeMembers(value, depth),
+    };
+
+    private JsonNode DescribeMembers(object value, int depth)
+    {
+        _seen.Add((value, value));
+        if (value is IEnumerable elements && (value is Array || value.GetType().Name is "List`1" or "HashSet`1" or "Dictionary`2"))
+        {
+            return new JsonArray([.. elements.Cast<object?>().Take(ObjectsMax).Select(element => Describe(element, depth + 1))]);
+        }
+
+        var members = new JsonObject();
+        foreach (FieldInfo member in FieldsOf(value.GetType()))
+        {
+            members[member.Name.TrimStart('<', '_').Split('>')[0]] = Describe(member.GetValue(value), depth + 1);
+        }
+
+        return members;
+    }
+}

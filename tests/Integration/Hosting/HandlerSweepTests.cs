@@ -1,0 +1,56 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
+public sealed class HandlerSweepTests(PatchingFixture fixture)
+{
+    private static readonly string[] Errors =
+    [
+        "POST /Desk/Redeem double-use", "Send(Join) duplicate-row", "Wallets.TransferAsync lost-update",
+        "Wallets.TransferAsync partial-write",
+    ];
+
+    [Fact]
+    public async Task Both_databases_in_memory_show_the_same_bugs()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Club.Tests"), fixture.Runtime, cancellation);
+
+        SuiteReport shared = Sweep("Shared_connection");
+        Assert.Equal(["Send(Found)"], shared.Findings.Single(static found => found.IsMinor).Routes);
+        Assert.Equal(
+            "Wallets.TransferAtomicallyAsync",
+            shared.Sweep!.Coverage.Single(static route => route.Gaps.Contains(CallGaps.SharedConnection)).Route);
+        Assert.All(
+            Sweep("InMemory_provider").Sweep!.Coverage.Where(static route => route.IsReached),
+            static route => Assert.Contains(CallGaps.InMemory, route.Gaps));
+
+        SuiteReport Sweep(string test)
+        {
+            var options = new SuiteOptions
+            {
+                Selects = one => one.Method == test,
+                Seeds = 0,
+                Confirmations = 0,
+                InjectsFaults = true,
+                OnlySweeps = true,
+            };
+            SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
+            Assert.Equal(
+                Errors,
+                report.Findings.Where(static found => !found.IsMinor)
+                    .Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict?.Rule.Name}")
+                    .Order(StringComparer.Ordinal));
+            IReadOnlyList<RouteCoverage> routes = report.Sweep!.Coverage;
+            Assert.Equal("Send(Join)", routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
+            Assert.Equal("Wallets.AddAsync", routes.Single(static route => route.Gaps.Contains(RequestGaps.Direct)).Route);
+            Assert.Equal("* /upload", routes.Single(static route => !route.IsReached).Route);
+            Assert.DoesNotContain(routes, static route => route.Route == "Wallets.Open");
+            return report;
+        }
+    }
+}

@@ -1,0 +1,10 @@
+using Club;
+
+WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(args);
+builder.Logging.ClearProviders();
+builder.Services.AddGrpc();
+builder.Services.AddScoped<Wallets>().AddMediatR(static options => options.RegisterServicesFromAssemblyContaining<Wallets>());
+WebApplication app = builder.Build();
+app.MapGrpcService<DeskService>();
+app.Map("/upload", static () => Results.Ok());
+await app.RunAsync();
