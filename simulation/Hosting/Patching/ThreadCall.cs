@@ -227,4 +227,7 @@ internal enum ThreadCall
 
     /// <summary>The program asks for a transaction, or whether its database has transactions.</summary>
     ExpectTransaction = 166,
+
+    /// <summary>A context of EF Core begins to save: the context.</summary>
+    SaveContext = 167,
 }

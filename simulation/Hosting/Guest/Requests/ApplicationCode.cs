@@ -64,6 +64,11 @@ internal sealed class ApplicationCode(HostedProcess process)
         return IsOfApplication(named) ? $"{Outermost(named).Name.Split('`')[0]}.{call.Method.Name}" : null;
     }
 
+    /// <summary>Whether a class has the shape of a message handler: it implements a generic interface with a single method.</summary>
+    public static bool HandlesMessages(Type type) => type is { Name: ['<', ..], DeclaringType: { } outer }
+        ? HandlesMessages(outer)
+        : type.GetInterfaces().Any(static one => one.IsGenericType && one.Assembly != typeof(object).Assembly && one.GetMethods() is [_]);
+
     private static string MessageName(Type type) => $"{type.DeclaringType?.Name}.{type.Name.Split('`')[0]}".TrimStart('.');
 
     // A mediator takes messages of any type, and a repository only the type of its entities.

@@ -58,6 +58,7 @@ internal sealed class DirectRequests(RequestRun run)
         {
             End(hasFailed: false);
             ObservedRequest request = run.Begin(name, isDirect: true);
+            run.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(stack[entry].DeclaringType!));
             _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions);
         }
 

@@ -114,6 +114,10 @@ internal sealed class HandlerRequests
     private void Hold(HandlerCall call)
     {
         _frame.Value = null;
+
+        // The application's own interface is resolved with its decorators.
+        _run.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(call.Service.Instance.GetType())
+            && !(call.Service.Type.IsInterface && _run.Session.Process.OwnCode.Contains(call.Service.Type)));
         _run.Session.Ended += _ => AwaitEnd();
         new Thread(() => Try(call), RequestRun.StackBytes) { Name = "trials", IsBackground = true }.Start();
         AwaitEnd();

@@ -52,6 +52,9 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
     {
         Show(Find("Castle.DynamicProxy.AbstractInvocation", "Proceed"), ThreadCall.CallFake, static il => [il.Create(OpCodes.Ldarg_0)]);
         Show(
+            Find("Microsoft.EntityFrameworkCore.DbContext", "SaveChanges", "SaveChangesAsync"), ThreadCall.SaveContext,
+            static il => [il.Create(OpCodes.Ldarg_0)]);
+        Show(
             Find($"{Storage}.InMemoryStore", "GetTables", "ExecuteTransaction"), ThreadCall.UseMemoryStore,
             static il => il.NewArray([[il.Create(OpCodes.Ldarg_0)], [il.Create(OpCodes.Ldarg_1)]]));
         Show(

@@ -21,6 +21,9 @@ internal static class RequestGaps
     public static CoverageGap TransactionOfTest => NotTried(
         "The request runs in a transaction of the test, and so commits nothing.", "Let the test clean up without a transaction.");
 
+    public static CoverageGap SharedContext => NotTried(
+        "All requests share one DbContext, whose tracked entities cannot be restored.", "Register it with AddDbContext.");
+
     public static CoverageGap Direct => NotTried(
         "A method that a test calls directly gets no overlap and no retry, and its new rows are only counted.", UseHttp);
 

@@ -34,6 +34,9 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The application's date and time at the end, in ticks of UTC.</summary>
     public long ClockTicks { get; init; }
 
+    /// <summary>Whether the test has called a message handler without the mediator or the decorators that may surround it.</summary>
+    public bool SkipsPipeline { get; init; }
+
     public bool HasHostStopped { get; init; }
 
     /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>

@@ -42,6 +42,7 @@ internal sealed class PartialWrite : RequestRule
         // Without a retry to look at, only what a retry would add again is certainly wrong.
         bool mayBeRepeatable = fault.Retried is null && !fault.Effect.Has(static part => part.IsInsertion || part.Growth is not null);
         return Remains.Weigh(Judgement.Error(difference), evidence, fault)
+            .Unless(evidence.Trial.First.SkipsPipeline, "a pipeline that the test skips surrounds the handler with a transaction")
             .Unless(mayBeRepeatable, "the caller repeats it")
             .Unless(Bookkeeping.CountsWrites(evidence.Expected, difference), Bookkeeping.WriteCounter)
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
