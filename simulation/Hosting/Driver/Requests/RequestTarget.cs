@@ -39,7 +39,7 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
     public bool IsRepeatedBy(RequestOutcome outcome) =>
         outcome.Status == Request.Status
-        && (!Request.IsHandler || WrittenTables.Count == 0 || WrittenTables.Overlaps(outcome.Calls.SelectMany(TableNames.WrittenBy)))
+        && (!Request.IsHandler || HasSameWrites(outcome.Calls))
         && (Predecessors is [] || Tables.Count == 0
             || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
 
@@ -48,4 +48,19 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
 
     private static HashSet<string> TablesOf(IEnumerable<ObservedCall> calls) =>
         new(calls.SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))), StringComparer.OrdinalIgnoreCase);
+
+    private static IEnumerable<string> WritesOf(IEnumerable<ObservedCall> calls) =>
+        calls.SelectMany(TableNames.WrittenBy).GroupBy(static table => table)
+            .SelectMany(static same => same.Select(static (table, index) => $"{index} {table}"));
+
+    private static int NullsIn(IEnumerable<ObservedCall> calls) =>
+        calls.Where(static call => TableNames.WrittenBy(call).Any()).Sum(static call => call.Text.AsSpan().Count("NULL"));
+
+    // A new scope lacks what the test has put into its own: tracked entities, the user, or a transaction.
+    private bool HasSameWrites(IEnumerable<ObservedCall> calls)
+    {
+        ObservedCall[] copy = [.. calls.Where(static call => call.Owner == CallOwners.Request)];
+        return !WritesOf(Request.Calls).Except(WritesOf(copy)).Any() && NullsIn(copy) <= NullsIn(Request.Calls)
+            && copy.Count(static call => call.IsInTransaction) >= Request.Calls.Count(static call => call.IsInTransaction);
+    }
 }

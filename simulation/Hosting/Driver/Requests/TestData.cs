@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
 
@@ -17,7 +18,8 @@ internal static class TestData
     // A mediator's route names its message.
     private static bool IsEntry(ObservedRequest request) => request.IsHttp || request.Route.EndsWith(')');
 
-    private static bool Writes(ObservedRequest request) => request.Calls.Any(static call => call.Writes);
+    private static bool Writes(ObservedRequest request) =>
+        request.Calls.Any(static call => call.Writes && !call.Statements.All(static one => SqlText.Commits(one)));
 
     private static bool Serves(ObservedRequest request, ObservedRequest[] all, IEnumerable<ObservedRequest> later)
     {

@@ -2,23 +2,34 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Calls;
 
 /// <summary>Notes that a request has called a fake or a mock, whose effect no trial can see.</summary>
-internal static class FakeCalls
+internal sealed class FakeCalls(CallWatch watch)
 {
+    // The fakes that the target has called before its first write.
+    private readonly List<string> _opening = [];
+
+    /// <summary>A faked type that surrounds the calls of the target, as a lock or a unit of work does.</summary>
+    public string? Guard { get; private set; }
+
     /// <summary>Returns whether the call has left a gap.</summary>
-    /// <param name="watch">The calls of the process.</param>
     /// <param name="subject">The name of a fake's method, or the invocation of a dynamic proxy.</param>
-    public static bool Note(CallWatch watch, object subject)
+    public bool Note(object subject)
     {
         if (watch.Owner.Value <= 0 || (subject as string ?? NameOfMock(subject)) is not { } name)
         {
             return false;
         }
 
-        watch.AddGap(watch.Owner.Value, Caller.Unsimulated(() => CallGaps.Fake(name)));
+        watch.AddGap(watch.Owner.Value, Caller.Unsimulated(() => CallGaps.Fake(name.TrimEnd(Fakes.Surrounds))));
+        if (watch.Owner.Value == CallOwners.Request)
+        {
+            NoteGuard(name);
+        }
+
         return true;
     }
 
@@ -29,8 +40,21 @@ internal static class FakeCalls
             ? Caller.Unsimulated(() => NameOf(method))
             : null;
 
-    private static string? NameOf(MethodInfo method) =>
-        method.GetParameters() is [_, ..] && Fakes.MayHideEffect(method.DeclaringType!.Namespace, method.ReturnType.Name)
-            ? Fakes.NameOf(method.DeclaringType.Name, method.Name)
-            : null;
+    private static string? NameOf(MethodInfo method) => Fakes.NameOf(
+        method.DeclaringType!.Namespace, method.DeclaringType.Name, method.Name, method.ReturnType.ToString(),
+        [.. method.GetParameters().Select(static one => one.ParameterType.Name)]);
+
+    private void NoteGuard(string name)
+    {
+        string type = name.Split('.')[0];
+        bool isOpening = !Array.Exists(watch.Calls, static call => call is { Owner: CallOwners.Request, Writes: true });
+        if (isOpening ? name[^1] == Fakes.Surrounds : _opening.Exists(first => first != name && first.Split('.')[0] == type))
+        {
+            Guard = type;
+        }
+        else if (isOpening && !_opening.Contains(name))
+        {
+            _opening.Add(name);
+        }
+    }
 }

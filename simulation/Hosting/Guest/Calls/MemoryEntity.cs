@@ -21,7 +21,8 @@ internal sealed class MemoryEntity
                where !key.Contains(property) || GenerationOf(property) == 0
                select property,
         ];
-        HasVersion = properties.Any(static property => Call(property, "get_IsConcurrencyToken") is true);
+        HasVersion = properties.Any(static property => Call(property, "get_IsConcurrencyToken") is true)
+            || (Call(Call(type, "FindOwnership"), "get_PrincipalEntityType") is { } owner && new MemoryEntity(owner).HasVersion);
     }
 
     public object Type { get; }

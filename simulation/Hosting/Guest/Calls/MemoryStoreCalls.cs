@@ -16,12 +16,15 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
     private const int Deleted = 2, Added = 4;
 
     private readonly List<int> _inTransaction = [];
+    private string? _testWithTransaction;
     private (object? Type, int Calls, int Owner) _latestQuery;
 
     /// <summary>The stores that the process has used last.</summary>
     public List<object> Stores { get; } = [];
 
     public List<MemoryEntity> Entities { get; } = [];
+
+    private string? Test => watch.Process.Tests is { IsInTest: true } tests ? tests.Current!.Name : null;
 
     public void Begin()
     {
@@ -36,6 +39,7 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
         int owner = watch.Owner.Value;
         if (call == ThreadCall.ExpectTransaction || subject is not object[] { Length: 2 } use)
         {
+            _testWithTransaction = owner == 0 && subject is not null ? Test : _testWithTransaction;
             _inTransaction.AddRange(_inTransaction.Contains(owner) ? [] : [owner]);
             return false;
         }
@@ -56,7 +60,8 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
 
         ObservedCall described =
             entries is [] ? Describe([$"SELECT FROM \"{EntityOf(use[1]).Name}\""], CallAction.Refuse) : DescribeSave(entries);
-        if (watch.Add(_inTransaction.Contains(owner) ? described with { Faults = [], LacksGuard = true } : described) is not { } running)
+        bool isInTransaction = _inTransaction.Contains(owner) || (Test is not null && _testWithTransaction == Test);
+        if (watch.Add(isInTransaction ? described with { Faults = [], LacksGuard = true } : described) is not { } running)
         {
             return false;
         }

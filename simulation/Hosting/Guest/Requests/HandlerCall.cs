@@ -12,6 +12,14 @@ namespace SimGraph.Hosting.Guest.Requests;
 /// <param name="Arguments">The arguments, which the method has not yet seen.</param>
 internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, object?[] Arguments)
 {
+    /// <summary>The answer of a method without a result.</summary>
+    public const string Nothing = "nothing";
+
+    // Like any other flag, this is a refusal if the usual answer lacks it.
+    private const string Null = """{"isNull":true}""";
+
+    private bool HasResult => Method.ReturnType.Name is not ("Void" or nameof(Task) or nameof(ValueTask));
+
     /// <summary>Executes the call on the test's own objects, and blocks until it has ended.</summary>
     public WebAnswer Execute() => Answer(() => ProgramObjects.Invoke(Method, Service.Instance, Arguments));
 
@@ -34,12 +42,12 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
         }
     }
 
-    private static WebAnswer Answer(Func<object?> call)
+    private WebAnswer Answer(Func<object?> call)
     {
         try
         {
             object? result = Await(call());
-            return AnswerOf(RequestOutcome.Returned, Caller.Unsimulated(() => ObjectGraph.TextOf(result)) ?? "nothing");
+            return AnswerOf(RequestOutcome.Returned, Caller.Unsimulated(() => HasResult ? ObjectGraph.TextOf(result) ?? Null : Nothing));
         }
 #pragma warning disable CA1031 // Any exception is the answer of the handler.
         catch (Exception exception)
@@ -65,9 +73,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
 #pragma warning disable VSTHRD002 // The task has completed.
         task.GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
-        return Caller.Unsimulated(() => Members.Read(task, "m_result")) is { } value && value.GetType().Name != "VoidTaskResult"
-            ? value
-            : null;
+        return Caller.Unsimulated(() => Members.Read(task, "m_result"));
     }
 
     // Handlers refuse a request by throwing, themselves or through a library for validation.

@@ -34,18 +34,23 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
     // A TransactionScope does not reach the InMemory provider, and a program that asks for its provider may omit the transaction.
     private static bool ExpectsTransaction(Instruction instruction) => instruction.Operand
         is MethodReference { Name: ".ctor", DeclaringType.Name: "TransactionScope" }
-        or MethodReference { Name: "IsInMemory" or "IsRelational" or "get_ProviderName" };
+        or MethodReference { Name: "get_ProviderName", DeclaringType.Name: "DatabaseFacade" }
+        or MethodReference { ReturnType.Name: nameof(Boolean), Parameters: [{ ParameterType.Name: "DatabaseFacade" }] };
 
     private string? FakedName(MethodDefinition method)
     {
-        if (method is not { IsVirtual: true, IsNewSlot: true, HasParameters: true, IsSpecialName: false })
+        if (method is not { IsVirtual: true, IsSpecialName: false, Name: not ("Dispose" or "DisposeAsync") })
         {
             return null;
         }
 
-        TypeReference? faked = method.DeclaringType.Interfaces.Select(static one => one.InterfaceType)
-            .FirstOrDefault(type => type.Scope != module && Fakes.MayHideEffect(type.Namespace, method.ReturnType.Name));
-        return faked is null ? null : Fakes.NameOf(faked.Name, method.Name);
+        IEnumerable<TypeReference?> contracts = method.IsNewSlot
+            ? method.DeclaringType.Interfaces.Select(static one => one.InterfaceType)
+            : [method.DeclaringType.BaseType];
+        string[] parameters = [.. method.Parameters.Select(static one => one.ParameterType.Name)];
+        return contracts.OfType<TypeReference>().Where(type => type.Scope != module)
+            .Select(type => Fakes.NameOf(type.Namespace, type.Name, method.Name, method.ReturnType.FullName, parameters))
+            .FirstOrDefault(static name => name is not null);
     }
 
     private void PatchPackage()

@@ -29,6 +29,17 @@ internal static partial class Hints
     [GeneratedRegex(@"""query""\s*:\s*""(?:\s|\\[nrt])*mutation\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Mutation { get; }
 
+    [GeneratedRegex(@"\b(?:TRACE|CORRELATION|REQUEST|OPERATION) ID$")]
+    private static partial Regex TraceMember { get; }
+
+    /// <summary>Returns the hints about the new values in an answer.</summary>
+    public static Hint[] ForMembers(IEnumerable<string> paths) =>
+    [
+        .. from path in paths
+           where TraceMember.IsMatch(WordsOf(path)) || VersionColumn.IsMatch(WordsOf(path))
+           select new Hint(path, Cell: null, $"{path} grants nothing"),
+    ];
+
     /// <summary>Returns the hints about the changes of a trial and its references.</summary>
     public static Hint[] For(Evidence evidence)
     {

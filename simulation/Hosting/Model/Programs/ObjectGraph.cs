@@ -34,6 +34,10 @@ internal sealed class ObjectGraph
             || value is System.Runtime.CompilerServices.ITuple),
     };
 
+    // The results of ASP.NET Core and Identity have the outcome in their fields.
+    private static bool IsOpaque(object value) => !IsData(value)
+        && (value is IDisposable or Delegate || value.GetType().Namespace?.Split('.') is not ["Microsoft", "AspNetCore", ..]);
+
     // Programs compare the static instances of a class by their identity.
     private static bool IsConstant(Type type) => !type.IsValueType
         && type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == type);
@@ -85,7 +89,7 @@ internal sealed class ObjectGraph
         DateTime or DateTimeOffset or DateOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
         int or long or short or decimal => Convert.ToDecimal(value, CultureInfo.InvariantCulture),
         IFormattable simple when IsOfCore(value.GetType()) => simple.ToString(format: null, CultureInfo.InvariantCulture),
-        _ when !IsData(value) || _seen.Count == ObjectsMax || depth == DepthMax || _seen.Exists(known => known.Original == value) =>
+        _ when IsOpaque(value) || _seen.Count == ObjectsMax || depth == DepthMax || _seen.Exists(known => known.Original == value) =>
             value.GetType().Name,
         _ => DescribeMembers(value, depth),
     };
@@ -98,7 +102,7 @@ internal sealed class ObjectGraph
             return new JsonArray([.. elements.Cast<object?>().Take(ObjectsMax).Select(element => Describe(element, depth + 1))]);
         }
 
-        var members = new JsonObject();
+        var members = new JsonObject { ["$type"] = value.GetType().Name };
         foreach (FieldInfo member in FieldsOf(value.GetType()))
         {
             members[member.Name.TrimStart('<', '_').Split('>')[0]] = Describe(member.GetValue(value), depth + 1);

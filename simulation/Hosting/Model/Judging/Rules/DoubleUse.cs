@@ -31,9 +31,16 @@ internal sealed class DoubleUse : RequestRule
                where pair.Second.New?.Length == pair.First.New?.Length
                select pair.First.Path,
         ];
-        bool grantsTwice = answers.Pair(both.Answer, both.OtherAnswer).Any(pair =>
+        string[] granted = [.. answers.Pair(both.Answer, both.OtherAnswer).Where(pair =>
             AnswerReader.IsIssued(pair.First) && pair.First.New != pair.Second.New && !inRefusal.Contains(pair.First.Path)
-            && Values.NumberOf(pair.First.New) is null && pair.First.New?.Any(char.IsWhiteSpace) == false);
-        return grantsTwice ? Judgement.Error() : Judgement.Sound;
+            && Values.NumberOf(pair.First.New) is null && pair.First.New?.Any(char.IsWhiteSpace) == false)
+            .Select(static pair => pair.First.Path)];
+        if (granted is [])
+        {
+            return Judgement.Sound;
+        }
+
+        Hint[] hints = Hints.ForMembers(granted);
+        return hints.Length == granted.Length ? Judgement.Error().Because(hints) : Judgement.Error();
     }
 }

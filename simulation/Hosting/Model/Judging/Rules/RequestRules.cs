@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Model.Judging.Rules;
@@ -34,8 +35,24 @@ internal static class RequestRules
     // HTTP lets clients repeat or omit a query, so its changes cannot be essential, unless a repetition is refused.
     private static Judgement Check(RequestRule rule, Evidence evidence)
     {
-        Judgement judgement = rule.Check(evidence);
+        Judgement judgement = WeighTest(rule.Check(evidence), rule, evidence);
         bool isOptional = evidence.Expected.IsQuery && evidence.Expected.Orders.All(static one => Statuses.IsSuccess(one.Second!.Status));
         return judgement.Unless(isOptional && !judgement.Difference.IsEmpty, "the changes of this query are optional");
+    }
+
+    /// <summary>Considers what the test has replaced, or does not show.</summary>
+    private static Judgement WeighTest(Judgement judgement, RequestRule rule, Evidence evidence)
+    {
+        // The InMemory provider keeps a part of a save that meets a conflict.
+        if (evidence.Overlap is { HasRefusal: true } && evidence.Struck?.Protocol == CallProtocol.InMemory)
+        {
+            return Judgement.Sound;
+        }
+
+        string? guard = evidence.Expected.Alone.FakedGuard;
+        bool overlaps = evidence.Overlap is not null;
+        return judgement
+            .Unless(guard is not null && (overlaps || rule is PartialWrite), $"the real {guard} is a lock or a transaction")
+            .Unless(evidence.Trial.First.MayHaveNotified && (overlaps || rule is LostWrite), "the handler reports what it has caught");
     }
 }
