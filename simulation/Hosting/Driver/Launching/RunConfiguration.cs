@@ -20,6 +20,9 @@ internal static class RunConfiguration
 
         // Reflection would compile a stub at the second call of each method, and again after a collection has discarded it.
         new("Switch.System.Reflection.ForceInterpretedInvoke", true),
+
+        // An assembly that is first loaded during a deserialization is written to the cache by the same thread.
+        new("Switch.System.Runtime.Serialization.SerializationGuard.AllowFileWrites", true),
     ];
 
     // These switches remove a feature to make a program smaller. Another program may need it, so they apply only if all programs agree.
