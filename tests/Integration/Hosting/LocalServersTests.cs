@@ -21,6 +21,11 @@ public sealed class LocalServersTests(PatchingFixture fixture)
         AssertPasses("Gets_redis");
         Assert.Matches("^.*localhost:27017.*--compose", assembly.Run(RunOf("Needs_another_server"), cancellation).Message);
 
+        for (uint seed = 0; seed <= 8; seed++)
+        {
+            Assert.Equal(TestVerdict.Passed, assembly.Run(RunOf("Races_with_its_own_listener") with { Seed = seed }, cancellation).Verdict);
+        }
+
         // The second run knows the closed port from the start.
         Assert.Equal(AssertPasses("Expects_one_server_and_one_refusal"), AssertPasses("Expects_one_server_and_one_refusal"));
         Assert.Matches(@"^.*child process.*--filter\.\n", assembly.Run(RunOf("Needs_a_process"), cancellation).Message);

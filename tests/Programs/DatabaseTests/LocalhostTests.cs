@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Net.Sockets;
 using Npgsql;
 using StackExchange.Redis;
@@ -43,6 +44,20 @@ public sealed class LocalhostTests
         await using ConnectionMultiplexer redis = await ConnectionMultiplexer.ConnectAsync(address);
 
         Assert.Equal(1, await redis.GetDatabase().StringIncrementAsync(address));
+    }
+
+    [Fact]
+    public async Task Races_with_its_own_listener()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 6379);
+        using var client = new TcpClient();
+        Task listening = Task.Run(listener.Start);
+        await Task.Yield();
+
+        Exception? refusal = await Record.ExceptionAsync(() => client.ConnectAsync(IPAddress.Loopback, 6379));
+
+        await listening;
+        Assert.True(refusal is not null || listener.Server.Poll(TimeSpan.FromSeconds(1), SelectMode.SelectRead));
     }
 
     [Fact]

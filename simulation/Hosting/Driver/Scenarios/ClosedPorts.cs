@@ -1,5 +1,6 @@
 // A connection does not show whether its test expects a server or a refusal. The test's quiet runs decide, so a campaign and a replay
 // agree without an option: a port stays closed for a test that fails with its server, and passes without it.
+// So does a port that the test binds itself, because another seed may connect before it listens.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Driver.Failures;
@@ -10,7 +11,7 @@ using SimGraph.Simulation.Exploration;
 namespace SimGraph.Hosting.Driver.Scenarios;
 
 /// <summary>Finds the ports of <c>localhost</c> on which a test expects no server. Thread-safe.</summary>
-internal sealed class ClosedPorts
+internal sealed class ClosedPorts(Action<string> progress)
 {
     private readonly ConcurrentDictionary<string, int[]> _ofTests = [];
 
@@ -27,10 +28,10 @@ internal sealed class ClosedPorts
         TestRun run = TestPlan.RunOf(plan);
         if (run.IsShared)
         {
-            ScenarioOutcome shared = execute(plan, static _ => true);
+            ScenarioOutcome shared = ExecuteWithServers(plan, execute, out List<int> opened);
             foreach (string passed in TestResults.Of(shared.Result)?.PassedOnSharedServers ?? [])
             {
-                _ofTests.TryAdd(passed, []);
+                _ofTests.TryAdd(passed, OwnPorts(shared, opened));
             }
 
             return shared;
@@ -45,6 +46,20 @@ internal sealed class ClosedPorts
 
         return execute(plan, port => !run.Tests.Any(test => PortsOf(test, plan, probe).Contains(port)));
     }
+
+    private static ScenarioOutcome ExecuteWithServers(HostedPlan plan, Execution execute, out List<int> opened)
+    {
+        List<int> ports = [];
+        opened = ports;
+        return execute(plan, port =>
+        {
+            ports.Add(port);
+            return true;
+        });
+    }
+
+    private static int[] OwnPorts(ScenarioOutcome outcome, List<int> opened) =>
+        [.. TestResults.Of(outcome.Result)?.BoundPorts.Except(opened) ?? []];
 
     // The servers of a fixture start first, so the later ports are the likelier ones.
     private static IEnumerable<int[]> CandidatesAmong(List<int> ports) => Enumerable.Range(1, ports.Count)
@@ -64,12 +79,7 @@ internal sealed class ClosedPorts
 
     private ScenarioOutcome Decide(TestMethod test, HostedPlan quiet, Execution execute)
     {
-        List<int> opened = [];
-        ScenarioOutcome served = execute(quiet, port =>
-        {
-            opened.Add(port);
-            return true;
-        });
+        ScenarioOutcome served = ExecuteWithServers(quiet, execute, out List<int> opened);
         TestRunResult? latest = TestResults.Of(served.Result);
         bool hasFailed = latest is { Verdict: TestVerdict.Failed or TestVerdict.Hung }
             || latest?.Signature.StartsWith("outside ", StringComparison.Ordinal) == true;
@@ -84,7 +94,10 @@ internal sealed class ClosedPorts
 
             if (latest.HasPassed)
             {
-                _ofTests[test.Name] = closed;
+                // A test that returns early without its server also passes, and its failure must not go unnoticed.
+                progress($"{test.Name} fails with a server on localhost:{string.Join(" and ", closed)}, and passes without one, "
+                    + "so it gets none. If it needs that server, describe it with --compose.");
+                _ofTests[test.Name] = [.. closed, .. OwnPorts(refused, opened)];
                 return refused;
             }
         }
@@ -92,7 +105,7 @@ internal sealed class ClosedPorts
         // A run that was stopped decides nothing.
         if (latest is not null)
         {
-            _ofTests[test.Name] = [];
+            _ofTests[test.Name] = OwnPorts(served, opened);
         }
 
         return served;

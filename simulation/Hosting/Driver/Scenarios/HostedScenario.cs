@@ -39,7 +39,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         new(plans is [var first, ..] ? first.ContainerImages : null, Environment.GetEnvironmentVariable, Console.Error.WriteLine);
 
     private readonly TestPaths _testPaths = new();
-    private readonly ClosedPorts _closedPorts = new();
+    private readonly ClosedPorts _closedPorts = new(Console.Error.WriteLine);
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private ContainerServices? _containers;

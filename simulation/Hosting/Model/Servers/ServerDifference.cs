@@ -9,7 +9,8 @@ internal sealed record ServerDifference(string Text, string Remedy, string? Erro
     public const string UseImage = "save the image in a folder of SIMGRAPH_IMAGES";
 
     public static ServerDifference OfLocalServer { get; } = new(
-        "a server on localhost starts empty, and accepts each login as a superuser", "describe yours with --compose", Errors: null);
+        "a server on localhost accepts each login as a superuser, and creates its database without tables",
+        "describe yours with --compose", Errors: null);
 
     /// <summary>Whether it can also change answers without an error.</summary>
     public bool ChangesAnswers { get; init; } = true;

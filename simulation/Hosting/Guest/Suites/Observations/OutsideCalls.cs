@@ -32,6 +32,8 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     /// <summary>Whether a port of <c>localhost</c> belongs neither to a service nor to the tests.</summary>
     public bool IsUnserved(int port) => !isPublished(port) && !_bound.Contains(port);
 
+    public int[] BoundPorts() => [.. _bound];
+
     public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}. {UseStub}");
 
     public void OnMissingSocket(string path) => _first ??= ("socket", $"it connects to the Unix socket {path}"

@@ -264,6 +264,7 @@ internal sealed class TestObserver
         {
             HasFaults = _hasFaults(),
             StopMoments = _session.Run.Seed == TestRun.QuietSeed ? Stops?.Moments() ?? [] : [],
+            BoundPorts = _session.Run.Seed == TestRun.QuietSeed ? Outside.BoundPorts() : [],
             Usage = result.Usage | _usage,
             ReadFields = _fields.Read(),
             WrittenFields = _fields.Written(),
