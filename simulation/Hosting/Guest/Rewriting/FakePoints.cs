@@ -37,6 +37,19 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
         or MethodReference { Name: "get_ProviderName", DeclaringType.Name: "DatabaseFacade" }
         or MethodReference { ReturnType.Name: nameof(Boolean), Parameters: [{ ParameterType.Name: "DatabaseFacade" }] };
 
+    // A class that extends a working one is no fake.
+    private static TypeReference? AbstractBaseOf(TypeDefinition type)
+    {
+        try
+        {
+            return type.BaseType?.Resolve() is { IsAbstract: true } ? type.BaseType : null;
+        }
+        catch (AssemblyResolutionException)
+        {
+            return null;
+        }
+    }
+
     private string? FakedName(MethodDefinition method)
     {
         if (method is not { IsVirtual: true, IsSpecialName: false, Name: not ("Dispose" or "DisposeAsync") })
@@ -46,7 +59,7 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
 
         IEnumerable<TypeReference?> contracts = method.IsNewSlot
             ? method.DeclaringType.Interfaces.Select(static one => one.InterfaceType)
-            : [method.DeclaringType.BaseType];
+            : [AbstractBaseOf(method.DeclaringType)];
         string[] parameters = [.. method.Parameters.Select(static one => one.ParameterType.Name)];
         return contracts.OfType<TypeReference>().Where(type => type.Scope != module)
             .Select(type => Fakes.NameOf(type.Namespace, type.Name, method.Name, method.ReturnType.FullName, parameters))

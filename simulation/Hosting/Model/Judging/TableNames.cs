@@ -22,6 +22,12 @@ internal static partial class TableNames
     [GeneratedRegex(Identifier + @"\s*<(?!>)", Options)]
     private static partial Regex UpperLimit { get; }
 
+    [GeneratedRegex(@"^\s*(?:CREATE|ALTER|DROP|DO)\b|\bFROM\s+(?:information_schema\.|pg_|sqlite_master\b)", Options)]
+    private static partial Regex Schema { get; }
+
+    /// <summary>Whether a call changes the schema, or reads the catalog.</summary>
+    public static bool ConcernsSchema(ObservedCall call) => call.Statements.Any(Schema.IsMatch);
+
     public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
 
     /// <summary>Triggers and functions may write further tables.</summary>

@@ -16,6 +16,6 @@ internal sealed class WrongStatus : RequestRule
 
     public override Judgement Check(Evidence evidence) =>
         evidence.Fault is { HasFailed: true } && Statuses.BlamesClient(evidence.Trial.First.Status)
-            ? Judgement.Warning("clients do not rely on the status")
+            ? Judgement.Warning("clients do not rely on the status") with { IsMinor = true }
             : Judgement.Sound;
 }
