@@ -38,15 +38,15 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
         or MethodReference { ReturnType.Name: nameof(Boolean), Parameters: [{ ParameterType.Name: "DatabaseFacade" }] };
 
     // A class that extends a working one is no fake.
-    private static TypeReference? AbstractBaseOf(TypeDefinition type)
+    private static TypeReference[] AbstractBaseOf(TypeDefinition type)
     {
         try
         {
-            return type.BaseType?.Resolve() is { IsAbstract: true } ? type.BaseType : null;
+            return type.BaseType?.Resolve() is { IsAbstract: true } ? [type.BaseType] : [];
         }
         catch (AssemblyResolutionException)
         {
-            return null;
+            return [];
         }
     }
 
@@ -57,11 +57,11 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
             return null;
         }
 
-        IEnumerable<TypeReference?> contracts = method.IsNewSlot
+        IEnumerable<TypeReference> contracts = method.IsNewSlot
             ? method.DeclaringType.Interfaces.Select(static one => one.InterfaceType)
-            : [AbstractBaseOf(method.DeclaringType)];
+            : AbstractBaseOf(method.DeclaringType);
         string[] parameters = [.. method.Parameters.Select(static one => one.ParameterType.Name)];
-        return contracts.OfType<TypeReference>().Where(type => type.Scope != module)
+        return contracts.Where(type => type.Scope != module)
             .Select(type => Fakes.NameOf(type.Namespace, type.Name, method.Name, method.ReturnType.FullName, parameters))
             .FirstOrDefault(static name => name is not null);
     }

@@ -37,8 +37,8 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>Whether the test has called a message handler without the mediator or the decorators that may surround it.</summary>
     public bool SkipsPipeline { get; init; }
 
-    /// <summary>A type that the test has faked, and that surrounds the writes as a lock or a unit of work does.</summary>
-    public string? FakedGuard { get; init; }
+    /// <summary>Names a lock or a transaction that the test fakes or skips. It continues "This is sound if".</summary>
+    public string? MissingGuard { get; init; }
 
     /// <summary>Whether a handler without a result has caught an exception, which it may report through another object.</summary>
     public bool MayHaveNotified { get; init; }

@@ -49,10 +49,10 @@ internal static class RequestRules
             return Judgement.Sound;
         }
 
-        string? guard = evidence.Expected.Alone.FakedGuard;
+        string? guard = evidence.Expected.Alone.MissingGuard;
         bool overlaps = evidence.Overlap is not null;
         return judgement
-            .Unless(guard is not null && (overlaps || rule is PartialWrite), $"the real {guard} is a lock or a transaction")
+            .Unless(guard is not null && (overlaps || rule is PartialWrite), guard!)
             .Unless(evidence.Trial.First.MayHaveNotified && (overlaps || rule is LostWrite), "the handler reports what it has caught");
     }
 }
