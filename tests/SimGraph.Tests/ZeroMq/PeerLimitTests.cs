@@ -35,7 +35,14 @@ public sealed class PeerLimitTests
             await AssertEndsAsync(connection);
         }
 
-        await AssertArrivesAsync(push, pull, 2);
+        // ZeroMQ loses what a peer sends before it notices the end of its connection, and does not report that moment.
+        Task<Message> received = pull.ReceiveAsync(Cancellation).AsTask();
+        while (!received.IsCompleted)
+        {
+            Assert.Equal(SendOutcome.Queued, await push.SendAsync(new Message(new byte[2]), Cancellation));
+        }
+
+        Assert.Equal(2, (await received).Length);
     }
 
     [Theory]
