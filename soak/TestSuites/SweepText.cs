@@ -51,10 +51,11 @@ internal static class SweepText
                orderby gap.Kind descending
                group route.Route by gap with { Kind = default },
         ];
-        foreach (IGrouping<CoverageGap, string> gap in gaps.Take(GapsMax))
+        foreach (var alike in gaps.Take(GapsMax).GroupBy(static gap => (Routes: Listed("Partly checked", gap), gap.Key.Remedy)))
         {
-            yield return Listed("Partly checked", gap);
-            foreach (string line in TestText.Lines(gap.Key.Reason, 1).Concat(TestText.Lines(gap.Key.Remedy, 1)))
+            yield return alike.Key.Routes;
+            IEnumerable<string> texts = alike.Select(static gap => gap.Key.Reason).Append(alike.Key.Remedy);
+            foreach (string line in texts.SelectMany(static text => TestText.Lines(text, 1)))
             {
                 yield return $"  {line}";
             }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.Extensions.DependencyInjection;
@@ -101,7 +102,8 @@ internal sealed class RequestInterceptor(
         }
 
         request.Headers.Add(CopyHeader, _copies.Count.ToString(CultureInfo.InvariantCulture));
-        _copies.Add(context =>
+        bool isAnonymous = false;
+        _copies.Add(async context =>
         {
             context.Request.Headers.Clear();
             foreach (string[] header in message.Headers.Select(static line => line.Split(':', 2)))
@@ -111,7 +113,8 @@ internal sealed class RequestInterceptor(
 
             context.RequestAborted = cancellation;
             enter();
-            return application(context);
+            await application(context);
+            isAnonymous = context.Features.Get<IAuthenticationFeature>() is not null && context.User.Identity?.IsAuthenticated != true;
         });
         try
         {
@@ -119,14 +122,14 @@ internal sealed class RequestInterceptor(
             using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
             string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
-            return (GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body,
+            return (GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous,
                 () => RelayAsync(original, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            return (StatusCodes.Status500InternalServerError, null, [], () => Task.FromException(exception));
+            return (StatusCodes.Status500InternalServerError, null, [], IsAnonymous: false, () => Task.FromException(exception));
         }
     }
 }

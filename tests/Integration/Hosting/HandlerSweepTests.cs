@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -31,15 +32,7 @@ public sealed class HandlerSweepTests(PatchingFixture fixture)
 
         SuiteReport Sweep(string test)
         {
-            var options = new SuiteOptions
-            {
-                Selects = one => one.Method == test,
-                Seeds = 0,
-                Confirmations = 0,
-                InjectsFaults = true,
-                OnlySweeps = true,
-            };
-            SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
+            SuiteReport report = Run(assembly, one => one.Method == test);
             Assert.Equal(
                 Errors,
                 report.Findings.Where(static found => !found.IsMinor)
@@ -52,5 +45,27 @@ public sealed class HandlerSweepTests(PatchingFixture fixture)
             Assert.DoesNotContain(routes, static route => route.Route == "Wallets.Open");
             return report;
         }
+    }
+
+    [Fact]
+    public async Task What_a_test_replaces_or_skips_is_named_and_no_error()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Club.Tests"), fixture.Runtime, cancellation);
+
+        SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
+
+        Assert.Collection(
+            report.Findings.Select(static found => found.Result.Message).Order(StringComparer.Ordinal),
+            static text => Assert.Contains("sound if the real ILocks is a lock", text, StringComparison.Ordinal),
+            static text => Assert.Contains("sound if the transaction of Atomically", text, StringComparison.Ordinal));
+        Assert.Equal(
+            "Wallets.TransferAtomicallyAsync", report.Sweep!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
+    }
+
+    private static SuiteReport Run(TestAssembly assembly, Func<TestMethod, bool> selects)
+    {
+        var options = new SuiteOptions { Selects = selects, Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlySweeps = true };
+        return new SuiteCampaign(assembly, options, TimeProvider.System).Run(TestContext.Current.CancellationToken);
     }
 }

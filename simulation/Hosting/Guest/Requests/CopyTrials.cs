@@ -146,6 +146,7 @@ internal sealed class CopyTrials(RequestRun run, CopyTrials.Sender send, Backgro
         return outcome with
         {
             Answer = ContentOf(LatestAnswer),
+            IsAnonymous = LatestAnswer is { IsAnonymous: true },
             MayHaveNotified = run.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
                 && run.Errors.Of(CallOwners.Request) is not null,
             OtherStatus = otherStatus,

@@ -71,9 +71,13 @@ internal static partial class Hints
         where !evidence.Once.Beyond(evidence.Committed).Has(part => part.Subject == table && Bookkeeping.HasAmount(evidence.Expected, part))
         select new Hint(table, Cell: null, $"{table} only records attempts") { IsTable = true };
 
-    // A fault adds attempts, but an overlap must not lose one.
+    // A fault adds attempts, but an overlap must not lose one. A constant describes neither.
     private static IEnumerable<Hint> ForCells(Evidence evidence, Effect all) =>
-        from cell in all.Rows.Parts.SelectMany(static part => part.Cells, static (part, cell) => (part.Subject, cell.Name)).Distinct()
+        from part in all.Rows.Parts
+        from one in part.Cells
+        group (part.IsUpdate, one.New) by (part.Subject, one.Name) into values
+        where values.Any(value => value.IsUpdate || value.New != values.First().New)
+        let cell = values.Key
         let words = WordsOf(cell.Name)
         where VersionColumn.IsMatch(words) || (evidence.Overlap is null && AttemptColumn.IsMatch(words))
         select new Hint(cell.Subject, cell.Name, $"{cell.Subject}.{cell.Name} only describes writes or attempts");

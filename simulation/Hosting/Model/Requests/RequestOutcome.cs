@@ -43,6 +43,9 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>Whether a handler without a result has caught an exception, which it may report through another object.</summary>
     public bool MayHaveNotified { get; init; }
 
+    /// <summary>Whether the application authenticates its users, and this request has none.</summary>
+    public bool IsAnonymous { get; init; }
+
     public bool HasHostStopped { get; init; }
 
     /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>

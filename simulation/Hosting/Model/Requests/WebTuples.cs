@@ -1,8 +1,8 @@
 // The guest and the adapter in SimGraph.TestRunner both compile this file. Their load contexts share only the core library, so they
 // exchange tuples and delegates.
 
-// Relay gives the response of a copy to the client of the original request.
-global using WebAnswer = (int Status, string? Location, byte[] Body, System.Func<System.Threading.Tasks.Task> Relay);
+// Relay gives the response of a copy to the client of the original request. For IsAnonymous, see RequestOutcome.
+global using WebAnswer = (int Status, string? Location, byte[] Body, bool IsAnonymous, System.Func<System.Threading.Tasks.Task> Relay);
 
 // Each header has the form "name:value".
 global using WebMessage = (string Method, string Url, string[] Headers, byte[] Body);
@@ -14,7 +14,8 @@ global using WebArrival = (
     System.Func<System.Action<string, int>, System.Threading.Tasks.Task> Continue,
     System.Func<
         (string Method, string Url, string[] Headers, byte[] Body), System.Action, System.Threading.CancellationToken,
-        System.Threading.Tasks.Task<(int Status, string? Location, byte[] Body, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
+        System.Threading.Tasks.Task<
+            (int Status, string? Location, byte[] Body, bool IsAnonymous, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
     System.Threading.CancellationToken ClientLeft,
     System.Threading.CancellationToken HostStopping);
 

@@ -230,4 +230,35 @@ public sealed class EvidenceTests
     public void A_deletion_by_age_can_be_made_up(string verdict, string statement) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {One} -t#1:c=2020-01-01>") { Calls = [Call(statement)] }
             .VerdictOf(Trial($"200 {One}")));
+
+    [Theory]
+    [InlineData("double-use", true, "t#1:used=f>t u#1:role=a>b")]
+    [InlineData("double-use", true, "-t#1 u#1:role=a>b")]
+    [InlineData("unhandled-conflict?", false, "t#1:used=f>t u#1:role=a>b")]
+    [InlineData("unhandled-conflict?", true, "t#1:used=f>t")]
+    [InlineData("unhandled-conflict?", true, "t#1:state=open>paid u#1:role=a>b")]
+    public void A_row_that_stands_in_for_a_user_is_a_token(string verdict, bool isAnonymous, string rows)
+    {
+        var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call("SELECT * FROM t")] };
+
+        Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Trial($"200/200 {rows}", kind: TrialKind.Overlap)));
+    }
+
+    [Fact]
+    public void A_count_of_reads_is_minor_and_hides_no_wrong_answer()
+    {
+        var request = new JudgedRequest("200 t#1:n=10>11") { Route = "GET /package", Twice = "200 t#1:n=10>11" };
+
+        Assert.True(request.Judge.Judge(Trial("200/200 t#1:n=10>12", kind: TrialKind.Overlap))!.IsMinor);
+        Assert.Equal("unhandled-conflict?", request.VerdictOf(Trial("404/200 t#1:n=10>12", kind: TrialKind.Overlap)));
+    }
+
+    [Fact]
+    public void The_name_of_a_constant_lowers_no_error()
+    {
+        const string Rows = "u#1:name=a>b +t:format_version=3";
+        var request = new JudgedRequest($"200 {Rows}") { Twice = $"200 {Rows}" };
+
+        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"200/200 {Rows} +t:format_version=3", kind: TrialKind.Overlap)));
+    }
 }

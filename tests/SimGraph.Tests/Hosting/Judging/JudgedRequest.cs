@@ -28,6 +28,8 @@ internal sealed record JudgedRequest(string Once)
 
     public bool IsDirect { get; init; }
 
+    public bool IsAnonymous { get; init; }
+
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 
     public IReadOnlyList<TrialResult> Orders { get; init; } = [];
@@ -38,7 +40,7 @@ internal sealed record JudgedRequest(string Once)
     {
         get
         {
-            var once = new TrialResult(new(TrialKind.Once), Outcome(Once) with { Calls = Calls });
+            var once = new TrialResult(new(TrialKind.Once), Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous });
             var twice = new TrialResult(new(TrialKind.Sequence), Outcome(Again ?? Once))
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },

@@ -37,10 +37,28 @@ internal sealed class DoubleUse : RequestRule
             .Select(static pair => pair.First.Path)];
         if (granted is [])
         {
-            return Judgement.Sound;
+            return SpendsCredential(evidence) ? Judgement.Error() : Judgement.Sound;
         }
 
         Hint[] hints = Hints.ForMembers(granted);
         return hints.Length == granted.Length ? Judgement.Error().Because(hints) : Judgement.Error();
     }
+
+    // A request without a user looks up a row, only marks or deletes it, and changes other data. That row is its permission.
+    private static bool SpendsCredential(Evidence evidence)
+    {
+        RequestOutcome usual = evidence.Expected.Alone;
+        string? table = usual.Calls.Where(static call => call.Owner == CallOwners.Request).SelectMany(TableNames.ReadBy).FirstOrDefault();
+        if (!usual.IsAnonymous || table is null || evidence.Expected.Plan.IsDeletion)
+        {
+            return false;
+        }
+
+        Effect spent = evidence.Once.Where(part => TableNames.Matches(table, part.Subject));
+        return spent.Parts is [var mark] && IsMark(mark) && evidence.Once.Without(spent).Has(static part => part.IsUpdate);
+    }
+
+    private static bool IsMark(EffectPart part) =>
+        part is { IsDeletion: true } or { IsTimestamp: true } or { IsUpdate: true, Cells: [{ New: "t" or "f" or "0" or "1" }] }
+        || (part.IsUpdate && (bool.TryParse(part.Cells[0].New, out _) || Values.TimeOf(part.Cells[0].New) is not null));
 }

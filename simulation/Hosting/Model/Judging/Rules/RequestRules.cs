@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Model.Judging.Rules;
@@ -37,7 +38,16 @@ internal static class RequestRules
     {
         Judgement judgement = WeighTest(rule.Check(evidence), rule, evidence);
         bool isOptional = evidence.Expected.IsQuery && evidence.Expected.Orders.All(static one => Statuses.IsSuccess(one.Second!.Status));
-        return judgement.Unless(isOptional && !judgement.Difference.IsEmpty, "the changes of this query are optional");
+        if (!isOptional || judgement.Difference.IsEmpty)
+        {
+            return judgement;
+        }
+
+        // Such a count of reads is wrong after each repetition anyway.
+        Effect difference = judgement.Difference;
+        bool countsReads = difference.Has(part => evidence.Once.At(part).Any(static usual => usual.Growth == 1))
+            && !difference.Has(static part => part.IsCall || part.IsDeletion);
+        return judgement.Unless(isDoubtful: true, "the changes of this query are optional") with { IsMinor = countsReads };
     }
 
     /// <summary>Considers what the test has replaced, or does not show.</summary>

@@ -17,25 +17,30 @@ internal sealed class UnhandledConflict : RequestRule
 
     public override Judgement Check(Evidence evidence)
     {
-        if (evidence.Overlap is not { Difference.IsEmpty: true } overlap)
+        if (evidence.Overlap is not { } overlap)
+        {
+            return Judgement.Sound;
+        }
+
+        RequestOutcome both = evidence.Trial.First;
+        int[] statuses = [both.Status, both.OtherStatus ?? both.Status];
+        int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
+        if (statuses.Contains(Statuses.NotFound) && usual.All(Statuses.IsSuccess))
+        {
+            return Judgement.Warning("clients accept 404 for something that exists in every sequence");
+        }
+
+        if (!overlap.Difference.IsEmpty)
         {
             return Judgement.Sound;
         }
 
         // Two deletions of one row may both succeed, unless each is answered with a new value.
-        int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
         bool deletes = overlap.IsPair || evidence.Once.Has(static part => part.IsDeletion) || evidence.Expected.Plan.IsDeletion;
         bool isGone = deletes && usual.Contains(evidence.Expected.Plan.IsHandler ? RequestOutcome.Refused : Statuses.NotFound);
         if (overlap.AcceptsTooMany && (!isGone || evidence.Expected.Answers.IssuesValue))
         {
             return Judgement.Warning("both clients may believe that they were first");
-        }
-
-        RequestOutcome both = evidence.Trial.First;
-        int[] statuses = [both.Status, both.OtherStatus ?? both.Status];
-        if (statuses.Contains(Statuses.NotFound) && usual.All(Statuses.IsSuccess))
-        {
-            return Judgement.Warning("clients accept 404 for something that exists in every sequence");
         }
 
         // The data is right, and only the loser of a rare race sees the failure.
