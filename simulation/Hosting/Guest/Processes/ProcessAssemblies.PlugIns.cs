@@ -4,6 +4,7 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Threads;
 
 namespace SimGraph.Hosting.Guest.Processes;
 
@@ -109,7 +110,11 @@ internal sealed partial class ProcessAssemblies
     private Assembly? FindPlugIn(AssemblyName name) => _loaded.Select(static known => known.Assembly).FirstOrDefault(
         loaded => GetLoadContext(loaded) == this && AssemblyName.ReferenceMatchesDefinition(name, loaded.GetName()));
 
-    private Assembly LoadInto(AssemblyLoadContext context, string path, string location)
+    private Assembly LoadInto(AssemblyLoadContext context, string path, string location) => ThreadControl.Self is null
+        ? BackgroundLoads.Shared.Run(() => LoadAndRecord(context, path, location))
+        : LoadAndRecord(context, path, location);
+
+    private Assembly LoadAndRecord(AssemblyLoadContext context, string path, string location)
     {
         bool wasLoading = t_isLoading;
         t_isLoading = true;

@@ -8,8 +8,13 @@ internal static class HandleWaits
     /// <summary>Returns whether the handle was signaled. It may be the event on which a <see cref="Lock"/> parks its waiters.</summary>
     public static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
     {
-        return ThreadControl.Self!.ContendedLock is Lock awaited && CoreLibrary.EventOf(ThreadControl.Self.ContendedLock) == handle
-            ? MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal) : WaitForSignal();
+        if (ThreadControl.Self!.ContendedLock is Lock awaited && CoreLibrary.EventOf(ThreadControl.Self.ContendedLock) == handle)
+        {
+            return BackgroundLoads.Shared.TryAcquire(() => handle.WaitOne(0))
+                || MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal);
+        }
+
+        return WaitForSignal();
 
         bool WaitForSignal() => Wait(control, [handle], all: true, milliseconds) == 0;
     }

@@ -13,7 +13,7 @@ internal static class MonitorWaits
     public static bool Enter(ThreadControl control, object subject, int milliseconds)
     {
         var limit = new WaitLimit(milliseconds);
-        while (!Monitor.TryEnter(subject))
+        while (!BackgroundLoads.Shared.TryAcquire(() => Monitor.TryEnter(subject)))
         {
             if (!AwaitLock(
                 () => Monitor.IsEntered(subject),
