@@ -32,6 +32,13 @@ internal sealed class Session(Action<string, string?[]> report)
     /// <summary>Reports something that is not simulated, and explains a later failure.</summary>
     public void Lacks(string reason) => report(nameof(Lacks), [reason]);
 
+    /// <summary>Reports a resource of an AppHost that does not run, with its ports on <c>localhost</c>.</summary>
+    public void Omits(string resource, string reason, IEnumerable<int> ports) =>
+        report(nameof(Omits), [resource, reason, .. ports.Select(static port => $"{port}")]);
+
+    /// <summary>Reports that the tests wait for a resource of an AppHost.</summary>
+    public void Awaits(string resource) => report(nameof(Awaits), [resource]);
+
     /// <summary>Reports that the tests cannot be run at all.</summary>
     public void Refuse(string reason) => report(nameof(Refuse), [reason]);
 }

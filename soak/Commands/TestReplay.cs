@@ -46,6 +46,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         var run = new TestRun(tests, options.Seed) { IsParallel = options.IsParallel };
         long? step = options.Breaks ? assembly.Run(run, terminal.Interrupted).Step : null;
         TestRunResult result = assembly.Replay(run, terminal.WriteProgramOutput, step, terminal.Interrupted);
+        result = result.IsFailure ? result : result.AsReported();
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result)
         {

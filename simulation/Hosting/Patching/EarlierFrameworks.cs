@@ -46,6 +46,17 @@ internal sealed class EarlierFrameworks(string runtime)
         return folders.Contains(null) ? [] : [.. folders.OfType<string>()];
     }
 
+    /// <summary>Returns how a program differs because its own libraries are missing; null if they are not.</summary>
+    public (string Text, string Remedy)? FallbackOf(string program)
+    {
+        if (Array.Find(NeededBy(program), one => FolderOf(one) is null) is not { } missing)
+        {
+            return null;
+        }
+
+        return ($"later libraries stand in for those of .NET {missing.Major}", $"install the runtime {missing.Name} {missing.Major}");
+    }
+
     private static Framework[] NeededBy(string program)
     {
         // ASP.NET Core 6 needs preview types of System.Net.Quic that no longer exist.

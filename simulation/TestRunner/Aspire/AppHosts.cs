@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using SimGraph.Hosting.Driver.Aspire.Inspection;
 
 namespace SimGraph.TestRunner.Aspire;
@@ -66,5 +67,8 @@ internal sealed class AppHosts(Session session) : IObserver<DiagnosticListener>,
         services.AddSingleton(executor, _ => MissingExecutor.Create(executor, session));
         services.AddSingleton(provider => new ResourceRunner(new ResourceEvents(executor.Assembly, provider), () => ++_lastPort, session));
         services.AddHostedService(static provider => provider.GetRequiredService<ResourceRunner>());
+
+        Type notifications = executor.Assembly.GetType($"{Library}.ApplicationModel.ResourceNotificationService", throwOnError: true)!;
+        services.AddSingleton(typeof(ILogger<>).MakeGenericType(notifications), typeof(ResourceWaits<>).MakeGenericType(notifications));
     }
 }

@@ -12,7 +12,7 @@ namespace SimGraph.TestRunner.Aspire;
 internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, Session session) : IHostedService
 {
     private readonly Stack<string> _containers = [];
-    private readonly List<string> _unsupported = [];
+    private readonly AsyncLocal<bool> _isStartingContainer = new();
     private Reflected _application;
 
     /// <summary>With the same passwords, all runs share the cached data folders.</summary>
@@ -36,14 +36,6 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
         }
 
         await Task.WhenAll(programs.Zip(described, (program, resource) => StartAsync(program, resource, cancellationToken)));
-
-        // The first reason is reported, and a container that has failed is the likelier one.
-        if (_unsupported is not [])
-        {
-            session.Lacks($"its AppHost starts '{string.Join("', '", _unsupported)}', but inside a test only resources with an image run. "
-                + "Host the application with WebApplicationFactory, or pass the AppHost to `simgraph host`");
-        }
-
         await events.CreatedAsync(cancellationToken);
     }
 
@@ -52,6 +44,15 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
         while (_containers.TryPop(out string? id))
         {
             await EngineClient.RemoveAsync(id, cancellationToken);
+        }
+    }
+
+    /// <summary>A container that waits for a missing resource is missing too, but the tests may need neither.</summary>
+    public void OnWaiting(string resource)
+    {
+        if (!_isStartingContainer.Value)
+        {
+            session.Awaits(resource);
         }
     }
 
@@ -68,21 +69,32 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
 
         if (resource.Image is null || program.All("DockerfileBuildAnnotation") is not [])
         {
-            _unsupported.Add(resource.Name);
+            Omit(resource, $"it uses the Aspire resource '{resource.Name}', but inside a test only resources with an image run. "
+                + "Host the application with WebApplicationFactory, or pass the AppHost to `simgraph host`");
             await events.FailedAsync(program, cancellation);
             return;
         }
 
         try
         {
+            _isStartingContainer.Value = true;
             await events.StartingAsync(program, cancellation);
             await StartContainerAsync(new ModelReader(_application).Evaluate(program, resource), cancellation);
             await events.RunningAsync(program, cancellation);
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
-            session.Lacks($"its Aspire resource '{resource.Name}' cannot start: {failure.GetBaseException().Message.TrimEnd('.')}");
+            Omit(resource, $"its Aspire resource '{resource.Name}' cannot start: {failure.GetBaseException().Message.TrimEnd('.')}");
             await events.FailedAsync(program, cancellation);
+        }
+    }
+
+    private void Omit(AppResource resource, string reason)
+    {
+        session.Omits(resource.Name, reason, resource.Endpoints.Select(static one => one.HostPort).OfType<int>());
+        foreach (Reflected child in new ModelValues(_application).Resources.Where(one => one["Parent"]["Name"].Text == resource.Name))
+        {
+            Omit(new AppResource(child["Name"].Text!), reason);
         }
     }
 

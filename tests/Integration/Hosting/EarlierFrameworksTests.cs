@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Processes;
@@ -26,5 +27,9 @@ public sealed class EarlierFrameworksTests(PatchingFixture fixture)
 
         Assert.True(result.Violation is null, result.Violation?.Message);
         Assert.Equal(await File.ReadAllLinesAsync(Path.Join(project, "expected.txt"), cancellation), lines);
+
+        string program = $"{project}/bin/Release/net8.0/Net8Program.dll";
+        Assert.Null(new EarlierFrameworks(Path.GetDirectoryName(fixture.Runtime.Dotnet)!).FallbackOf(program));
+        Assert.Equal("install the runtime Microsoft.NETCore.App 8", new EarlierFrameworks(runtime: project).FallbackOf(program)?.Remedy);
     }
 }

@@ -12,6 +12,7 @@ namespace SimGraph.DatabaseTests;
 public sealed class LocalhostTests
 {
     private const string Club = "Host=localhost;Port=5433;Database=Club's;Username=Ada;Password=any;Pooling=false";
+    private const string Maintenance = $"{Club};Database=postgres";
 
     [Fact]
     public async Task Gets_its_users_and_databases()
@@ -23,6 +24,39 @@ public sealed class LocalhostTests
 
         PostgresException missing = await Assert.ThrowsAsync<PostgresException>(() => ExecuteAsync(Club, Check));
         Assert.Equal(PostgresErrorCodes.InvalidCatalogName, missing.SqlState);
+
+        await ExecuteAsync(Maintenance, "DROP DATABASE IF EXISTS Unused");
+        await Assert.ThrowsAsync<PostgresException>(() => ExecuteAsync($"{Club};Database=unused", "select 1"));
+    }
+
+    [Fact]
+    public async Task Creates_its_tables_after_a_failed_login()
+    {
+        string name = $"Club-{Guid.NewGuid()}";
+        string own = $"{Club};Database={name}";
+        if (await Record.ExceptionAsync(() => ExecuteAsync(own, "select 1")) is PostgresException)
+        {
+            await ExecuteAsync(Maintenance, $"create database \"{name}\"");
+            await ExecuteAsync(own, "create table members (id int)");
+        }
+
+        await ExecuteAsync(own, "select from members");
+    }
+
+    [Fact]
+    public async Task Returns_early_without_its_database()
+    {
+        if (await Record.ExceptionAsync(() => ExecuteAsync(Club, "select 1")) is null)
+        {
+            await ExecuteAsync(Club, "select 1 / 0");
+        }
+    }
+
+    [Fact]
+    public async Task Fails_with_the_name_of_an_image()
+    {
+        await ExecuteAsync(Maintenance, "select 1");
+        Assert.Fail("mcr.microsoft.com/mssql/server");
     }
 
     [Fact]

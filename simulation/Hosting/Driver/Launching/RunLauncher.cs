@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
@@ -35,6 +36,15 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
 
     /// <summary>The folder that contains the private runtime.</summary>
     public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
+
+    /// <summary>How the libraries of the programs differ from their own.</summary>
+    public IReadOnlyList<ServerDifference> Differences { get; } =
+    [
+        .. from machine in machines
+           let fallback = new EarlierFrameworks(Path.GetDirectoryName(runtime.Dotnet)!).FallbackOf(HostedCommandText.Parse(machine).Program)
+           where fallback is not null
+           select new ServerDifference(fallback.Value.Text, fallback.Value.Remedy, Errors: null),
+    ];
 
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
     public void Precompile(CancellationToken abort)

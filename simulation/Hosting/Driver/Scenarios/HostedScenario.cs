@@ -39,7 +39,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         new(plans is [var first, ..] ? first.ContainerImages : null, Environment.GetEnvironmentVariable, Console.Error.WriteLine);
 
     private readonly TestPaths _testPaths = new();
-    private readonly ClosedPorts _closedPorts = new(Console.Error.WriteLine);
+    private readonly ExpectedServers _expected = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private ContainerServices? _containers;
@@ -145,31 +145,33 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         if (plan.Test is null)
         {
             var standIns = new StandInEvidence();
-            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, isOpen: static _ => false);
+            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static _ => PortSetup.Closed);
             return outcome with { Result = standIns.Annotate(outcome.Result) };
         }
 
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
         plan = RequestResults.WithReferences(plan, references => Run(quiet, references, Warm, static _ => { }));
         bool isWatched = warm is null || request.TraceListener is not null;
-        ClosedPorts.Execution execute = Tests(request, warm, print), probe = Tests(quiet, Warm, null);
+        ExpectedServers.Execution execute = Tests(request, warm, print), probe = Tests(quiet, Warm, null);
         return _testPaths.Run(
-            plan, isWatched, chosen => _closedPorts.Run(chosen, isWatched, execute, probe),
-            chosen => _closedPorts.Run(chosen, isWatched: false, probe, probe));
+            plan, isWatched, chosen => _expected.Run(chosen, isWatched, execute, probe),
+            chosen => _expected.Run(chosen, isWatched: false, probe, probe));
 
-        ClosedPorts.Execution Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
-            (chosen, isOpen) => RunTests(asked, chosen, pool, output, isOpen);
+        ExpectedServers.Execution Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
+            (chosen, setupOf) => RunTests(asked, chosen, pool, output, setupOf);
     }
 
-    private ScenarioOutcome RunTests(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, Predicate<int> isOpen)
+    private ScenarioOutcome RunTests(
+        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, Func<int, PortSetup> setupOf)
     {
         var standIns = new StandInEvidence();
-        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns, isOpen));
+        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns, setupOf));
         return outcome with { Result = standIns.Judge(outcome.Result, TestPlan.RunOf(plan)) };
     }
 
     private ScenarioOutcome Execute(
-        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns, Predicate<int> isOpen)
+        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns,
+        Func<int, PortSetup> setupOf)
     {
         var printed = new LastLines(plan);
         RunHistory? events = null;
@@ -177,7 +179,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         var answers = new List<uint>();
         RunLauncher launcher = GetLauncher(request.Abort);
         HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
-        standIns.Add(built.System.Services.SelectMany(_presets.DifferencesOf));
+        standIns.Add(built.System.Services.SelectMany(service => _presets.DifferencesOf(service)));
+        standIns.Add(launcher.Differences);
         HostedRequest wanted = RequestOf(request, built, ForwardsChoices);
         bool isOfCampaign = print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
@@ -213,7 +216,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             calls = plan.ListsCalls ? new ServiceCalls() : null;
             caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
-            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, isOpen, request.Abort)));
+            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, setupOf, request.Abort)));
         }
 
         void Keep(string line)
@@ -236,17 +239,17 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     };
 
     private PreparedContainer StartContainer(
-        ContainerRequest request, StandInEvidence standIns, Predicate<int> isOpen, CancellationToken cancellation)
+        ContainerRequest request, StandInEvidence standIns, Func<int, PortSetup> setupOf, CancellationToken cancellation)
     {
-        if (request.LocalPort is { } port && !isOpen(port))
+        PortSetup? setup = request.LocalPort is { } port ? setupOf(port) : null;
+        if (setup == PortSetup.Closed)
         {
             return new PreparedContainer(Service: null, Problem: null);
         }
 
-        standIns.Add(request.LocalPort is null ? [] : [ServerDifference.OfLocalServer]);
         PreparedContainer container = _containers!.Prepare(request, _launcher!, cancellation);
-        standIns.Add(_presets.DifferencesOf(container.Service));
-        return container;
+        standIns.Add(_presets.DifferencesOf(container.Service, isLocal: setup is not null));
+        return container with { CreatesDatabases = setup == PortSetup.WithDatabases };
     }
 
     public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation)

@@ -86,7 +86,7 @@ internal sealed class PresetServices(Action<string> progress)
     }
 
     /// <summary>Returns none unless the service is an installed server.</summary>
-    public ServerDifference[] DifferencesOf(HostedService? service)
+    public ServerDifference[] DifferencesOf(HostedService? service, bool isLocal = false)
     {
         if (service is null || Preset.OfServer(service) is null)
         {
@@ -95,7 +95,7 @@ internal sealed class PresetServices(Action<string> progress)
 
         lock (_gate)
         {
-            return [.. ServerOf(service).DifferencesFrom(service)];
+            return [.. ServerOf(service).DifferencesFrom(service, isLocal)];
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed class StandInEvidence
         {
             string[] possible =
                 [.. _differences.Where(static one => one.ChangesAnswers).Select(static one => $"{one.Text}: {one.Remedy}")];
-            return result with { Workload = tests with { ServerDifferences = possible } };
+            return result with { Workload = tests with { Differences = [.. tests.Differences, .. possible] } };
         }
 
         return TestResults.Judge(result, tests with

@@ -41,7 +41,7 @@ internal static class KnownDifferences
             string evidence = string.Join('\n', CallsOf(module, findings[index].Run.Tests[0]).Append(findings[index].Result.Message));
             IEnumerable<string> met = Table.Where(row => row.Signs.Any(sign => evidence.Contains(sign, StringComparison.Ordinal)))
                 .Select(static row => row.Difference);
-            findings[index] = findings[index] with { Differences = [.. findings[index].Result.ServerDifferences, .. met] };
+            findings[index] = findings[index] with { Differences = [.. findings[index].Result.Differences, .. met] };
         }
     }
 

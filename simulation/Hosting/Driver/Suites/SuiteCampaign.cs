@@ -85,7 +85,7 @@ internal sealed class SuiteCampaign(
     private TestTotals[] TotalsOf(SoloTrial[] tests, TrialSource source)
     {
         var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
-        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.Verdict, Math.Max(1, one.Runs), one.Elapsed)
+        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
         {
             Faults = faults.GetValueOrDefault(one.Test),
             IsSetAside = one.IsSlow,

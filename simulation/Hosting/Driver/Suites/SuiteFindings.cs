@@ -57,16 +57,18 @@ internal static class SuiteFindings
 
     private static IEnumerable<TestFinding> Alone(string assembly, SoloTrial test, IReadOnlyList<TestMethod>? prerequisites)
     {
-        if (test.Quiet!.Verdict == TestVerdict.NotSimulated)
+        IEnumerable<TestFinding> flaky = test.Failures.Where(failure => !test.Failures.Any(other => Outweighs(other, failure)))
+            .Select(failure => Finding(assembly, failure, test.Runs));
+        if (test.Quiet!.AsReported() is { Verdict: TestVerdict.NotSimulated } reported)
         {
             var quiet = new TestRun([test.Test], TestRun.QuietSeed);
-            return [new TestFinding(FindingRank.NotSimulated, assembly, quiet, test.Quiet with { Test = test.Test.Name }) { Runs = 1 }];
+            var listed = new TestFinding(FindingRank.NotSimulated, assembly, quiet, reported with { Test = test.Test.Name }) { Runs = 1 };
+            return test.Quiet.HasPassed ? [listed, .. flaky] : [listed];
         }
 
         if (!test.AlwaysFails)
         {
-            return test.Failures.Where(failure => !test.Failures.Any(other => Outweighs(other, failure)))
-                .Select(failure => Finding(assembly, failure, test.Runs));
+            return flaky;
         }
 
         TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Guest.Suites.Observations;
 using SimGraph.Hosting.Guest.Systems;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
@@ -135,7 +136,8 @@ internal sealed class ContainerMachines(
     private Replica AddService(Container container)
     {
         Mount(container);
-        EngineException Refuse(string? problem) => EngineException.NotSimulated($"its container {container.Image} cannot start: {problem}");
+        EngineException Refuse(string? problem) => EngineException.NotSimulated(
+            SqlServerUse.IsImage(container.Image) ? SqlServerUse.Reason : $"its container {container.Image} cannot start: {problem}");
         PreparedContainer prepared = prepare(container.ToRequest());
         HostedService service = prepared.Service ?? throw Refuse(prepared.Problem);
         container.Check = CommandChecks.Read(container.Config["Healthcheck"], service.Health);

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Containers;
@@ -26,6 +27,10 @@ internal sealed class LocalServers(HostedProcess tests, PublishedServers servers
     {
         outside.ConnectingLocally += OnConnecting;
         outside.SendingLocally += OnSending;
+        tests.Tests!.Contribute(result => result with
+        {
+            Databases = _ports.SelectMany(static port => port.Databases.Values).DefaultIfEmpty().Max(),
+        });
     }
 
     private static KnownServer? ServerFor(Type? opener, int port)
@@ -66,6 +71,7 @@ internal sealed class LocalServers(HostedProcess tests, PublishedServers servers
         {
             Machine machine = tests.Shared.PublishedPorts(tests.Machine, port.Number)!.Value.Server;
             port.Server = new LoopbackServer(tests, machine, kind.Port, kind.Variables);
+            port.CreatesDatabases = prepared.CreatesDatabases;
         }
     }
 
@@ -77,13 +83,12 @@ internal sealed class LocalServers(HostedProcess tests, PublishedServers servers
         }
 
         byte[] start = [.. bytes[..Math.Min(bytes.Length, LoginBytesMax)]];
-        string[] needs = Caller.Unsimulated(() => port.Kind.NeedsOf(start));
+        string[] needs = Caller.Unsimulated(() => port.NeedsOf(start));
         if (needs is [])
         {
             return;
         }
 
-        // Each is created once, so that a database that a test drops stays missing.
         WaitUntilIdle(port);
         needs = Array.FindAll(needs, need => !port.Created.Contains(need));
         if (needs is not [])
@@ -130,11 +135,39 @@ internal sealed class LocalServers(HostedProcess tests, PublishedServers servers
         /// <summary>Null if connections are refused.</summary>
         public IDatabaseServer? Server { get; set; }
 
+        /// <summary>Each need is met once, so that a database that a test drops stays missing.</summary>
         public List<string> Created { get; } = [];
 
         /// <summary>Whether a thread is starting the server, or is creating a login.</summary>
         public bool IsBusy { get; set; }
 
         public bool HasWaiters { get; set; }
+
+        public bool CreatesDatabases { get; set; }
+
+        /// <summary>The databases that clients have named.</summary>
+        public Dictionary<string, DatabaseOrigin> Databases { get; } = [];
+
+        public string[] NeedsOf(byte[] sent)
+        {
+            // A database that the tests create or drop before its first login is left to them.
+            foreach ((string name, bool isCreated) in Kind.DatabaseChangesIn(sent))
+            {
+                Databases.TryAdd(name, DatabaseOrigin.None);
+                if (isCreated && Databases[name] == DatabaseOrigin.Missing)
+                {
+                    Databases[name] = DatabaseOrigin.Tests;
+                }
+            }
+
+            string[] needs = Kind.NeedsOf(sent);
+            if (Kind.DatabaseOf(sent) is not var (database, need))
+            {
+                return needs;
+            }
+
+            Databases.TryAdd(database, CreatesDatabases ? DatabaseOrigin.Simulator : DatabaseOrigin.Missing);
+            return Databases[database] == DatabaseOrigin.Simulator ? [.. needs, need] : needs;
+        }
     }
 }

@@ -29,4 +29,8 @@ internal sealed record ContainerFile(string Path, int Mode, string Base64);
 /// <summary>The answer to a <see cref="ContainerRequest"/>.</summary>
 /// <param name="Service">The service with its data folder, but without the files; null if it cannot run.</param>
 /// <param name="Problem">Why it cannot run. Both are null if the test expects no server on its port.</param>
-internal sealed record PreparedContainer(HostedService? Service, string? Problem);
+internal sealed record PreparedContainer(HostedService? Service, string? Problem)
+{
+    /// <summary>Whether a server on <c>localhost</c> creates a database at the first login to it.</summary>
+    public bool CreatesDatabases { get; init; }
+}

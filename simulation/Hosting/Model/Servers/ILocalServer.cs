@@ -19,6 +19,12 @@ internal interface ILocalServer
     /// <summary>Returns what the logins in a client's bytes need, such as a user, in a form that <see cref="Create"/> reads.</summary>
     string[] NeedsOf(byte[] sent);
 
+    /// <summary>Returns the database of a login, and the need that creates it; null if each server has that database.</summary>
+    (string Name, string Need)? DatabaseOf(byte[] sent) => null;
+
+    /// <summary>Returns the databases that a client's bytes create or drop.</summary>
+    IEnumerable<(string Name, bool IsCreated)> DatabaseChangesIn(byte[] sent) => [];
+
     /// <summary>Blocks until the server has what a login needs.</summary>
     /// <exception cref="DatabaseException">The server refuses.</exception>
     void Create(IDatabaseServer server, IReadOnlyList<string> needs);

@@ -74,10 +74,19 @@ internal sealed partial record InstalledServer(Preset Preset, string Path, Versi
         : $"{Name} ({Path}) for {image}";
 
     /// <summary>Returns how this server differs from the image of a service that starts it.</summary>
-    public IEnumerable<ServerDifference> DifferencesFrom(HostedService service)
+    public IEnumerable<ServerDifference> DifferencesFrom(HostedService service, bool isLocal = false)
     {
         string image = service.Image!;
-        if (!$"{Preset.VersionOf(image)}.".StartsWith($"{Version.ToString(Preset.FeatureNumbers)}.", StringComparison.Ordinal))
+        if (isLocal)
+        {
+            // Nothing names the version that the tests expect, so only an error hints at another one.
+            yield return new($"the server on localhost is {Name}", "name your version with --compose", Preset.UnknownFeature)
+            {
+                ChangesAnswers = false,
+            };
+            yield return ServerDifference.OfLocalServer;
+        }
+        else if (!$"{Preset.VersionOf(image)}.".StartsWith($"{Version.ToString(Preset.FeatureNumbers)}.", StringComparison.Ordinal))
         {
             string remedy = $"install that version, or {ServerDifference.UseImage}";
             yield return new($"{Name} stands in for {image}", remedy, Preset.UnknownFeature);

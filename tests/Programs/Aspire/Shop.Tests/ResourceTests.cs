@@ -28,11 +28,43 @@ public sealed class ResourceTests
     }
 
     [Fact]
+    public async Task Waits_for_a_project()
+    {
+        await using DistributedApplication app = await StartAsync();
+        await app.ResourceNotifications.WaitForResourceAsync("migration", "Finished").WaitAsync(TimeSpan.FromSeconds(1));
+    }
+
+    [Fact]
     public async Task Calls_a_project()
     {
+        await using DistributedApplication app = await StartAsync();
+        using HttpClient client = app.CreateHttpClient("api");
+        await client.GetStringAsync("/health");
+    }
+
+    [Fact]
+    public async Task Fails_by_itself()
+    {
+        await using DistributedApplication app = await StartAsync(static builder =>
+            builder.AddRedis("unused").WaitFor(builder.CreateResourceBuilder<ProjectResource>("api")));
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("cache");
+        Assert.Fail("The total is wrong.");
+    }
+
+    [Fact]
+    public async Task Needs_the_image_of_sql_server()
+    {
+        await using DistributedApplication app =
+            await StartAsync(static builder => builder.AddContainer("sql", "mcr.microsoft.com/mssql/server"));
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("sql");
+    }
+
+    private static async Task<DistributedApplication> StartAsync(Action<IDistributedApplicationBuilder>? configure = null)
+    {
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.Shop_AppHost>();
-        await using DistributedApplication app = await builder.BuildAsync();
+        configure?.Invoke(builder);
+        DistributedApplication app = await builder.BuildAsync();
         await app.StartAsync();
-        await app.ResourceNotifications.WaitForResourceHealthyAsync("api");
+        return app;
     }
 }

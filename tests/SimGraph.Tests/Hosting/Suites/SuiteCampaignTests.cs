@@ -75,6 +75,17 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
+    public void A_doubtful_pass_is_explored_but_listed_as_not_simulated()
+    {
+        var suite = new ScriptedSuite([A], static run => run.Seed == 20 ? Failed(A) : Passed with { Doubt = "It has no server." });
+
+        SuiteReport report = suite.Explore(Seeds);
+
+        Assert.Equal([FindingRank.Error, FindingRank.NotSimulated], report.Findings.Select(static finding => finding.Rank));
+        Assert.Equal(TestVerdict.NotSimulated, Assert.Single(report.Tests).Quiet);
+    }
+
+    [Fact]
     public void A_test_that_has_failed_gets_enough_seeds_for_an_estimate_in_a_large_suite()
     {
         TestMethod[] tests = [A, .. Enumerable.Range(0, 1000).Select(static index => Test($"T{index}.One"))];

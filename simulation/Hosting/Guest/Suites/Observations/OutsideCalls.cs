@@ -29,10 +29,15 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     /// <summary>Raised before such a socket sends. A handler may block.</summary>
     public event Action<TcpSocket, ReadOnlySpan<byte>>? SendingLocally;
 
+    public MissingResources Resources { get; } = new();
+
     /// <summary>Whether a port of <c>localhost</c> belongs neither to a service nor to the tests.</summary>
     public bool IsUnserved(int port) => !isPublished(port) && !_bound.Contains(port);
 
     public int[] BoundPorts() => [.. _bound];
+
+    /// <summary>Called for each exception, because a test often sees only the server error that it causes.</summary>
+    public void OnThrown(Exception thrown) => _missesSqlServer |= SqlServerUse.IsShownBy(thrown);
 
     public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}. {UseStub}");
 
@@ -90,7 +95,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     private (string Kind, string Reason)? Find(TestRunResult result)
     {
-        if (_missesSqlServer || SqlServerUse.IsShownBy(_first?.Reason) || SqlServerUse.IsShownBy(result.Message))
+        if (_missesSqlServer)
         {
             return ("SQL Server", SqlServerUse.Reason);
         }
@@ -98,6 +103,11 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
         if (_first is not null)
         {
             return _first;
+        }
+
+        if (Resources.FindUsed(_connected) is { } missing)
+        {
+            return ("resource", missing);
         }
 
         if (_connected.FindIndex(port => !_bound.Contains(port)) is >= 0 and var index)

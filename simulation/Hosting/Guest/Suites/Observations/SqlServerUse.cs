@@ -1,3 +1,6 @@
+using System.Data.Common;
+using SimGraph.Hosting.Guest.Processes;
+
 namespace SimGraph.Hosting.Guest.Suites.Observations;
 
 /// <summary>Recognizes a test that needs SQL Server, for which neither a Compose file nor an image is a known remedy.</summary>
@@ -6,11 +9,16 @@ internal static class SqlServerUse
     public const string Reason = "it uses SQL Server or LocalDB, which SimGraph cannot run. Configure the tests for PostgreSQL, "
         + "MySQL or SQLite, or leave them out with --filter";
 
-    // The images, and the failures of the client before it has a connection.
-    private static readonly string[] Signs =
-        ["/mssql/", "/azure-sql-edge", "LocalDB is not supported", "while establishing a connection to SQL Server"];
+    public static bool IsClient(Type? type) => type?.Namespace?.Contains(".Data.SqlClient", StringComparison.Ordinal) == true;
 
-    public static bool IsClient(Type? opener) => opener?.Namespace?.Contains(".Data.SqlClient", StringComparison.Ordinal) == true;
+    public static bool IsImage(string image) => image.Split('/', ':', '@').Any(static part => part is "mssql" or "azure-sql-edge");
 
-    public static bool IsShownBy(string? text) => Array.Exists(Signs, sign => text?.Contains(sign, StringComparison.Ordinal) == true);
+    /// <summary>Whether an exception that is being thrown says that the client gets no connection.</summary>
+    public static bool IsShownBy(Exception thrown) => thrown switch
+    {
+        PlatformNotSupportedException => thrown.Message.StartsWith("LocalDB is not supported", StringComparison.Ordinal),
+        DbException => Caller.Unsimulated(() => IsClient(thrown.GetType()))
+            && thrown.Message.Contains("while establishing a connection", StringComparison.Ordinal),
+        _ => false,
+    };
 }

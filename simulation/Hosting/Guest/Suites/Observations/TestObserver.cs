@@ -34,6 +34,7 @@ internal sealed class TestObserver
     {
         (_session, _hasFaults) = (session, hasFaults);
         Outside = new OutsideCalls(port => session.Process.Shared.PublishedPorts(session.Process.Machine, port) is not null);
+        session.Starting += _ => AppDomain.CurrentDomain.FirstChanceException += (_, raised) => Outside.OnThrown(raised.Exception);
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
@@ -265,6 +266,7 @@ internal sealed class TestObserver
             HasFaults = _hasFaults(),
             StopMoments = _session.Run.Seed == TestRun.QuietSeed ? Stops?.Moments() ?? [] : [],
             BoundPorts = _session.Run.Seed == TestRun.QuietSeed ? Outside.BoundPorts() : [],
+            Differences = Outside.Resources.Differences(),
             Usage = result.Usage | _usage,
             ReadFields = _fields.Read(),
             WrittenFields = _fields.Written(),

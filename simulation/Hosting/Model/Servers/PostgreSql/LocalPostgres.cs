@@ -1,9 +1,11 @@
+using System.Text;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>A PostgreSQL server that trusts each client, and has the users and the databases that clients name.</summary>
-internal sealed class LocalPostgres : ILocalServer
+internal sealed partial class LocalPostgres : ILocalServer
 {
     private const string Superuser = "postgres";
 
@@ -20,9 +22,30 @@ internal sealed class LocalPostgres : ILocalServer
         [PostgreSqlSettings.Database] = Spare,
     };
 
+    [GeneratedRegex(
+        """
+        (?:^|[\0;]) [ \t]* (?:(?<create>create)|drop) \s+ database \s+ (?:if \s+ exists \s+)?
+        (?: "(?<quoted>(?:[^"]|"")+)" | (?<plain>[\w$]+) )
+        """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex DatabaseChange { get; }
+
     /// <summary>Each need is a query that returns the statement that creates something, unless that exists.</summary>
-    public string[] NeedsOf(byte[] sent) =>
-        new PostgresConversation().SessionIn(sent) is var (user, database) ? [RoleQuery(Quote(user)), DatabaseQuery(Quote(database))] : [];
+    public string[] NeedsOf(byte[] sent) => new PostgresConversation().SessionIn(sent) is var (user, _) ? [RoleQuery(Quote(user))] : [];
+
+    public (string Name, string Need)? DatabaseOf(byte[] sent)
+    {
+        string? name = new PostgresConversation().SessionIn(sent)?.Database;
+        return name is null or "postgres" or "template1" ? null : (name, DatabaseQuery(Quote(name)));
+    }
+
+    public IEnumerable<(string Name, bool IsCreated)> DatabaseChangesIn(byte[] sent)
+    {
+        // A simple query begins after its length, and a prepared one after a zero.
+        string text = Encoding.UTF8.GetString(sent is [(byte)'Q', _, _, _, _, .. var query] ? query : sent);
+        return text.Contains("database", StringComparison.OrdinalIgnoreCase)
+            ? DatabaseChange.Matches(text).Select(static change => (NameIn(change), change.Groups["create"].Success)) : [];
+    }
 
     public void Create(IDatabaseServer server, IReadOnlyList<string> needs)
     {
@@ -42,6 +65,9 @@ internal sealed class LocalPostgres : ILocalServer
             session.Close();
         }
     }
+
+    private static string NameIn(Match change) => change.Groups["quoted"] is { Success: true } quoted
+        ? quoted.Value.Replace("\"\"", "\"", StringComparison.Ordinal) : change.Groups["plain"].Value.ToLowerInvariant();
 
     private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
