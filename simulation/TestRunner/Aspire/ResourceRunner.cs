@@ -12,7 +12,6 @@ namespace SimGraph.TestRunner.Aspire;
 internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, Session session) : IHostedService
 {
     private readonly Stack<string> _containers = [];
-    private readonly AsyncLocal<bool> _isStartingContainer = new();
     private Reflected _application;
 
     /// <summary>With the same passwords, all runs share the cached data folders.</summary>
@@ -47,14 +46,7 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
         }
     }
 
-    /// <summary>A container that waits for a missing resource is missing too, but the tests may need neither.</summary>
-    public void OnWaiting(string resource)
-    {
-        if (!_isStartingContainer.Value)
-        {
-            session.Awaits(resource);
-        }
-    }
+    public void OnWaiting(string resource) => session.Awaits(resource);
 
     private static bool IsProgram(Reflected resource) =>
         resource.All("ContainerImageAnnotation") is not [] || resource.Is("ProjectResource") || resource.Is("ExecutableResource");
@@ -77,7 +69,8 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
 
         try
         {
-            _isStartingContainer.Value = true;
+            // The start of the AppHost waits for whatever its containers wait for.
+            Array.ForEach(program.All("WaitAnnotation"), wait => OnWaiting(wait["Resource"]["Name"].Text!));
             await events.StartingAsync(program, cancellation);
             await StartContainerAsync(new ModelReader(_application).Evaluate(program, resource), cancellation);
             await events.RunningAsync(program, cancellation);
@@ -92,7 +85,8 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
     private void Omit(AppResource resource, string reason)
     {
         session.Omits(resource.Name, reason, resource.Endpoints.Select(static one => one.HostPort).OfType<int>());
-        foreach (Reflected child in new ModelValues(_application).Resources.Where(one => one["Parent"]["Name"].Text == resource.Name))
+        IEnumerable<Reflected> parts = new ModelValues(_application).Resources.Where(static one => !IsProgram(one));
+        foreach (Reflected child in parts.Where(one => one["Parent"]["Name"].Text == resource.Name))
         {
             Omit(new AppResource(child["Name"].Text!), reason);
         }

@@ -43,10 +43,16 @@ public sealed class ResourceTests
     }
 
     [Fact]
-    public async Task Fails_by_itself()
+    public async Task Has_a_container_that_waits()
     {
         await using DistributedApplication app = await StartAsync(static builder =>
-            builder.AddRedis("unused").WaitFor(builder.CreateResourceBuilder<ProjectResource>("api")));
+            builder.AddRedis("unused").WaitFor(builder.CreateResourceBuilder<ProjectResource>("customer")));
+    }
+
+    [Fact]
+    public async Task Fails_by_itself()
+    {
+        await using DistributedApplication app = await StartAsync();
         await app.ResourceNotifications.WaitForResourceHealthyAsync("cache");
         Assert.Fail("The total is wrong.");
     }

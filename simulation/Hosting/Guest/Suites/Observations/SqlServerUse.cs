@@ -1,4 +1,4 @@
-using System.Data.Common;
+using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
 
 namespace SimGraph.Hosting.Guest.Suites.Observations;
@@ -17,7 +17,9 @@ internal static class SqlServerUse
     public static bool IsShownBy(Exception thrown) => thrown switch
     {
         PlatformNotSupportedException => thrown.Message.StartsWith("LocalDB is not supported", StringComparison.Ordinal),
-        DbException => Caller.Unsimulated(() => IsClient(thrown.GetType()))
+
+        // The base class of DbException, of which each process loads its own copy.
+        ExternalException => Caller.Unsimulated(() => IsClient(thrown.GetType()))
             && thrown.Message.Contains("while establishing a connection", StringComparison.Ordinal),
         _ => false,
     };
