@@ -46,7 +46,7 @@ public sealed class ResourceTests
     public async Task Has_a_container_that_waits()
     {
         await using DistributedApplication app = await StartAsync(static builder =>
-            builder.AddRedis("unused").WaitFor(builder.CreateResourceBuilder<ProjectResource>("customer")));
+            builder.AddRedis("unused").WaitFor(builder.CreateResourceBuilder<ProjectResource>("api")));
     }
 
     [Fact]
