@@ -15,6 +15,8 @@ internal sealed class RequestTargets
 
     public IEnumerable<ObservedRequest> All => _listings.SelectMany(static listing => listing.Requests);
 
+    public IReadOnlyList<RequestTarget> Successful => _successful;
+
     private IEnumerable<RequestTarget> WithCalls => _successful.Where(static one => one.Request.Calls is not []);
 
     /// <param name="test">A test.</param>

@@ -24,6 +24,12 @@ internal sealed class CopyTrials(RequestRun run, CopyTrials.Sender send, Backgro
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
     {
+        if (run.Plan.Trial is { Kind: TrialKind.Simultaneous })
+        {
+            new SimultaneousCopies(run, owner => SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
+            return null;
+        }
+
         background.Prepare();
         if (run.Plan.Trial is not { } trial)
         {

@@ -23,4 +23,7 @@ internal enum TrialKind
 
     /// <summary>No call fails, but a consumer receives its message twice.</summary>
     Redelivery,
+
+    /// <summary>No call fails, but copies run at the same time, for the race detector.</summary>
+    Simultaneous,
 }
