@@ -29,7 +29,7 @@ internal static class FindingText
         var finding = new Finding(violation, found.Rank)
         {
             Suite = found.Assembly,
-            Subject = result.Verdict is TestVerdict.DataRace or TestVerdict.Request ? Finding.AnySubject : found.Test,
+            Subject = result.Verdict == TestVerdict.DataRace || found.IsOfRequest ? Finding.AnySubject : found.Test,
             Rule = $"{result.Verdict}",
             Signatures = [.. found.Signatures.Select(signature => $"{result.Verdict} {signature}")],
             Heading = $"{LabelOf(found)}: {TitleOf(found)}",
@@ -37,6 +37,11 @@ internal static class FindingText
             Command = found.Command,
             Notes = [new("Recording", recording ?? string.Empty), new("Page", found.Page ?? string.Empty)],
         };
+        if (found.Run.IsSimultaneous)
+        {
+            return finding with { Violation = violation with { Name = result.Signature, Detail = null }, Routes = found.Routes };
+        }
+
         return result.RequestVerdict is not { } verdict ? finding : finding with
         {
             Violation = violation with { Name = verdict.Cause, Detail = null },
@@ -59,11 +64,13 @@ internal static class FindingText
 
     private static string TitleOf(TestFinding finding) =>
         finding.Result.RequestVerdict?.Title ?? finding.Result.Stop?.Title
-        ?? $"{finding.Test} {VerbOf(finding.Result.Verdict)} {FrequencyOf(finding)}";
+        ?? (finding.Run.IsSimultaneous
+            ? $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}"
+            : $"{finding.Test} {VerbOf(finding.Result)} {FrequencyOf(finding)}");
 
-    private static string VerbOf(TestVerdict verdict) => verdict switch
+    private static string VerbOf(TestRunResult result) => result.Verdict switch
     {
-        TestVerdict.Hung => "hangs",
+        TestVerdict.Hung => result.IsDeadlock ? "deadlocks" : "hangs",
         TestVerdict.CollectionRace => "uses a collection without synchronization",
         TestVerdict.UnobservedException => "ignores a failed task",
         TestVerdict.DataRace => "has a data race",
@@ -96,7 +103,12 @@ internal static class FindingText
     // Selecting the events is slow, and a baseline does not read them.
     private static IEnumerable<string> Story(TestFinding finding, int linesMax)
     {
-        string[] lines = finding.Result.RequestVerdict is { } verdict ? OfRequest(finding, verdict, linesMax) : OfTest(finding, linesMax);
+        string[] lines = finding switch
+        {
+            { Result.RequestVerdict: { } verdict } => OfRequest(finding, verdict, linesMax),
+            { Run.IsSimultaneous: true } => SimultaneousText.Story(finding),
+            _ => OfTest(finding, linesMax),
+        };
         foreach (string line in lines)
         {
             yield return line;
@@ -120,7 +132,7 @@ internal static class FindingText
 
     private static string[] OfTest(TestFinding finding, int linesMax) =>
     [
-        .. TestText.Lines(finding.Result.Message, linesMax),
+        .. TestText.Lines(finding.Result.Message, finding.Result.IsDeadlock ? int.MaxValue : linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
         .. finding.Result.Stop is null

@@ -29,7 +29,8 @@ internal static class SuiteBaseline
     // Several commands may share a file.
     private static bool Concerns(BaselineLine line, SuiteReport report)
     {
-        if (line.Suite is null || line.Kind == nameof(TestVerdict.Request))
+        bool isOfCopies = line is { Subject: Finding.AnySubject, Kind: nameof(TestVerdict.CollectionRace) or nameof(TestVerdict.Hung) };
+        if (line.Suite is null || line.Kind == nameof(TestVerdict.Request) || isOfCopies)
         {
             return report.Sweep is not null;
         }

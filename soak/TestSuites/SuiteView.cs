@@ -91,11 +91,13 @@ internal static class SuiteView
     private static void WriteNotes(SuiteReport report, TextWriter output)
     {
         IEnumerable<string> Found(Func<TestFinding, bool> has) => report.Findings.Where(one => !one.IsAccepted && has(one)).Select(NameOf);
+        IEnumerable<string> Harmless(TestVerdict verdict) => Found(one => one.IsMinor && one.Result.Verdict == verdict);
         IEnumerable<string> Ran(Func<TestTotals, bool> has) => report.Tests.Where(has).Select(static one => one.Test.Name);
         ILookup<bool, string> unfinished = report.Unfinished.ToLookup(static one => one.IsSlow, static one => one.Test.Name);
         (string Label, IEnumerable<string> Tests)[] notes =
         [
-            ("Leaks that touch nothing shared, which --fail-on leak shows", Found(static one => one.IsMinor && one.Result.IsHarmless)),
+            ("Leaks that touch nothing shared, which --fail-on leak shows", Harmless(TestVerdict.Leak)),
+            ("Races of lazy initialization, which --fail-on race shows", Harmless(TestVerdict.DataRace)),
             ("Set aside as slow", unfinished[true].Concat(Ran(static one => one.IsSetAside))),
             ("Not reached in time", unfinished[false]),
             ("No time for a second seed", Ran(static one => one.LacksSeeds)),

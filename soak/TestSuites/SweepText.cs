@@ -27,6 +27,11 @@ internal static class SweepText
                 + $"{states[RouteState.NotReached].Count()} not reached.",
             .. Gaps(routes),
         ];
+        if (sweep.SimultaneousRoutes is [_, ..] copied)
+        {
+            lines.Insert(0, $"Simultaneous copies of {Quantity.Count(copied.Count, "route")} ran under the race detector.");
+        }
+
         if (states.Contains(RouteState.NotReached))
         {
             lines.Add(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));

@@ -50,10 +50,11 @@ internal static class TestPages
     /// <summary>The file name of a failure, without an extension.</summary>
     public static string NameOf(TestFinding finding)
     {
-        if (finding.Result.RequestVerdict is { } verdict)
+        if (finding.IsOfRequest)
         {
+            string cause = finding.Result.RequestVerdict?.Name ?? (finding.Result.IsDeadlock ? "deadlock" : "race");
             string route = finding.Run.Requests!.Trial!.IsBackground ? "background" : finding.Run.Requests.Route;
-            string words = string.Concat($"{route} {verdict.Name}".TakeLast(NameLengthMax)
+            string words = string.Concat($"{route} {cause}".TakeLast(NameLengthMax)
                 .Select(static one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : ' '));
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         }

@@ -13,7 +13,8 @@ internal sealed class RaceTally<TRun>
 
     public void Count(TRun run, IReadOnlyList<RaceWarning> races)
     {
-        foreach (RaceWarning race in races.OrderBy(static one => !one.HasBothStacks).DistinctBy(static one => one.Subject))
+        IEnumerable<RaceWarning> reported = races.Where(static one => one.Kind != RaceKind.LockOrder);
+        foreach (RaceWarning race in reported.OrderBy(RankOf).DistinctBy(static one => one.Subject))
         {
             Add(race, run, 1);
         }
@@ -27,9 +28,11 @@ internal sealed class RaceTally<TRun>
         }
     }
 
+    private static (RaceKind, bool) RankOf(RaceWarning race) => (race.Kind, !race.HasBothStacks);
+
     private void Add(RaceWarning race, TRun run, int count)
     {
         (RaceWarning shown, TRun first, int runs) = _subjects.GetValueOrDefault(race.Subject, (race, run, 0));
-        _subjects[race.Subject] = (race.HasBothStacks && !shown.HasBothStacks ? race : shown, first, runs + count);
+        _subjects[race.Subject] = (RankOf(race).CompareTo(RankOf(shown)) < 0 ? race : shown, first, runs + count);
     }
 }

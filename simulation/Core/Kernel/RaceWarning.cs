@@ -6,6 +6,8 @@ namespace SimGraph.Simulation.Kernel;
 /// <param name="Second">The later access.</param>
 internal sealed record RaceWarning(string Subject, RaceSide First, RaceSide Second)
 {
+    public RaceKind Kind { get; init; }
+
     public string Machine { get; init; } = string.Empty;
 
     /// <summary>The virtual time of the later access.</summary>

@@ -32,10 +32,20 @@ internal enum MemoryEvent
 
     /// <summary>The object comes from a field whose races are declared harmless.</summary>
     Exempt,
+
+    /// <summary>The object is a fake of a test, or the answer of a mock.</summary>
+    UseFake,
     Read,
     Write,
     ReadReference,
     WriteReference,
+
+    /// <summary>Before the read of an update such as <c>count++</c>, if the field is volatile or also has atomic updates.</summary>
+    Update,
+    AtomicUpdate,
+
+    /// <summary>Before the program's own code enters a lock without a timeout.</summary>
+    RequestLock,
 
     /// <summary>Before a call that reads a single value, such as <c>Count</c>, of an object that may not be thread-safe.</summary>
     PeekObject,

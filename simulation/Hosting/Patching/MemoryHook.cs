@@ -14,6 +14,9 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
     /// <summary>The index that accompanies the address of a static field.</summary>
     public const int StaticIndex = 1;
 
+    /// <summary>The store of a whole struct has its size in the bits of the event from this one on.</summary>
+    public const int SizeShift = 8;
+
     private readonly Dictionary<Operands, MethodReference> _methods = [];
     private readonly Dictionary<(string Type, int Position), VariableDefinition> _locals = [];
     private MethodBody? _body;
@@ -89,6 +92,7 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
     public Instruction[] OfField(Instruction access, MemoryEvent kind, string? site = null)
     {
         var field = (FieldReference)access.Operand;
+        TypeReference? whole = kind == MemoryEvent.Write && HasParts(field.FieldType) ? StackTypes.Close(field.FieldType, field) : null;
         if (access.OpCode.Code is Code.Ldsfld or Code.Ldsflda or Code.Stsfld)
         {
             Instruction address = Instruction.Create(OpCodes.Ldsflda, field);
@@ -98,7 +102,7 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
             return
             [
                 Instruction.Create(OpCodes.Nop), address, Instruction.Create(OpCodes.Ldc_I4, StaticIndex),
-                Instruction.Create(OpCodes.Conv_I), .. Call(Operands.Static, kind, site),
+                Instruction.Create(OpCodes.Conv_I), .. Call(Operands.Static, kind, site, whole),
             ];
         }
 
@@ -109,14 +113,17 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
             return [];
         }
 
-        Instruction[] code = isOfStruct ? [Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Address, kind, site)]
-            : [Dup(), Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Field, kind, site)];
+        Instruction[] code = isOfStruct ? [Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Address, kind, site, whole)]
+            : [Dup(), Dup(), Instruction.Create(OpCodes.Ldflda, field), .. Call(Operands.Field, kind, site, whole)];
         return access.OpCode.Code == Code.Stfld ? Below([StackTypes.Close(field.FieldType, field)], code) : code;
     }
 
     /// <summary>Runs code while the receiver of a call, or the first argument of a static one, is on top of the stack.</summary>
     public Instruction[] AtFirstArgument(MethodReference called, params Instruction[] code) =>
-        Below(called.Parameters.Skip(called.HasThis ? 0 : 1).Select(one => StackTypes.Close(one.ParameterType, called)), code);
+        AtArgument(called, called.HasThis ? -1 : 0, code);
+
+    public Instruction[] AtArgument(MethodReference called, int parameter, Instruction[] code) =>
+        Below(called.Parameters.Skip(parameter + 1).Select(one => StackTypes.Close(one.ParameterType, called)), code);
 
     /// <summary>Runs code while the topmost values, which have these types, are set aside.</summary>
     public Instruction[] Below(IEnumerable<TypeReference> types, Instruction[] code)
@@ -149,7 +156,17 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
 
     private static Instruction Dup() => Instruction.Create(OpCodes.Dup);
 
-    private Instruction[] Call(Operands operands, MemoryEvent kind, string? site)
+    // A program cannot reach the fields of the framework's other structs.
+    private static bool HasParts(TypeReference type) => type.IsValueType
+        && (type.Namespace.Split('.')[0] != "System" || type.Name.StartsWith(nameof(ValueTuple), StringComparison.Ordinal));
+
+    private static Instruction[] AddSize(TypeReference type) =>
+    [
+        Instruction.Create(OpCodes.Sizeof, type), Instruction.Create(OpCodes.Ldc_I4, SizeShift),
+        Instruction.Create(OpCodes.Shl), Instruction.Create(OpCodes.Or),
+    ];
+
+    private Instruction[] Call(Operands operands, MemoryEvent kind, string? site, TypeReference? whole = null)
     {
         if (!_methods.TryGetValue(operands, out MethodReference? method))
         {
@@ -162,6 +179,7 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
         return
         [
             Instruction.Create(OpCodes.Ldc_I4, (int)kind),
+            .. whole is null ? [] : AddSize(whole),
             site is null ? Instruction.Create(OpCodes.Ldnull) : Instruction.Create(OpCodes.Ldstr, site),
             Instruction.Create(OpCodes.Call, method),
         ];

@@ -86,6 +86,10 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
     private static bool IsDictionaryValue(FieldReference field) =>
         field.Name == "_value" && field.DeclaringType.GetElementType().DeclaringType?.Name == "ConcurrentDictionary`2";
 
+    // The service provider publishes a singleton in the same way.
+    private static bool IsSingleton(FieldReference field) =>
+        field is { Name: "<Value>k__BackingField", DeclaringType.Name: "ServiceCallSite" };
+
     // Most addresses are taken to call a struct of the framework that contains no synchronization.
     private static bool MayBeSynchronized(TypeReference type) => !type.IsValueType || type.IsPrimitive
         || !(type.Namespace is "System" or "System.Runtime.CompilerServices" or "System.Threading.Tasks"
@@ -153,7 +157,7 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
 
     private Insertion? OfField(Instruction access, FieldReference field, MethodDefinition method)
     {
-        bool isVolatile = access.Previous?.OpCode.Code == Code.Volatile || IsDictionaryValue(field);
+        bool isVolatile = access.Previous?.OpCode.Code == Code.Volatile || IsDictionaryValue(field) || IsSingleton(field);
         MemoryEvent? kind = access.OpCode.Code switch
         {
             Code.Ldsflda when MayBeSynchronized(field.FieldType) && !field.DeclaringType.Name.StartsWith('<') => MemoryEvent.TakeAddress,

@@ -78,6 +78,9 @@ internal enum ThreadCall
     /// <summary><c>Lock.TryEnterSlow</c>: the lock.</summary>
     ContendLock = 24,
 
+    /// <summary>Reads <see cref="Thread.ThreadState"/>.</summary>
+    GetState = 25,
+
     /// <summary>Like <see cref="Switch"/>, in a package. The number of a <see cref="PackageHook"/> point replaces the timeout.</summary>
     SwitchInPackage = 60,
 

@@ -27,6 +27,7 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.RegisterWait, "System.Threading.PortableThreadPool/WaitThread", "RegisterWaitHandle", 0),
         new(ThreadCall.Spin, "System.Threading.Thread", "SpinWait", null, "Int32"),
         new(ThreadCall.Spin, "System.Threading.Thread", "Yield", null),
+        new(ThreadCall.GetState, "System.Threading.Thread", "get_ThreadState", 0),
         new(ThreadCall.Interrupt, "System.Threading.Thread", "Interrupt", 0),
         new(ThreadCall.WaitForPulse, "System.Threading.Monitor", "Wait", 0, "Object", "Int32"),
         new(ThreadCall.Pulse, "System.Threading.Monitor", "Pulse", 0, "Object"),

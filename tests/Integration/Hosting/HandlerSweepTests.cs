@@ -7,8 +7,12 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
+[Collection(Project)]
 public sealed class HandlerSweepTests(PatchingFixture fixture)
 {
+    // Two builds of it must not run at once.
+    public const string Project = "HandlerTests/Club.Tests";
+
     private static readonly string[] Errors =
     [
         "POST /Desk/Redeem double-use", "Send(Join) duplicate-row", "Wallets.TransferAsync lost-update",
@@ -19,7 +23,7 @@ public sealed class HandlerSweepTests(PatchingFixture fixture)
     public async Task Both_databases_in_memory_show_the_same_bugs()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Club.Tests"), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport shared = Sweep("Shared_connection");
         Assert.Equal(["Send(Found)"], shared.Findings.Single(static found => found.IsMinor).Routes);
@@ -51,7 +55,7 @@ public sealed class HandlerSweepTests(PatchingFixture fixture)
     public async Task What_a_test_replaces_or_skips_is_named_and_no_error()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Club.Tests"), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
 

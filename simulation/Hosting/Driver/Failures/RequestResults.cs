@@ -12,7 +12,7 @@ internal static class RequestResults
     /// <summary>Executes the references that the plan of a recorded trial lacks. Any other plan is returned unchanged.</summary>
     public static HostedPlan WithReferences(HostedPlan plan, Func<HostedPlan, ScenarioOutcome> execute)
     {
-        if (plan.Test is not { Requests: { Trial: not null, References: [], Route: not [] } recorded } run)
+        if (plan.Test is not { Requests: { Trial: not null, References: [], Route: not [] } recorded, IsSimultaneous: false } run)
         {
             return plan;
         }

@@ -30,7 +30,8 @@ internal static class TestResults
         }
 
         TestRunResult tests = world.Workload is TestRunResult result ? result with { Events = events } : OfLostSession(world, run);
-        return outcome with { Result = Judge(world, RequestResults.Judge(run, tests)) };
+        tests = run.IsSimultaneous ? SimultaneousResults.Judge(run, tests, world.Races) : RequestResults.Judge(run, tests);
+        return outcome with { Result = Judge(world, tests) };
 
         void Keep(TraceRecord happened)
         {

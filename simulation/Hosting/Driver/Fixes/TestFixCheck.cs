@@ -68,7 +68,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         IReadOnlyList<RouteCoverage> coverage = report.Sweep!.Coverage;
         IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
-        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains)) ?? JudgeCoverage(routes, coverage);
+        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
+            ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Sweep) : JudgeCoverage(routes, coverage));
         return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
     }
 
@@ -135,6 +136,11 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return false;
         }
 
+        if (_before.IsSimultaneous != found.Run.IsSimultaneous)
+        {
+            return false;
+        }
+
         // A race between two requests and a defect under a fault do not turn into each other.
         if (_before.IsOverlap is { } wasOverlap && found.Context!.IsOverlap != wasOverlap)
         {
@@ -165,6 +171,11 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
         return null;
     }
+
+    private static FixAnswer JudgeCopies(IReadOnlyList<string> routes, SweepTotals sweep) =>
+        routes.Except(sweep.SimultaneousRoutes).FirstOrDefault() is { } untried
+            ? FixAnswer.CannotTell($"no simultaneous copy of {untried} has succeeded.")
+            : FixAnswer.Fixed($"simultaneous copies of {string.Join(" and ", routes)} no longer show it.");
 
     private FixAnswer JudgeCoverage(IReadOnlyList<string> routes, IReadOnlyList<RouteCoverage> coverage)
     {

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <summary>Which findings fail the command, besides errors.</summary>
 internal sealed record FailPolicy
 {
-    /// <summary>All warnings, except harmless leaks.</summary>
+    /// <summary>All warnings, except harmless leaks and races.</summary>
     public bool Warnings { get; init; }
 
     public bool Races { get; init; }
@@ -26,7 +26,7 @@ internal sealed record FailPolicy
         { Rank: FindingRank.AlwaysFails } => AlwaysFailing,
         { Rank: not FindingRank.Warning } => false,
         { Result.Verdict: TestVerdict.Leak } => Leaks || (Warnings && !finding.Result.IsHarmless),
-        { Result.Verdict: TestVerdict.DataRace } => Warnings || Races,
+        { Result.Verdict: TestVerdict.DataRace } => Races || (Warnings && !finding.Result.IsHarmless),
         { Result.Verdict: TestVerdict.CollectionRace } when Races => true,
         _ => Warnings || finding.Margin <= Margin,
     };

@@ -27,6 +27,7 @@ internal static class SuiteFindings
         Verdict = TestVerdict.DataRace,
         Test = run.Tests[^1].Name,
         Signature = race.Subject,
+        IsHarmless = race.Kind == RaceKind.LazyInitialization,
         Message = string.Join('\n', race.Lines()),
     });
 
@@ -40,7 +41,7 @@ internal static class SuiteFindings
             from trial in trials
             from seen in trial.Races.Groups
             where !seen.First.NeedsRecording && !seen.First.Tests.Any(test => failing.Contains(test.Name))
-            orderby seen.First.Tests.Count, !seen.Race.HasBothStacks
+            orderby seen.Race.Kind, seen.First.Tests.Count, !seen.Race.HasBothStacks
             select OfRace(assembly, seen.First, seen.Race) with { Failures = seen.Runs, Runs = trial.Runs };
         return warnings.GroupBy(static warning => warning.Result.Signature).Select(static same => same.First() with
         {

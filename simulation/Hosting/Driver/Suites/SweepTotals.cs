@@ -11,6 +11,9 @@ internal sealed record SweepTotals
     /// <summary>Those of <see cref="SuiteOptions.AcceptedTables"/> that a request has changed.</summary>
     public IReadOnlyList<string> UsedAcceptedTables { get; init; } = [];
 
+    /// <summary>The routes of which simultaneous copies have run.</summary>
+    public IReadOnlyList<string> SimultaneousRoutes { get; init; } = [];
+
     public int Calls { get; init; }
 
     public int Trials { get; init; }
@@ -25,6 +28,7 @@ internal sealed record SweepTotals
     {
         Coverage = RouteCoverage.Merge([.. Coverage, .. next.Coverage]),
         UsedAcceptedTables = [.. UsedAcceptedTables.Union(next.UsedAcceptedTables)],
+        SimultaneousRoutes = [.. SimultaneousRoutes.Union(next.SimultaneousRoutes)],
         Calls = Calls + next.Calls,
         Trials = Trials + next.Trials,
         Runs = Runs + next.Runs,

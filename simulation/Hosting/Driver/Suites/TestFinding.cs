@@ -81,6 +81,9 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public IReadOnlyList<string> Signatures =>
         [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
 
+    /// <summary>Whether it is about a route, whichever test has sent the request.</summary>
+    public bool IsOfRequest => Result.Verdict == TestVerdict.Request || Run.IsSimultaneous;
+
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 
     /// <summary>Whether the report only counts it.</summary>

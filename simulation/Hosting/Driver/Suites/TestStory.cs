@@ -101,6 +101,7 @@ internal sealed class TestStory
     private string TextOf(TraceRecord happened) => (happened.Kind, _finding.Result.Verdict) switch
     {
         (TraceKind.Violation, TestVerdict.CollectionRace) => "two threads use the collection at the same time",
+        (TraceKind.Violation, _) when _finding.Result.IsDeadlock => "the threads wait for each other",
         (TraceKind.Violation, TestVerdict.Hung) => "the test still waits",
         _ => StoryText.FirstLine(happened.Text ?? string.Empty),
     };

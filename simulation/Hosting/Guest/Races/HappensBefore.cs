@@ -9,7 +9,9 @@ internal sealed class HappensBefore(ShadowMemory memory)
     /// <summary>The offset of an object's contents as a whole.</summary>
     public const nint Contents = -2;
 
-    private const nint Signals = -3;
+    /// <summary>The offset of an object as a lock or a signal.</summary>
+    public const nint Signals = -3;
+
     private const nint Readers = -4;
     private const nint Connections = -5;
     private const int LocksMax = 16;
@@ -55,9 +57,13 @@ internal sealed class HappensBefore(ShadowMemory memory)
         Await(actor, subject);
         if (actor.Locks.Length < LocksMax)
         {
-            actor.Locks = [.. actor.Locks, memory.Of(subject).LockName ??= $"{subject.GetType().Name.Split('`')[0]} #{++_locks}"];
+            actor.Locks = [.. actor.Locks, NameLock(subject)];
         }
     }
+
+    public string NameLock(object subject) => memory.Of(subject).LockName ??= $"{subject.GetType().Name.Split('`')[0]} #{++_locks}";
+
+    public string? FindLockName(object subject) => memory.Find(subject)?.LockName;
 
     public void Exit(Actor actor, object subject)
     {

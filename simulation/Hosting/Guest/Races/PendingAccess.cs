@@ -7,6 +7,11 @@ internal readonly record struct PendingAccess(object? Owner, (Shadow Object, nin
 {
     public string[] Locks { get; init; } = [];
 
+    /// <summary>Whether it requests a lock whose holder has earlier requested one of the <see cref="Locks"/>.</summary>
+    public bool InvertsLockOrder { get; init; }
+
+    public bool Writes => Kind is MemoryEvent.Write or MemoryEvent.WriteReference or MemoryEvent.WriteObject or MemoryEvent.Update;
+
     /// <summary>Such as "read `count` at Cart.cs:31"; empty without a site.</summary>
     public ReadOnlySpan<char> Label => Site.AsSpan(0, Site?.IndexOf('\n', StringComparison.Ordinal) ?? 0);
 

@@ -1,24 +1,26 @@
 // As in FastTrack (Flanagan and Freund, 2009), a location keeps the slot and time of its last write and of its concurrent reads. An access
 // races with those that its vector clock does not cover. The detector only observes: it makes no choice and takes no step.
 
-using System.Collections;
-using System.Text;
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>Finds the data races of one process.</summary>
 /// <param name="captureStack">Returns the stack of the calling thread.</param>
-internal sealed class RaceDetector(Func<string> captureStack)
+/// <param name="unsimulated">Runs a function outside the simulation.</param>
+internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>, object?> unsimulated)
 {
     private const int RacesMax = 200;
     private const int StacksMax = 2_000;
     private const int ElementsMax = 1_024;
+    private const int StructBytesMax = 64;
 
     private readonly ShadowMemory _memory = new();
     private readonly ClockSlots _slots = new();
     private readonly SortedSet<string> _pairs = new(StringComparer.Ordinal);
-    private readonly Dictionary<nint, bool> _isUnsafe = [];
+    private readonly UnsafeObjects _unsafe = new(unsimulated);
+    private readonly LockOrders _lockOrders = new();
     private long _actors;
     private int _stacks;
 
@@ -30,6 +32,11 @@ internal sealed class RaceDetector(Func<string> captureStack)
 
     /// <summary>The labels of the accesses that record their stacks, which is too slow for all of them.</summary>
     public IReadOnlyList<string> Watched { get; set; } = [];
+
+    /// <summary>Whether only those races of the application count that concern a <see cref="Guide"/>.</summary>
+    public bool NeedsGuide { get; set; }
+
+    public IRaceGuide? Guide { get; set; }
 
     public HappensBefore Order => field ??= new HappensBefore(_memory);
 
@@ -46,27 +53,75 @@ internal sealed class RaceDetector(Func<string> captureStack)
     /// <summary>Called when an array returns to its pool, which orders its users.</summary>
     public void Forget(Array array) => _memory.Find(array)?.Clear();
 
-    public void Exempt(object subject) => _memory.Of(subject).IsExempt = subject is Array || IsUnsafe(subject);
+    public void Exempt(object subject) => _memory.Of(subject).IsExempt = subject is Array || _unsafe.Behind(subject) == subject;
 
     public void OnCall(Actor actor, object subject, MemoryEvent kind, string? site)
     {
-        if (IsUnsafe(subject))
+        if (_unsafe.Behind(subject) is { } used)
         {
-            OnAccess(actor, subject, HappensBefore.Contents, kind, site);
+            OnAccess(actor, used, HappensBefore.Contents, kind, site);
+        }
+        else if (AccessSite.IsOfTests(site))
+        {
+            Guide?.OnUseByTest(subject);
         }
     }
 
-    public void OnAccess(Actor actor, object? owner, nint offset, MemoryEvent kind, string? site)
+    public void OnLockRequest(Actor actor, object subject, string? site)
     {
+        if (Reportable(site) is null)
+        {
+            return;
+        }
+
+        string name = Order.NameLock(subject);
+        var request = new Access(Actor.NoSlot, Time: 0, MemoryEvent.RequestLock, site, actor, actor.Locks, Stack: string.Empty);
+        Access? opposite = Array.IndexOf(actor.Locks, name) < 0 ? _lockOrders.Add(request, name) : null;
+        if (opposite is not null)
+        {
+            Report(subject, opposite.Value, request);
+        }
+
+        Reaching?.Invoke(new PendingAccess(subject, (_memory.Of(subject), HappensBefore.Signals), MemoryEvent.RequestLock, site)
+        {
+            Locks = actor.Locks,
+            InvertsLockOrder = opposite is not null,
+        });
+    }
+
+    /// <summary>The size is that of a struct that is stored as a whole, and otherwise 0.</summary>
+    public void OnAccess(Actor actor, object? owner, nint offset, MemoryEvent kind, string? site, int size = 0)
+    {
+        if (owner is not null && AccessSite.IsOfTests(site))
+        {
+            Guide?.OnUseByTest(owner);
+        }
+
         Shadow shadow = _memory.Of(owner);
-        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, shadow.IsExempt ? null : site) { Locks = actor.Locks });
+        site = shadow.IsExempt ? null : Reportable(site);
+        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, site) { Locks = actor.Locks });
+        if (kind is MemoryEvent.Update or MemoryEvent.AtomicUpdate)
+        {
+            // The updates of a field have a location of their own, at which atomic ones do not conflict with each other.
+            Record(actor, owner, shadow, nint.MinValue + offset, kind == MemoryEvent.Update ? MemoryEvent.Write : MemoryEvent.Read, site);
+            return;
+        }
+
+        for (int part = 0; part < Math.Clamp(size, 1, StructBytesMax); part += sizeof(int))
+        {
+            Record(actor, owner, shadow, offset + part, kind, site);
+        }
+    }
+
+    private void Record(Actor actor, object? owner, Shadow shadow, nint offset, MemoryEvent kind, string? site)
+    {
         if (shadow.Count >= ElementsMax && owner is Array && shadow.Find(offset) is null)
         {
             return;
         }
 
         Location location = _memory.At(shadow, offset);
-        Access access = Stamp(actor, kind, shadow.IsExempt ? null : site);
+        Access access = Stamp(actor, kind, site);
         if (kind == MemoryEvent.ReadReference)
         {
             actor.Acquire(location.Released);
@@ -120,7 +175,7 @@ internal sealed class RaceDetector(Func<string> captureStack)
             if (site.StartsWith(Watched[i], StringComparison.Ordinal) && site[Watched[i].Length] == '\n')
             {
                 _stacks++;
-                return captureStack();
+                return (string?)unsimulated(captureStack);
             }
         }
 
@@ -129,33 +184,36 @@ internal sealed class RaceDetector(Func<string> captureStack)
 
     private void Report(object? owner, Access first, Access second)
     {
-        if (Found is null || first.Site is not { } one || second.Site is not { } other || _pairs.Count == RacesMax
-            || !_pairs.Add(string.CompareOrdinal(one, other) < 0 ? one + other : other + one))
+        if (Found is null || Reportable(first.Site) is not { } one || second.Site is not { } other)
+        {
+            return;
+        }
+
+        if (NeedsGuide && Guide?.HasVisited(one) != true && Guide?.HasVisited(other) != true)
+        {
+            return;
+        }
+
+        string pair = string.CompareOrdinal(one, other) < 0 ? one + other : other + one;
+        if (_pairs.Count == RacesMax || !_pairs.Add(pair) || Guide?.Blames(owner) == false)
         {
             return;
         }
 
         string target = second.Field ?? first.Field ?? owner?.GetType().Name.Split('`')[0] ?? "a static field";
-        bool isCollection = first.Kind >= MemoryEvent.ReadObject && second.Kind >= MemoryEvent.ReadObject;
-        second = second with { Stack = second.Stack ?? captureStack() };
-        Found(new DetectedRace(target, isCollection, first.Describe(), second.Describe()));
+        second = second with { Stack = second.Stack ?? (string?)unsimulated(captureStack) };
+        Found(new DetectedRace(target, KindOf(first, second), first.Describe(), second.Describe()));
     }
 
-    // Exact types, because a subclass may synchronize itself, as those of Random.Shared and Console.Out do.
-    private bool IsUnsafe(object subject)
+    private string? Reportable(string? site) => NeedsGuide && AccessSite.IsOfTests(site) ? null : site;
+
+    private static RaceKind KindOf(Access first, Access second)
     {
-        Type type = subject.GetType();
-        if (!_isUnsafe.TryGetValue(type.TypeHandle.Value, out bool isUnsafe))
+        if (second.Kind == MemoryEvent.RequestLock)
         {
-            _isUnsafe[type.TypeHandle.Value] = isUnsafe = !type.IsNested && type.Namespace switch
-            {
-                "System.Collections.Generic" => subject is not Array && !type.Name.StartsWith("Synchronized", StringComparison.Ordinal),
-                "System" or "System.IO" or "System.Text" or "System.Collections" =>
-                    subject is Random or StringBuilder or StringWriter or StreamWriter or BinaryWriter or MemoryStream or ArrayList,
-                _ => false,
-            };
+            return RaceKind.LockOrder;
         }
 
-        return isUnsafe;
+        return first.Overwrites || second.Overwrites ? RaceKind.Access : RaceKind.LazyInitialization;
     }
 }

@@ -1,13 +1,131 @@
+// The pools and caches of a web framework order two requests by accident, which hides their races from the detector. So the copies advance
+// in step: the first to reach a write waits there for the other. Timers and other background work wait in the same way for a further copy.
+
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
-/// <summary>Sends copies of a request at the same time. It blocks the calling thread.</summary>
-internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswer>> send)
+/// <summary>Sends copies of a request at the same time, for the race detector. It blocks the calling thread.</summary>
+internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswer>> send) : IRaceGuide
 {
+    private const int MissedMeetingsMax = 100;
+    private const int HoldsMax = 8;
+    private const int BackgroundStepsMax = 5_000;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan MeetingTime = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BackgroundTime = TimeSpan.FromMinutes(61);
+    private static readonly TimeSpan BackgroundSlice = TimeSpan.FromSeconds(10);
+
+    private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode);
+    private readonly SharedLocations _shared = new();
+    private readonly Dictionary<int, Task<WebAnswer>> _copies = [];
+    private readonly Dictionary<string, int> _arrivals = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _visited = new(StringComparer.Ordinal);
+    private readonly List<string> _heldSites = [];
+    private int _missedMeetings;
+    private bool _isHolding;
+    private bool _sharesContext;
+
+    private bool AreBothRunning => IsRunning(CallOwners.Request) && IsRunning(CallOwners.Other);
+
     public void Execute()
     {
-        Task first = send(CallOwners.Request), second = send(CallOwners.Other);
-        run.Wait(() => first.IsCompleted && second.IsCompleted, TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds));
+        run.Session.Process.Detector!.Guide = this;
+        Send(CallOwners.Request);
+        Send(CallOwners.Other);
+        MeetBackgroundWork(() => !IsRunning(CallOwners.Request) && !IsRunning(CallOwners.Other), Patience);
+
+        long lastStep = run.World.Scheduler.Steps + BackgroundStepsMax;
+        MeetBackgroundWork(() => !_shared.Exist || run.World.Scheduler.Steps >= lastStep, BackgroundTime);
+
+#pragma warning disable VSTHRD002 // The tasks have completed.
+        int[] statuses = [.. _copies.Values.Where(static copy => copy.IsCompletedSuccessfully).Select(static copy => copy.Result.Status)];
+#pragma warning restore VSTHRD002
+        var best = new RequestOutcome(statuses.FirstOrDefault(Statuses.IsSuccess, RequestOutcome.Threw));
+        run.Trials.Add(new TrialResult(run.Plan.Trial!, best) { HasStruck = !_sharesContext });
+    }
+
+    public Action? Reach(PendingAccess access)
+    {
+        // A timer inherits the owner of the copy that has created it, and outlives that copy.
+        int owner = run.Calls.Owner.Value;
+        if (!IsRunning(owner))
+        {
+            return HoldForFurtherCopy(access);
+        }
+
+        _visited.Add(access.Site!);
+        bool isShared = _shared.Add(access, owner);
+        if (!AreBothRunning)
+        {
+            return null;
+        }
+
+        _sharesContext |= isShared && access.IsCall && UnsafeObjects.IsDbContext(access.Owner);
+        return access.Writes || access.InvertsLockOrder ? MeetOtherCopy(access.Site!) : null;
+    }
+
+    public bool HasVisited(string site) => _visited.Contains(site);
+
+    public void OnUseByTest(object subject) => _ofTests.Add(subject);
+
+    // Tests often register one DbContext for all requests, which then share its entities too.
+    public bool Blames(object? owner) => !_sharesContext && (owner is null || !Caller.Unsimulated(() => _ofTests.Contains(owner)));
+
+    private bool IsRunning(int owner) => _copies.TryGetValue(owner, out Task<WebAnswer>? copy) && !copy.IsCompleted;
+
+    private void Send(int owner) => _copies[owner] = send(owner);
+
+    private Action? MeetOtherCopy(string site)
+    {
+        _arrivals[site] = _arrivals.GetValueOrDefault(site) + 1;
+        if (_arrivals[site] > 1 || _missedMeetings >= MissedMeetingsMax)
+        {
+            return null;
+        }
+
+        return () =>
+        {
+            Caller.Threads.Suspend(MeetingTime, () => _arrivals[site] > 1);
+            _missedMeetings += _arrivals[site] > 1 ? 0 : 1;
+        };
+    }
+
+    private Action? HoldForFurtherCopy(PendingAccess access)
+    {
+        // A field gives at most a warning, so half of the holds are reserved for collections and locks.
+        int holdsMax = access.IsCall || access.InvertsLockOrder ? HoldsMax : HoldsMax / 2;
+        if (_isHolding || _heldSites.Count >= holdsMax || !_shared.MayConflictWith(access) || _heldSites.Contains(access.Site!))
+        {
+            return null;
+        }
+
+        return () =>
+        {
+            _heldSites.Add(access.Site!);
+            _isHolding = true;
+            Caller.Threads.Suspend(Patience, () => !_isHolding);
+        };
+    }
+
+    private void MeetBackgroundWork(Func<bool> isOver, TimeSpan limit)
+    {
+        TimeSpan end = run.World.Now + limit;
+        while ((_isHolding || !isOver()) && run.World.Now < end && run.Session.IsInTest)
+        {
+            run.Wait(() => _isHolding || isOver(), BackgroundSlice);
+            if (_isHolding)
+            {
+                int further = run.NewOwner();
+                Send(further);
+                run.Wait(() => !IsRunning(further), HoldTime);
+                _isHolding = false;
+                run.Wait(() => _isHolding, MeetingTime);
+            }
+        }
     }
 }

@@ -46,11 +46,12 @@ internal sealed class AccessLabels
         (Code.Ldfld or Code.Ldsfld, FieldReference field) => $"read `{NameOf(field)}`",
         (Code.Stfld or Code.Stsfld, FieldReference field) => $"wrote `{NameOf(field)}`",
         (_, FieldReference field) => $"used `{NameOf(field)}`",
+        (Code.Newobj, MethodReference called) => $"called `new {called.DeclaringType.Name.Split('`')[0]}`",
         (_, MethodReference called) => $"called `{called.DeclaringType.Name.Split('`')[0]}.{called.Name}`",
         (Code.Ldelema, _) => "used an array element",
         ((>= Code.Ldelem_I1 and <= Code.Ldelem_Ref) or Code.Ldelem_Any, _) => "read an array element",
         ((>= Code.Stelem_I and <= Code.Stelem_Ref) or Code.Stelem_Any, _) => "wrote an array element",
-        ( >= Code.Ldind_I1 and <= Code.Ldind_Ref, _) => "read through a reference",
+        ((>= Code.Ldind_I1 and <= Code.Ldind_Ref) or Code.Ldobj, _) => "read through a reference",
         _ => "wrote through a reference",
     };
 

@@ -1,21 +1,22 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
 
-/// <summary>
-/// Reports plain accesses to the race detector. Each passes its site: the lines of a string with its label, its method and its field. An
-/// access whose races are declared harmless has no site.
-/// </summary>
+/// <summary>Reports plain accesses to the race detector, each with its <see cref="AccessSite"/> unless it is declared harmless.</summary>
+/// <param name="module">The module to change.</param>
 /// <param name="hook">Creates the code.</param>
 /// <param name="resolve">Returns null for a field of a missing assembly.</param>
-internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDefinition?> resolve)
+internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Func<FieldReference, FieldDefinition?> resolve)
 {
     // With the labels of the switch points, all string literals of a module must fit into 16 MB.
     private const int CharactersMax = 3_000_000;
 
     private readonly AccessLabels _labels = new();
+    private readonly bool _isOfTests = module.AssemblyReferences.Any(static used => TestFrameworks.MarksTests(used.Name));
+    private CounterUpdates? _updates;
     private int _characters;
 
     /// <summary>Work items on one thread share its thread-local objects without synchronization, also those of packages.</summary>
@@ -25,6 +26,15 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
             : one is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference { DeclaringType.Name: "ThreadLocal`1" } })
         .Select(one => new Insertion(one, hook.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.UseThreadLocal)));
 
+    /// <summary>Moq, NSubstitute and FakeItEasy all answer through this property.</summary>
+    public IEnumerable<Insertion> PlanMockAnswer(MethodDefinition method)
+    {
+        if (method is { Name: "set_ReturnValue", DeclaringType.FullName: "Castle.DynamicProxy.AbstractInvocation" })
+        {
+            yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_1), MemoryEvent.UseFake));
+        }
+    }
+
     public IEnumerable<Insertion> Plan(MethodDefinition method)
     {
         if (UsagePoints.IsGenerated(method.DeclaringType) || IsOfRegex(method.DeclaringType)
@@ -33,17 +43,21 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
             yield break;
         }
 
-        bool isHarmless = HarmlessRaces.Covers(method);
-        Instruction[] accesses = [.. method.Body.Instructions.Where(one => KindOf(one) is not null)];
-        Dictionary<Instruction, string> labels = _labels.Of(method, accesses);
-        foreach (Instruction access in accesses)
+        // The first method is planned before any is changed.
+        _updates ??= new CounterUpdates(module);
+        Point[] points = [.. method.Body.Instructions.SelectMany(PointsAt)];
+        Instruction[] named = HarmlessRaces.Covers(method) ? [] : Array.ConvertAll(points, static point => point.Named);
+        Dictionary<Instruction, string> labels = _labels.Of(method, named);
+        foreach (Point point in points)
         {
-            FieldDefinition? field = access.Operand is FieldReference reference ? resolve(reference) : null;
-            bool isReported = !isHarmless && (field is null || !HarmlessRaces.Covers(field)) && _characters < CharactersMax;
-            string? site = isReported && labels.TryGetValue(access, out string? label)
-                ? $"{label}\n{NameOf(method)}\n{(field is null ? null : NameOf(field))}" : null;
-            _characters += site?.Length ?? 0;
-            yield return new Insertion(access, Report(access, KindOf(access)!.Value, site, method.Module.TypeSystem));
+            string? site = labels.TryGetValue(point.Named, out string? label) ? SiteOf(point.Named, label, method) : null;
+            yield return new Insertion(point.Access, Report(point, site));
+        }
+
+        if (_isOfTests && method is { IsVirtual: true, HasThis: true, DeclaringType.IsValueType: false }
+            && !IsStateMachine(method.DeclaringType))
+        {
+            yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_0), MemoryEvent.UseFake));
         }
 
         foreach (Instruction load in method.Body.Instructions.Where(static one => one.OpCode.Code is Code.Ldfld or Code.Ldsfld))
@@ -77,12 +91,51 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
     private static bool IsReference(TypeReference type) => !type.IsValueType && type.MetadataType
         is MetadataType.Class or MetadataType.Object or MetadataType.Array or MetadataType.GenericInstance;
 
-    private Instruction[] Report(Instruction access, MemoryEvent kind, string? site, TypeSystem types)
+    private static bool EntersLock(Instruction call) => call.Operand is MethodReference
     {
-        TypeReference[] stored = StackTypes.StoredBy(access, types) is { } value ? [value] : [];
+        Name: "Enter" or "EnterScope", DeclaringType: { Namespace: "System.Threading", Name: nameof(Monitor) or nameof(Lock) },
+    };
+
+    private IEnumerable<Point> PointsAt(Instruction access)
+    {
+        if (KindOf(access) is { } kind)
+        {
+            yield return new Point(access, kind, Named: access);
+        }
+
+        if (_updates!.At(access) is { } update)
+        {
+            yield return new Point(access, update.Kind, update.Named);
+        }
+
+        foreach ((int parameter, MemoryEvent use) in CallArguments.UsesOf(access))
+        {
+            yield return new Point(access, use, Named: access, parameter);
+        }
+    }
+
+    private string? SiteOf(Instruction access, string label, MethodDefinition method)
+    {
+        FieldDefinition? field = access.Operand is FieldReference reference ? resolve(reference) : null;
+        if (_characters >= CharactersMax || (field is not null && HarmlessRaces.Covers(field)))
+        {
+            return null;
+        }
+
+        string site = AccessSite.Of(label, NameOf(method), field is null ? null : NameOf(field), LazyInitialization.Is(access), _isOfTests);
+        _characters += site.Length;
+        return site;
+    }
+
+    private Instruction[] Report(Point point, string? site)
+    {
+        (Instruction access, MemoryEvent kind) = (point.Access, point.Kind);
+        TypeReference[] stored = StackTypes.StoredBy(access, module.TypeSystem) is { } value ? [value] : [];
         return access switch
         {
             { Operand: FieldReference } => hook.OfField(access, kind, site),
+            { Operand: MethodReference called } when point.Parameter is { } parameter =>
+                hook.AtArgument(called, parameter, hook.OfObject(kind, site)),
             { Operand: MethodReference called } => hook.AtFirstArgument(called, hook.OfObject(kind, site)),
             { OpCode.Code: >= Code.Ldelem_I1 and <= Code.Stelem_Any } => hook.Below(stored, hook.OfElement(kind, site)),
             _ => hook.Below(stored, hook.OfAddress(kind, site)),
@@ -92,9 +145,11 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
     private MemoryEvent? KindOf(Instruction access) => access.OpCode.Code switch
     {
         _ when CodeInsertion.StartOf(access) != access => null,
+        Code.Call or Code.Callvirt when EntersLock(access) => MemoryEvent.RequestLock,
         Code.Call or Code.Callvirt => CollectionCall.UseOf((MethodReference)access.Operand, access.OpCode.Code == Code.Callvirt),
         >= Code.Ldfld and <= Code.Stsfld => KindOf(access, (FieldReference)access.Operand),
         Code.Ldelem_Ref or Code.Ldind_Ref => MemoryEvent.ReadReference,
+        Code.Ldobj => MemoryEvent.Read,
         Code.Stelem_Ref or Code.Stind_Ref => MemoryEvent.WriteReference,
         (>= Code.Ldelem_I1 and <= Code.Ldelem_R8) or Code.Ldelem_Any or (>= Code.Ldind_I1 and <= Code.Ldind_R8) => MemoryEvent.Read,
         (>= Code.Stelem_I and <= Code.Stelem_R8) or Code.Stelem_Any or (>= Code.Stind_I1 and <= Code.Stind_R8) or Code.Stobj =>
@@ -125,7 +180,14 @@ internal sealed class AccessPoints(MemoryHook hook, Func<FieldReference, FieldDe
             // A call on an immutable value, such as HasValue.
             { Next.Operand: MethodReference { HasThis: true, HasParameters: false, DeclaringType.Namespace: "System" } } =>
                 MemoryEvent.Read,
+
+            // Such a value is passed by reference.
+            _ when !owner.IsValueType && field.FieldType is { Namespace: "System", IsValueType: true, IsPrimitive: false } =>
+                MemoryEvent.TakeAddress,
             _ => null,
         };
     }
+
+    /// <summary>An event before an instruction, with the label of <c>Named</c>. For a call, it may concern an argument.</summary>
+    private sealed record Point(Instruction Access, MemoryEvent Kind, Instruction Named, int? Parameter = null);
 }

@@ -75,6 +75,16 @@ internal static class CollectionCall
             _ when called.Name == ".ctor" => null,
             (Generic, var name) when Unsynchronized.Contains(name) => IsWrite(called),
             (Generic, "IEnumerable`1" or "IReadOnlyCollection`1" or "IReadOnlyList`1" or "IReadOnlySet`1") => false,
+            ("", "KeyCollection" or "ValueCollection") when owner.GetElementType().DeclaringType?.Namespace == Generic => false,
+            ("System.Collections.ObjectModel", "ReadOnlyCollection`1" or "ReadOnlyDictionary`2") => false,
+            ("System.Net.Http", "HttpClient") when called.Name.EndsWith("Async", StringComparison.Ordinal) => false,
+            ("System.Net.Http.Headers", "HttpHeaders" or "HttpRequestHeaders" or "HttpHeaderValueCollection`1") =>
+                IsWrite(called) || called.Name == "ParseAdd" || called.Name.StartsWith("set_", StringComparison.Ordinal),
+            ("System.Security.Cryptography", "HashAlgorithm") when !isGetter => true,
+
+            // Even a query changes its context.
+            ("Microsoft.EntityFrameworkCore", "DbContext" or "DbSet`1") when !isGetter => true,
+            _ when isGetter && called.ReturnType.Name == "DbSet`1" && !StackTypes.IsStruct(owner) => true,
             ("System.Collections", "ArrayList") => IsWrite(called),
             ("System", "Object") when isVirtual && called.Name == nameof(ToString) => false,
             ("System", "Random") or ("System.Text", "StringBuilder")

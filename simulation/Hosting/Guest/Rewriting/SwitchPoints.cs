@@ -41,7 +41,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     /// <summary>Also inserts the calls of the race detector, so that no switch separates one of them from its access.</summary>
     public void Insert(MemoryHook memory)
     {
-        var accesses = new AccessPoints(memory, Resolve);
+        var accesses = new AccessPoints(module, memory, Resolve);
         var order = new OrderPoints(module, memory) { HasAccessPoints = !isPackage };
         order.Insert(module.GetTypes(), method => Plan(method, accesses));
         foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
@@ -67,7 +67,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
             return [];
         }
 
-        return isPackage ? [.. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
+        return isPackage ? [.. accesses.PlanMockAnswer(method), .. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
             : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method)];
     }
 
@@ -96,7 +96,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         }
     }
 
-    private static Instruction[] TargetsOf(Instruction jump) => jump.Operand switch
+    public static Instruction[] TargetsOf(Instruction jump) => jump.Operand switch
     {
         Instruction target => [target],
         Instruction[] cases => cases,

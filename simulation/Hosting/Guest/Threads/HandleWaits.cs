@@ -10,8 +10,9 @@ internal static class HandleWaits
     {
         if (ThreadControl.Self!.ContendedLock is Lock awaited && CoreLibrary.EventOf(ThreadControl.Self.ContendedLock) == handle)
         {
+            object? untimed = milliseconds == Timeout.Infinite ? ThreadControl.Self.ContendedLock : null;
             return BackgroundLoads.Shared.TryAcquire(() => handle.WaitOne(0))
-                || MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal);
+                || MonitorWaits.AwaitLock(() => awaited.IsHeldByCurrentThread, WaitForSignal, untimed);
         }
 
         return WaitForSignal();

@@ -76,6 +76,12 @@ internal sealed class HostedThread
     /// <summary>While the thread waits for a lock: returns whether the calling thread holds that lock.</summary>
     public Func<bool>? HoldsAwaitedLock { get; set; }
 
+    /// <summary>The race detector's name of the lock for which the thread waits without a timeout.</summary>
+    public string? AwaitedLock { get; set; }
+
+    /// <summary>Whether the thread sleeps, or waits for a lock, a handle or a thread.</summary>
+    public bool IsInManagedWait { get; set; }
+
     /// <summary>The virtual time at which the last wait began.</summary>
     public TimeSpan WaitingSince { get; set; }
 

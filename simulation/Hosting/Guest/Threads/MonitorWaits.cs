@@ -17,7 +17,8 @@ internal static class MonitorWaits
         {
             if (!AwaitLock(
                 () => Monitor.IsEntered(subject),
-                () => control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}")))
+                () => control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}"),
+                milliseconds == Timeout.Infinite ? subject : null))
             {
                 return false;
             }
@@ -70,10 +71,15 @@ internal static class MonitorWaits
     }
 
     /// <summary>Performs a wait during which a report can find the holder of the lock.</summary>
-    public static bool AwaitLock(Func<bool> isHeldByCaller, Func<bool> wait)
+    /// <param name="isHeldByCaller">Returns whether the calling thread holds the lock.</param>
+    /// <param name="wait">Blocks.</param>
+    /// <param name="untimed">The lock, if the thread enters it without a timeout.</param>
+    public static bool AwaitLock(Func<bool> isHeldByCaller, Func<bool> wait, object? untimed = null)
     {
         HostedThread self = ThreadControl.Self!;
         self.HoldsAwaitedLock = isHeldByCaller;
+        self.AwaitedLock = untimed is null ? null : self.Process!.Detector?.Order.FindLockName(untimed);
+        LockCycles.Check(self);
         try
         {
             return wait();
@@ -81,6 +87,7 @@ internal static class MonitorWaits
         finally
         {
             self.HoldsAwaitedLock = null;
+            self.AwaitedLock = null;
         }
     }
 

@@ -22,6 +22,9 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     /// <summary>Decides on the switches in place of the rates, if the process runs tests.</summary>
     public TestSchedule? Schedule { get; set; }
 
+    /// <summary>The threads that <see cref="LockCycles"/> has found, if any.</summary>
+    public IReadOnlyList<HostedThread> Deadlocked { get; set; } = [];
+
     /// <summary>Called before an access that another thread could observe.</summary>
     /// <param name="self">The calling thread.</param>
     /// <param name="call">The kind of the switch point.</param>
@@ -54,12 +57,20 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         bool writes = access.Kind == MemoryEvent.WriteObject;
         ThreadCall call = writes ? ThreadCall.WriteCollection : ThreadCall.ReadCollection;
         Access? use = ChecksCollections && MayCorrupt(access) ? new(self, access.Owner!, writes, access.Locks) : null;
-        bool pauses = _reversal?.Reach(self, access) == true;
-        if (use is not null && FindConflict(use.Collection, writes) is { } other)
+
+        // An update has the label of its store, but precedes its read. A pause there would lose nothing.
+        bool pauses = access.Kind != MemoryEvent.Update && _reversal?.Reach(self, access) == true;
+        IRaceGuide? guide = process.Detector!.Guide;
+        Action? meet = access.Site is null ? null : guide?.Reach(access);
+        if (use is not null && FindConflict(use.Collection, writes) is { } other && guide?.Blames(use.Collection) != false)
         {
             other.Conflict = use.Describe();
             Schedule?.Record(self, call, use.Collection);
             AwaitReport(other);
+        }
+        else if (meet is not null)
+        {
+            Switch(use, meet);
         }
         else if (pauses)
         {

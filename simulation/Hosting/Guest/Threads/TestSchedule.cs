@@ -173,6 +173,7 @@ internal sealed class TestSchedule
     {
         Interruptions = _occurred,
         Behavior = _behavior,
+        IsDeadlock = result.Verdict == TestVerdict.Hung && _process.Races.Deadlocked is not [],
         TimedPoints = _timed?.Choose() ?? [],
         Accesses = _timed?.Accesses ?? 0,
 

@@ -152,7 +152,10 @@ internal sealed class ThreadControl(World world, int[] processor)
     {
         HostedThread self = t_self!;
         bool holds = false;
-        if (Wait(() => self.IsInterrupted || (holds = until()), milliseconds, what) && !holds)
+        self.IsInManagedWait = true;
+        bool isWoken = Wait(() => self.IsInterrupted || (holds = until()), milliseconds, what);
+        self.IsInManagedWait = false;
+        if (isWoken && !holds)
         {
             self.IsInterrupted = false;
             throw new ThreadInterruptedException();

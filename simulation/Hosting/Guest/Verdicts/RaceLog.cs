@@ -22,6 +22,7 @@ internal sealed class RaceLog(HostedPlan plan)
         {
             detector.Reaching = process.Races.Reach;
             detector.Watched = _watched;
+            detector.NeedsGuide = plan.Test is { IsSimultaneous: true };
             detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
         }
     }
@@ -35,18 +36,19 @@ internal sealed class RaceLog(HostedPlan plan)
 
         RaceWarning[] races =
             [.. _found.Select(one => WarningOf(one.Race) with { Machine = one.Machine, At = one.At }).DistinctBy(static race => race.Pair)];
-        if (!plan.System.ForbidsRaces || result is not { Violation: null, Stopped: false })
+        RaceWarning[] forbidden = plan.System.ForbidsRaces ? Array.FindAll(races, static race => race.Kind != RaceKind.LockOrder) : [];
+        if (forbidden is [] || result is not { Violation: null, Stopped: false })
         {
             return result with { Races = races };
         }
 
-        string statement = $"{races[0].Machine} has a data race on {races[0].Subject}";
+        string statement = $"{forbidden[0].Machine} has a data race on {forbidden[0].Subject}";
         var violation = new Violation(ViolationClass.Safety, HostedChecks.DataRace, statement, result.Steps, result.VirtualTime)
         {
-            Machine = races[0].Machine,
-            Detail = races[0].Subject,
+            Machine = forbidden[0].Machine,
+            Detail = forbidden[0].Subject,
         };
-        return result with { Violation = violation.With(SectionKind.Evidence, races.SelectMany(static race => race.Lines())) };
+        return result with { Violation = violation.With(SectionKind.Evidence, forbidden.SelectMany(static race => race.Lines())) };
     }
 
     private static RaceSide SideOf(RacingAccess access) =>
@@ -57,11 +59,14 @@ internal sealed class RaceLog(HostedPlan plan)
     {
         string? writer = new[] { race.First, race.Second }.Where(static one => one.Writes).Select(static one => one.Method)
             .Min(StringComparer.Ordinal);
-        return race.Target.Contains('.', StringComparison.Ordinal) ? race.Target : $"{race.Target} in {writer}";
+        return race.Target.Contains('.', StringComparison.Ordinal) ? race.Target : $"{race.Target} in {writer ?? race.Second.Method}";
     }
 
-    private RaceWarning WarningOf(DetectedRace race) =>
-        new(SubjectOf(race), SideOf(race.First), SideOf(race.Second)) { HasBothStacks = _watched.Contains(race.First.Label) };
+    private RaceWarning WarningOf(DetectedRace race) => new(SubjectOf(race), SideOf(race.First), SideOf(race.Second))
+    {
+        Kind = race.Kind,
+        HasBothStacks = _watched.Contains(race.First.Label),
+    };
 
     private void Add(HostedProcess process, DetectedRace race)
     {

@@ -143,8 +143,10 @@ internal sealed class RunVerdicts
 
         // The kernel's own tasks mean nothing to the author of a hosted program.
         Violation violation = result.Violation.Without(SectionKind.Tasks);
+        HostedProcess? deadlocked = _processes.FirstOrDefault(static process => process.Races.Deadlocked is not []);
         IEnumerable<ViolationSection> waits = _processes.Where(static process => process.IsAlive)
             .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
+            .Where(program => deadlocked is null || program == deadlocked)
             .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
         return result with
         {

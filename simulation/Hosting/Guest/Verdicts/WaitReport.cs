@@ -13,6 +13,11 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
 
     public IReadOnlyList<string> Waits()
     {
+        if (process.Races.Deadlocked is [_, ..] cycle)
+        {
+            return [.. cycle.Select(thread => string.Join('\n', LinesOf(thread)))];
+        }
+
         using var source = new AwaitLines(process.Command.Program);
         var groups = AwaitChains.Of(process.Activity).Select(chain => Describe(chain, source)).OfType<Wait>()
             .OrderBy(static wait => wait.Rank).ThenBy(static wait => wait.Since)

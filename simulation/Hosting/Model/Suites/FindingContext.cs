@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Model.Suites;
@@ -18,6 +19,10 @@ internal sealed record FindingContext
 
     /// <summary>Whether it needs two requests at once; null if that is unknown.</summary>
     public bool? IsOverlap { get; init; }
+
+    /// <summary>Whether simultaneous copies have shown it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSimultaneous { get; init; }
 
     /// <summary>Whether its request may need tests that the finding does not name.</summary>
     public bool NeedsOtherTests { get; init; }
@@ -41,6 +46,7 @@ internal sealed record FindingContext
         {
             Routes = partner is null ? [plan.Route] : [plan.Route, partner.Route],
             IsOverlap = trial.Kind == TrialKind.Overlap,
+            IsSimultaneous = run.IsSimultaneous,
             NeedsOtherTests = run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null },
         };
     }

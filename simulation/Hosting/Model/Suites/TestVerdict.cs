@@ -27,7 +27,7 @@ internal enum TestVerdict
     /// <summary>Two runs with the same seed differ, even in new processes.</summary>
     NotRepeatable,
 
-    /// <summary>The test passes with a data race. Only a finding has this verdict, and no run.</summary>
+    /// <summary>The test passes with a data race. Among runs, only a steered one with simultaneous copies has this verdict.</summary>
     DataRace,
 
     /// <summary>A request of the test has a wrong effect or answer under a fault.</summary>

@@ -7,4 +7,5 @@ builder.Services.AddScoped<Wallets>().AddMediatR(static options => options.Regis
 WebApplication app = builder.Build();
 app.MapGrpcService<DeskService>();
 app.Map("/upload", static () => Results.Ok());
+app.Services.GetService<Lobby>()?.Map(app);
 await app.RunAsync();

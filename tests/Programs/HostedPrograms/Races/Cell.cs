@@ -5,5 +5,6 @@ internal sealed class Cell
 {
     internal int Value;
     internal int Other;
+    internal volatile int Hits;
     internal volatile bool IsReady;
 }

@@ -18,6 +18,25 @@ internal static class Corrupting
         return Apart(() => map[1] = 1, () => map.ContainsKey(2));
     }
 
+    public static Task ViewOfDictionary(Cell cell)
+    {
+        Dictionary<int, int> map = [];
+        IEnumerable<int> positive = map.Values.Where(static value => value > 0);
+        return Both(() => map[1] = 1, () => cell.Value = positive.Sum());
+    }
+
+    public static Task ArgumentOfFramework(Cell cell)
+    {
+        List<int> items = [];
+        return Both(() => items.Add(1), () => cell.Value = string.Join(',', items).Length);
+    }
+
+    public static async Task Headers(Cell _)
+    {
+        using var client = new HttpClient();
+        await Twice(() => client.DefaultRequestHeaders.Add("X-User", "ada"));
+    }
+
     public static Task StringBuilder(Cell _)
     {
         var text = new StringBuilder();

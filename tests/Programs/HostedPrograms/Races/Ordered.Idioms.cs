@@ -31,6 +31,20 @@ internal static partial class Ordered
         cell.Other = 0;
     });
 
+    public static Task PolledThreadState(Cell _)
+    {
+        using var signal = new ManualResetEvent(initialState: false);
+        var waiter = new Thread(() => signal.WaitOne());
+        waiter.Start();
+        while (!waiter.ThreadState.HasFlag(ThreadState.WaitSleepJoin))
+        {
+        }
+
+        signal.Set();
+        waiter.Join();
+        return Task.CompletedTask;
+    }
+
     public static Task GeneratedRegex(Cell _) => Twice(() => Digits().IsMatch("a1"));
 
     public static async Task ThreadLocalList(Cell _)

@@ -19,6 +19,42 @@ internal static partial class Racy
         static void Increment(ref int value) => value++;
     }
 
+    public static Task DecimalByReference(Cell _)
+    {
+        decimal total = 0;
+        return Twice(() => Increment(ref total));
+
+        static void Increment(ref decimal value) => value++;
+    }
+
+    public static Task WholeStructAndPart(Cell _)
+    {
+        (long Count, long Sum) totals = default;
+        return Both(() => totals = (1, 2), () => totals.Sum++);
+    }
+
+    public static Task ElementOfSpan(Cell _)
+    {
+        byte[] buffer = [0];
+        return Twice(() => buffer.AsSpan()[0]++);
+    }
+
+    public static Task HalfAtomic(Cell cell) => Both(() => Interlocked.Increment(ref cell.Value), () => cell.Value--);
+
+    public static Task VolatileIncrement(Cell cell) => Twice(() => cell.Hits++);
+
+    public static Task LazyReference(Cell cell)
+    {
+        Cell? made = null;
+        return Twice(() => made ??= cell);
+    }
+
+    public static Task ReplacedReference(Cell cell)
+    {
+        Cell? made = null;
+        return Twice(() => made = made is null ? cell : new Cell());
+    }
+
     public static async Task WriteUnderReadLock(Cell cell)
     {
         using var gate = new ReaderWriterLockSlim();

@@ -74,7 +74,8 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         Obstacle = _obstacle,
         Slow =
         [
-            .. _running.Where(run => run is { Tests.Tests: [_], Trial: not SweepTrial } && run.WarmAge >= RunPatience.Slow + startUp)
+            .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Requests: not { Target: not null } })
+                .Where(run => run.WarmAge >= RunPatience.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
     };

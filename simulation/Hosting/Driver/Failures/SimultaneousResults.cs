@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Driver.Failures;
+
+/// <summary>Judges simultaneous copies only by races and deadlocks. Overlaps judge their answers and effects.</summary>
+internal static class SimultaneousResults
+{
+    public static TestRunResult Judge(TestRun run, TestRunResult result, IReadOnlyList<RaceWarning> races)
+    {
+        if (result.IsDeadlock || result.Verdict == TestVerdict.CollectionRace)
+        {
+            return result with { Signature = SignatureOf(result), Explanation = [] };
+        }
+
+        if (races.FirstOrDefault(race => IsAimedAt(run.Steering, race)) is { } aimed)
+        {
+            return result with
+            {
+                Verdict = TestVerdict.DataRace,
+                Test = run.Tests[^1].Name,
+                Signature = aimed.Subject,
+                Message = string.Join('\n', aimed.Lines()),
+                ExceptionType = null,
+                Explanation = [],
+            };
+        }
+
+        return result.IsFailure ? result with { Verdict = TestVerdict.Excused } : result;
+    }
+
+    private static bool IsAimedAt(Steering? steering, RaceWarning race) => steering is not null && race.Kind == RaceKind.Access
+        && (race.Pair == (steering.Place, steering.Other) || race.Pair == (steering.Other, steering.Place));
+
+    // One method stands for the cause, whichever route has shown it.
+    private static string SignatureOf(TestRunResult result) =>
+        TestFailureText.Of(result.IsDeadlock ? "deadlock" : "collection-race", message: null, stack: result.Message).Signature;
+}

@@ -1,0 +1,44 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Soak.TestSuites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>The races and deadlocks of tests/Programs/HandlerTests/Club.Tests/SharedMemory.cs. No seed is needed for any.</summary>
+[Collection(HandlerSweepTests.Project)]
+public sealed class SharedMemoryTests(PatchingFixture fixture)
+{
+    private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };
+
+    [Fact]
+    public async Task Copies_and_steered_runs_show_what_the_application_shares_and_not_what_its_test_does()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(HandlerSweepTests.Project), fixture.Runtime, cancellation);
+
+        SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlySweeps = true }, "Routes");
+        Assert.Equal(
+            [
+                "error: GET /door deadlocks", "error: GET /names uses a collection without synchronization",
+                "error: GET /tickets uses a collection without synchronization", "warning: GET /visits has a data race",
+            ],
+            HeadingsOf(routes));
+        Assert.All(routes.Findings, static found => Assert.Single(found.Routes));
+        Assert.Contains("GET /sound/guests", routes.Sweep!.SimultaneousRoutes);
+        TestFinding deadlock = routes.Findings.Single(static found => found.Result.IsDeadlock);
+        Assert.Matches(@"(?s)Lobby\.Close.*Lobby\.Open", deadlock.Result.Message);
+        Assert.Equal(deadlock.Result.Hash, assembly.Run(deadlock.Run, cancellation).Hash);
+
+        Assert.Collection(
+            HeadingsOf(Run(Quiet, "Context", "Locks", "Singleton")),
+            static heading => Assert.Matches("^error: .*Context uses a collection", heading),
+            static heading => Assert.Matches("^error: .*Locks deadlocks", heading));
+
+        SuiteReport Run(SuiteOptions options, params string[] methods) =>
+            new SuiteCampaign(assembly, options with { Selects = test => methods.Contains(test.Method) }, TimeProvider.System)
+                .Run(cancellation);
+    }
+
+    private static IEnumerable<string> HeadingsOf(SuiteReport report) =>
+        report.Findings.Select(static found => FindingText.Describe(found).Heading).Order(StringComparer.Ordinal);
+}
