@@ -35,6 +35,9 @@ internal enum MemoryEvent
 
     /// <summary>The object is a fake of a test, or the answer of a mock.</summary>
     UseFake,
+
+    /// <summary>A test has created this object of another assembly.</summary>
+    CreateInTest,
     Read,
     Write,
     ReadReference,

@@ -19,7 +19,8 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
         SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlySweeps = true }, "Routes");
         Assert.Equal(
             [
-                "error: GET /door deadlocks", "error: GET /names uses a collection without synchronization",
+                "error: GET /door deadlocks", "error: GET /groups uses a collection without synchronization",
+                "error: GET /names uses a collection without synchronization",
                 "error: GET /tickets uses a collection without synchronization", "warning: GET /visits has a data race",
             ],
             HeadingsOf(routes));

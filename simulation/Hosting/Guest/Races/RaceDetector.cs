@@ -15,12 +15,14 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
     private const int StacksMax = 2_000;
     private const int ElementsMax = 1_024;
     private const int StructBytesMax = 64;
+    private const int CreatedMax = 5_000;
 
     private readonly ShadowMemory _memory = new();
     private readonly ClockSlots _slots = new();
     private readonly SortedSet<string> _pairs = new(StringComparer.Ordinal);
     private readonly UnsafeObjects _unsafe = new(unsimulated);
     private readonly LockOrders _lockOrders = new();
+    private readonly List<object> _created = [];
     private long _actors;
     private int _stacks;
 
@@ -37,6 +39,9 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
     public bool NeedsGuide { get; set; }
 
     public IRaceGuide? Guide { get; set; }
+
+    /// <summary>The objects that tests have created, also before there is a <see cref="Guide"/>.</summary>
+    public IReadOnlyList<object> CreatedByTests => _created;
 
     public HappensBefore Order => field ??= new HappensBefore(_memory);
 
@@ -64,6 +69,14 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         else if (AccessSite.IsOfTests(site))
         {
             Guide?.OnUseByTest(subject);
+        }
+    }
+
+    public void OnCreationByTest(object subject)
+    {
+        if (NeedsGuide && _created.Count < CreatedMax)
+        {
+            _created.Add(subject);
         }
     }
 

@@ -20,24 +20,34 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private static readonly TimeSpan BackgroundTime = TimeSpan.FromMinutes(61);
     private static readonly TimeSpan BackgroundSlice = TimeSpan.FromSeconds(10);
 
-    private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode);
+    private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode, run.Session.Process.Detector!.CreatedByTests);
     private readonly SharedLocations _shared = new();
     private readonly Dictionary<int, Task<WebAnswer>> _copies = [];
     private readonly Dictionary<string, int> _arrivals = new(StringComparer.Ordinal);
     private readonly HashSet<string> _visited = new(StringComparer.Ordinal);
     private readonly List<string> _heldSites = [];
+
+    // A pool lends the same DbContext to one pair after the other.
+    private SharedLocations _contextsOfPair = new();
+    private (int First, int Second) _pair;
     private int _missedMeetings;
     private bool _isHolding;
     private bool _sharesContext;
 
-    private bool AreBothRunning => IsRunning(CallOwners.Request) && IsRunning(CallOwners.Other);
+    private bool AreBothRunning => IsRunning(_pair.First) && IsRunning(_pair.Second);
+
+    private bool HaveBothEnded => !IsRunning(_pair.First) && !IsRunning(_pair.Second);
 
     public void Execute()
     {
         run.Session.Process.Detector!.Guide = this;
-        Send(CallOwners.Request);
-        Send(CallOwners.Other);
-        MeetBackgroundWork(() => !IsRunning(CallOwners.Request) && !IsRunning(CallOwners.Other), Patience);
+        SendPair(CallOwners.Request, CallOwners.Other);
+
+        // The second pair shares the entries that the first has added to caches.
+        if (HaveBothEnded && !_sharesContext && run.Session.IsInTest)
+        {
+            SendPair(run.NewOwner(), run.NewOwner());
+        }
 
         long lastStep = run.World.Scheduler.Steps + BackgroundStepsMax;
         MeetBackgroundWork(() => !_shared.Exist || run.World.Scheduler.Steps >= lastStep, BackgroundTime);
@@ -59,13 +69,13 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
         }
 
         _visited.Add(access.Site!);
-        bool isShared = _shared.Add(access, owner);
+        _ = _shared.Add(access, owner);
         if (!AreBothRunning)
         {
             return null;
         }
 
-        _sharesContext |= isShared && access.IsCall && UnsafeObjects.IsDbContext(access.Owner);
+        _sharesContext |= access.IsCall && UnsafeObjects.IsDbContext(access.Owner) && _contextsOfPair.Add(access, owner);
         return access.Writes || access.InvertsLockOrder ? MeetOtherCopy(access.Site!) : null;
     }
 
@@ -80,6 +90,16 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
 
     private void Send(int owner) => _copies[owner] = send(owner);
 
+    private void SendPair(int first, int second)
+    {
+        _pair = (first, second);
+        _contextsOfPair = new();
+        _arrivals.Clear();
+        Send(first);
+        Send(second);
+        MeetBackgroundWork(() => HaveBothEnded, Patience);
+    }
+
     private Action? MeetOtherCopy(string site)
     {
         _arrivals[site] = _arrivals.GetValueOrDefault(site) + 1;
@@ -90,8 +110,8 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
 
         return () =>
         {
-            Caller.Threads.Suspend(MeetingTime, () => _arrivals[site] > 1);
-            _missedMeetings += _arrivals[site] > 1 ? 0 : 1;
+            Caller.Threads.Suspend(MeetingTime, () => _arrivals.GetValueOrDefault(site) > 1);
+            _missedMeetings += _arrivals.GetValueOrDefault(site) > 1 ? 0 : 1;
         };
     }
 

@@ -4,8 +4,8 @@ using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
-/// <summary>The data of fakes and mocks. They give all requests the same object, where a server would give each its own.</summary>
-internal sealed class TestObjects(OwnCode own)
+/// <summary>The data of tests, fakes and mocks. They give all requests the same object, where production may give each its own.</summary>
+internal sealed class TestObjects(OwnCode own, IReadOnlyList<object> created)
 {
     private const int RootsMax = 1_000;
     private const int ObjectsMax = 20_000;
@@ -23,8 +23,8 @@ internal sealed class TestObjects(OwnCode own)
     /// <summary>Call it outside the simulation.</summary>
     public bool Contains(object wanted)
     {
-        var seen = new HashSet<object>(_roots, ReferenceEqualityComparer.Instance);
-        var pending = new Queue<object>(_roots);
+        var seen = new HashSet<object>(_roots.Concat(created), ReferenceEqualityComparer.Instance);
+        var pending = new Queue<object>(_roots.Concat(created));
         while (seen.Count < ObjectsMax && pending.TryDequeue(out object? next))
         {
             foreach (object part in PartsOf(next).OfType<object>().Where(seen.Add))
@@ -56,5 +56,6 @@ internal sealed class TestObjects(OwnCode own)
 
     // Other objects of libraries lead to the service provider, and so to everything.
     private bool IsData(Type type) => own.Contains(type) || type.IsValueType || type.Name == typeof(Task<>).Name
+        || type.FullName == "System.Net.Http.HttpClient"
         || type.Namespace?.Split('.') is ["System", "Collections" or "Linq", ..];
 }

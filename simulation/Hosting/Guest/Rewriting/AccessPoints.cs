@@ -60,6 +60,11 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
             yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_0), MemoryEvent.UseFake));
         }
 
+        foreach (Instruction creation in method.Body.Instructions.Where(IsCreationByTest))
+        {
+            yield return new Insertion(creation, Before: [], hook.OfObject(MemoryEvent.CreateInTest));
+        }
+
         foreach (Instruction load in method.Body.Instructions.Where(static one => one.OpCode.Code is Code.Ldfld or Code.Ldsfld))
         {
             if (resolve((FieldReference)load.Operand) is { } field && IsReference(field.FieldType) && HarmlessRaces.Covers(field))
@@ -96,8 +101,18 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         Name: "Enter" or "EnterScope", DeclaringType: { Namespace: "System.Threading", Name: nameof(Monitor) or nameof(Lock) },
     };
 
+    // The classes of the test itself, such as its fixture, also keep the singletons of the application.
+    private bool IsCreationByTest(Instruction creation) => _isOfTests
+        && creation is { OpCode.Code: Code.Newobj, Operand: MethodReference { DeclaringType: { Namespace: not "System" } type } }
+        && type.Scope != module && !StackTypes.IsStruct(type);
+
     private IEnumerable<Point> PointsAt(Instruction access)
     {
+        if (DeferredViews.IsCreatedBeforeLock(access))
+        {
+            yield break;
+        }
+
         if (KindOf(access) is { } kind)
         {
             yield return new Point(access, kind, Named: access);

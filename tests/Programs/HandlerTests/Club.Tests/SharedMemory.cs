@@ -17,8 +17,11 @@ public sealed class SharedMemory
         using HttpClient client = factory.WithWebHostBuilder(host => host.ConfigureServices(all => all
             .AddDbContext<ClubDb>(static options => options.UseInMemoryDatabase("lobby"), ServiceLifetime.Singleton)
             .AddSingleton(Substitute.For<IMail>())
+            .AddSingleton(static _ => new HttpClient())
             .AddSingleton<Lobby>().AddSingleton(mock).AddSingleton<IGuestBook, FakeBook>())).CreateClient();
-        foreach (string path in (string[])["names", "visits", "tickets", "sound/names", "sound/guests", "door", "sound/members"])
+        string[] paths =
+            ["names", "visits", "tickets", "groups", "sound/names", "sound/guests", "sound/seats", "sound/login", "door", "sound/members"];
+        foreach (string path in paths)
         {
             await client.GetStringAsync(path);
         }

@@ -13,7 +13,8 @@ public sealed class Lobby : IDisposable
 {
     private readonly Dictionary<string, bool> _names = [];
     private readonly ConcurrentDictionary<string, bool> _safeNames = [];
-    private readonly List<int> _tickets = [];
+    private readonly List<int> _tickets = [], _seats = [];
+    private readonly ConcurrentDictionary<string, List<int>> _groups = [];
     private readonly Lock _door = new(), _alarm = new();
     private readonly Timer _sweeper, _closer;
     private int _visits;
@@ -30,6 +31,9 @@ public sealed class Lobby : IDisposable
         app.MapGet("/visits", () => ++_visits);
         app.MapGet("/tickets", AddTicket);
         app.MapGet("/door", Open);
+        app.MapGet("/groups", Join);
+        app.MapGet("/sound/seats", TakeSeat);
+        app.MapGet("/sound/login", static (HttpClient partner) => partner.DefaultRequestHeaders.Add("User", "ada"));
         app.MapGet("/sound/names", () => _safeNames["ada"] = true);
         app.MapGet("/sound/members", static (ClubDb db) => db.Members.CountAsync());
         app.MapGet("/sound/guests", static async (IEnumerable<IGuestBook> books) =>
@@ -50,6 +54,23 @@ public sealed class Lobby : IDisposable
         lock (_tickets)
         {
             _tickets.Add(1);
+        }
+    }
+
+    private void Join()
+    {
+        if (!_groups.TryAdd("chess", []))
+        {
+            _groups["chess"].Add(1);
+        }
+    }
+
+    private void TakeSeat()
+    {
+        IEnumerable<int> taken = _seats.Where(static seat => seat > 0);
+        lock (_seats)
+        {
+            _seats.Add(taken.Count());
         }
     }
 
