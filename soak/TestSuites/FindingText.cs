@@ -147,6 +147,11 @@ internal static class FindingText
             return $"table {table}";
         }
 
+        if (verdict.Rule.IsOfDesign)
+        {
+            return $"rule {verdict.Rule.Name}";
+        }
+
         string? others = finding is { Routes.Count: > 1 } or { OtherRules: not [] }
             ? " # and such a line for each further route or rule" : null;
         return $"rule {verdict.Rule.Name} {finding.Run.Requests!.Route}{others}";

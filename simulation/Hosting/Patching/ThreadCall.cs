@@ -233,4 +233,16 @@ internal enum ThreadCall
 
     /// <summary>A context of EF Core begins to save: the context.</summary>
     SaveContext = 167,
+
+    /// <summary>A <c>WebApplicationFactory</c> begins to start its host: the factory.</summary>
+    BeginHost = 168,
+
+    /// <summary>It has started that host.</summary>
+    EndHost = 169,
+
+    /// <summary>A host stops its <c>TestServer</c>.</summary>
+    StopServer = 170,
+
+    /// <summary>A connection of ADO.NET is about to be opened: the connection.</summary>
+    OpenConnection = 171,
 }

@@ -20,6 +20,10 @@ internal sealed class RequestInterceptor(
 
     public Action<string>? AddRoute { get; set; }
 
+    public WebHostParts Parts => (
+        services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
+        new HostControl(services).StopAsync, new HostControl(services).Workers);
+
     public async Task HandleAsync(HttpContext context)
     {
         if (context.Request.Headers.Remove(CopyHeader, out StringValues number))
@@ -90,7 +94,7 @@ internal sealed class RequestInterceptor(
     }
 
     // The cancellation reaches only the handler, so that the task ends when the handler does.
-    private async Task<WebAnswer> SendAsync(HttpResponse original, WebMessage message, Action enter, CancellationToken cancellation)
+    private async Task<WebAnswer> SendAsync(HttpResponse? original, WebMessage message, Action enter, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(new HttpMethod(message.Method), message.Url);
         request.Content = message.Body is [] ? null : new ByteArrayContent(message.Body);
@@ -123,7 +127,7 @@ internal sealed class RequestInterceptor(
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
             string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
             return (GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous,
-                () => RelayAsync(original, response, body));
+                () => RelayAsync(original!, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)

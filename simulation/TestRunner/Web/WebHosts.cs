@@ -10,15 +10,18 @@ using Microsoft.Extensions.Http;
 namespace SimGraph.TestRunner.Web;
 
 /// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that serves the application under test.</summary>
-internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? addRoute, StubbedClients clients)
+internal sealed class WebHosts(
+    Func<WebArrival, Task> handle, Action<string>? addRoute, Action<WebHostParts> addHost, StubbedClients clients)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
 {
     /// <summary>The subscriptions end with the process.</summary>
     /// <param name="handle">Receives each request in place of the application.</param>
     /// <param name="addRoute">Receives all routes of a host at its first request.</param>
+    /// <param name="addHost">Receives each host, in the execution context of its start.</param>
     /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
-    public static void Watch(Func<WebArrival, Task> handle, Action<string>? addRoute, Func<string, byte[]?, StubCall> beginCall) =>
-        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, new StubbedClients(beginCall)));
+    public static void Watch(
+        Func<WebArrival, Task> handle, Action<string>? addRoute, Action<WebHostParts> addHost, Func<string, byte[]?, StubCall> beginCall) =>
+        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, addHost, new StubbedClients(beginCall)));
 
     public void OnNext(DiagnosticListener value)
     {
@@ -52,7 +55,12 @@ internal sealed class WebHosts(Func<WebArrival, Task> handle, Action<string>? ad
     {
         if (ConnectorOf(app.ApplicationServices) is { } connect)
         {
-            app.Use(inner => new RequestInterceptor(inner, app.ApplicationServices, connect, handle) { AddRoute = addRoute }.HandleAsync);
+            app.Use(inner =>
+            {
+                var interceptor = new RequestInterceptor(inner, app.ApplicationServices, connect, handle) { AddRoute = addRoute };
+                addHost(interceptor.Parts);
+                return interceptor.HandleAsync;
+            });
         }
 
         next(app);

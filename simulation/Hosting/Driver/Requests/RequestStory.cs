@@ -23,7 +23,11 @@ internal sealed partial class RequestStory
     {
         _trial = result.Trial;
         _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
-            ? _trial.IsBackground : !(_trial.IsBackground && result.First.HasHostStopped))];
+            ? _trial is { IsBackground: true, Call: not [] } : !(_trial.IsBackground && result.First.HasHostStopped))];
+
+        // The rounds of an idle worker say nothing new.
+        _calls = [.. _calls.Index().DistinctBy(static one => IsIdle(one.Item) ? $"{one.Item.Name} {one.Item.Answer}" : $"{one.Index}")
+            .Select(static one => one.Item)];
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
@@ -35,7 +39,13 @@ internal sealed partial class RequestStory
         }
 
         AddGap(_calls[(previous + 1)..]);
-        if (_trial.Kind == TrialKind.Overlap && fault >= 0)
+        if (_trial.ReplacesHost && fault < 0)
+        {
+            var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
+            _lines.Add((answer, "api → client", $"{result.First.Status}"));
+            _lines.Add((answer, FaultLabel, FaultAt(answer, CallFault.Of(_trial.Fault!.Value))));
+        }
+        else if (_trial is { Kind: TrialKind.Overlap, Part: CallPart.Request } && fault >= 0)
         {
             MoveToArrival(_calls[fault]);
         }
@@ -63,6 +73,9 @@ internal sealed partial class RequestStory
     // The tables and the conditions of a query matter more than its columns.
     private static string Shortened(string text) =>
         StoryText.Printable(text.Length <= TextLengthMax ? text : Columns.Replace(text, "…"), TextLengthMax);
+
+    private static bool IsIdle(ObservedCall call) =>
+        call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
 
     private void MoveToArrival(ObservedCall held)
     {
@@ -104,13 +117,14 @@ internal sealed partial class RequestStory
         _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (fault is not null)
         {
-            bool followsCall = fault.Part == CallPart.Answer;
+            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request;
             _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call, fault)));
         }
     }
 
     private string CallerOf(ObservedCall call) => call.Owner switch
     {
+        _ when call.IsOfReplica => "replica",
         CallOwners.Background => "background",
         CallOwners.Other => "second",
         _ => _trial.Kind == TrialKind.Overlap ? "first" : "api",
@@ -119,6 +133,13 @@ internal sealed partial class RequestStory
     private string FaultAt(ObservedCall call, CallFault fault) => _trial.Kind switch
     {
         TrialKind.Cancellation => "the client cancels its request during the next call",
+        TrialKind.Restart when _trial.HasBacklog => "a second request is accepted, the host is stopped, and a new one starts",
+        TrialKind.Restart => "the host is stopped, and a new one starts",
+        TrialKind.Crash => "the host crashes, and a new one starts",
+        TrialKind.Timeout => $"the {(_trial.Part == CallPart.Answer ? "answer" : "next call")} arrives after the caller's timeout",
+        TrialKind.Delay when _trial.ChecksCache => "the answer is delayed, and the second request begins",
+        TrialKind.Delay when _trial.HasReplica => "the next call is delayed, and a second replica starts",
+        TrialKind.Overlap when _trial.Part == CallPart.Commit => "the statement has not yet committed, and the second request begins",
         TrialKind.Overlap => "a call of the first request is delayed, and the second request begins",
         _ => fault.Story(call.Server),
     };

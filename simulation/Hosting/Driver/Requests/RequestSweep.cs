@@ -65,7 +65,11 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
             if (round == 1)
             {
                 // Another request may send another kind of message through the same queue.
-                Background = [.. done.Concat(report.Remaining).Where(static one => one.IsBackground && one.Kind != TrialKind.Redelivery)];
+                Background =
+                [
+                    .. done.Concat(report.Remaining)
+                        .Where(static one => one is { IsBackground: true, Kind: not TrialKind.Redelivery, StartsHost: false }),
+                ];
             }
 
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
@@ -84,8 +88,13 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
 
     private IEnumerable<SweepRun> Confirm(Suspect suspect)
     {
-        var own = new SweepRun(_tests, suspect.Plan);
+        var own = new SweepRun(_tests, suspect.Plan with { Waits = suspect.Expected is { NeedsTime: true } });
         yield return own;
+        if (own is { Plan.Waits: false, Result.RequestVerdict: { NeedsTime: true } early } && !Log.IsConfirmed(early))
+        {
+            yield return own = new SweepRun(_tests, suspect.Plan with { Waits = true });
+        }
+
         Log.Add(own.Result.Requests?.Gaps ?? []);
         if (own.Result.Verdict == TestVerdict.CollectionRace)
         {
@@ -101,6 +110,12 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         }
 
         Log.Count(observed, own.Result.RequestVerdict);
+        if (suspect.Expected is { } expected && new RequestJudge(own.Plan).Judge(observed with { Later = [] })?.Cause == expected.Cause)
+        {
+            // Screening was right, whatever the following hour has changed.
+            _attempts.Remove((expected.Cause, expected.IsError));
+        }
+
         if (own.Result.RequestVerdict is not { } verdict || Log.IsConfirmed(verdict))
         {
             yield break;
@@ -124,11 +139,19 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSweep> sweeps) =>
         from sweep in sweeps
         from run in sweep.Log.Confirmed
-        where !sweeps.SelectMany(static other => other.Log.Confirmed).Any(copies => Implies(copies, run))
+        where !sweeps.SelectMany(static other => other.Log.Confirmed).Any(other => Implies(other, run) || Explains(other, run))
         orderby !run.IsError, run.Result.RequestVerdict is { IsMinor: true }
         group (Sweep: sweep, Run: run) by run.Result.Signature into cause
-        let first = cause.First()
-        select new RequestFinding(first.Run, [.. cause.Select(static one => one.Sweep.Log).Distinct()]);
+        let first = cause.First().Run
+        group cause by (first.Result.RequestVerdict?.Site ?? cause.Key, first.IsError) into site
+        let all = site.SelectMany(static cause => cause)
+        select new RequestFinding(all.First().Run, [.. all.Select(static one => one.Sweep.Log).Distinct()]);
+
+    // A request that is wrong on one host is wrong on two.
+    private static bool Explains(SweepRun wider, SweepRun run) => (wider.IsError || !run.IsError)
+        && (wider.Result.Signature == run.Result.RequestVerdict?.WiderCause
+            || (run.Plan.Trial is { Kind: TrialKind.Overlap, HasReplica: true } && wider.Plan.Route == run.Plan.Route
+                && wider is { Plan.Trial: { Kind: TrialKind.Overlap, HasReplica: false }, Result.RequestVerdict.IsMinor: false }));
 
     // A request that loses the update of its own copy also loses that of any other request.
     private static bool Implies(SweepRun copies, SweepRun pair) =>
@@ -168,6 +191,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     {
         { Obstacle: { } obstacle } => obstacle,
         { References: [var first, ..] } and not { Trials: [], Remaining: [] } when target.IsRepeatedBy(first.First) => null,
+        { References: [var first, ..] }
+            when target.IsRepeatedBy(first.First) && (target.Request.Calls is [] || Log.Tried.Count > 0) => null,
         { References: [var first, ..], Gaps: [var reason, ..] } when target.IsRepeatedBy(first.First) && screening.HasPassed => reason,
         _ => GapOf(screening),
     };
@@ -207,6 +232,13 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
 
     private bool IsWorthARun(Suspect suspect)
     {
+        // Without the checks of screening, a factory that resets the database would be blamed.
+        if (suspect is { Expected: null } && suspect.Plan.Trial == RequestTrial.IdleRestart)
+        {
+            Log.Add(RequestGaps.NewHostFails);
+            return false;
+        }
+
         if (suspect.Expected is not { } verdict)
         {
             return true;

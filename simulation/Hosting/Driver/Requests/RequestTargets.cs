@@ -41,7 +41,8 @@ internal sealed class RequestTargets
         WithCalls.Where(one => one.Test == test).Select(static one => one.Request);
 
     /// <summary>Returns the writing requests first, and one request of every route before the second of any.</summary>
-    public IEnumerable<RequestTarget> Distinct() => WithCalls.GroupBy(static one => one.Request.Route)
+    public IEnumerable<RequestTarget> Distinct() => _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
+        .GroupBy(static one => one.Request.Route)
         .SelectMany(static route => WithNewCalls(route).Index())
         .OrderBy(static one => (!one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
@@ -51,7 +52,7 @@ internal sealed class RequestTargets
     {
         IEnumerable<RequestTarget> candidates =
             from other in WithCalls
-            where target is { Writes: true, Request.IsHttp: true }
+            where target is { Writes: true, Request.IsHttp: true } or { Request.Message.Method: "GET" }
             where other is { Writes: true, Request.Message: not null } && other.Request.Route != target.Request.Route
             let sharesTable = other.WrittenTables.Overlaps(target.Tables)
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
@@ -79,6 +80,9 @@ internal sealed class RequestTargets
                 .Select(route => new RouteCoverage(route) { IsReached = true, Gaps = GapsOf([.. successful[route]]) }));
     }
 
+    private static bool MayFillQueue(RequestTarget target) =>
+        target.Request is { Gaps: [], Message.Method: not ("GET" or "HEAD" or "OPTIONS") };
+
     private static CoverageGap[] GapsOf(ObservedRequest[] successful)
     {
         CoverageGap[] gaps = [.. successful.SelectMany(static request => request.Gaps)];
@@ -93,10 +97,12 @@ internal sealed class RequestTargets
     private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
     {
         HashSet<(string, bool)> known = [];
+        bool isFirst = true;
         foreach (RequestTarget target in route.OrderBy(static one => (one.Request.Message is null, -one.Shape.Length, one.Request.Number)))
         {
-            if (!known.IsSupersetOf(target.Shape))
+            if (isFirst || !known.IsSupersetOf(target.Shape))
             {
+                isFirst = false;
                 known.UnionWith(target.Shape);
                 yield return target;
             }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -70,7 +71,8 @@ internal sealed class SuiteCampaign(
         CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
         source.IncludeVariants();
         Remember(listed, tests, known);
-        TestFinding[] findings = [.. source.Sweeps.Findings(Name), .. SuiteFindings.Of(Name, tests, source.Further, source.Fields)];
+        TestFinding[] ofTests = SuiteFindings.Of(Name, tests, source.Further, source.Fields);
+        TestFinding[] findings = [.. source.Sweeps.Findings(Name).Where(swept => !ofTests.Any(own => ShowsStop(own, swept))), .. ofTests];
         findings = Review(findings, source, cancellation);
         return new SuiteReport(TotalsOf(tests, source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
@@ -141,4 +143,9 @@ internal sealed class SuiteCampaign(
         findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];
         return unrepeatable is null ? findings : [.. findings, unrepeatable];
     }
+
+    // The stop at the end of a test shows the same work with more detail than a restart does.
+    private static bool ShowsStop(TestFinding own, TestFinding swept) =>
+        swept.Result is { RequestVerdict.Rule: UncleanStop, Requests.Trials: [{ Stop.Class: { } work }] }
+        && own.Rank <= swept.Rank && own.Result.Stop?.Title.Contains($"{work}.", StringComparison.Ordinal) == true;
 }

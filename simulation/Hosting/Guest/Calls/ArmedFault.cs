@@ -18,9 +18,13 @@ internal sealed class ArmedFault
             if (injector.Sending!.MaySuffer(fault.Kind))
             {
                 _end = injector.Player.Inject(fault);
+                Struck?.Invoke(injector.Sending);
             }
         }
     }
+
+    /// <summary>Receives the call on its own thread, before it is sent.</summary>
+    public Action<RunningCall>? Struck { get; set; }
 
     public bool HasStruck => _end is not null;
 

@@ -27,12 +27,16 @@ internal sealed class CallClient(MachineProgram program, CallInjector injector, 
     /// <param name="library">The client library that has opened its connection, if that is known.</param>
     public void Begin(RunningCall call, ClientLibrary? library = null)
     {
+        call.Host?.Continue();
         if (call.IsDecoded)
         {
             watch?.Log(call, library);
         }
 
         injector.Offer(call);
+
+        // The fault may be a crash.
+        call.Host?.Continue();
     }
 
     /// <summary>Adds a fault to the trace that the network does not report itself.</summary>

@@ -16,6 +16,7 @@ internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
             Owner = Owner,
             Source = inner?.Place,
             File = inner?.File,
+            Worker = Frames.LastOrDefault()?.Method,
             OuterSource = Frames.Find(frame => frame.File is not null && frame.File != inner?.File)?.Place,
             Stack = Frames is [] ? null : string.Join('\n', Frames),
         };

@@ -15,6 +15,9 @@ internal sealed class FakeCalls(CallWatch watch)
     /// <summary>A faked type that surrounds the calls of the target, as a lock or a unit of work does.</summary>
     public string? Guard { get; private set; }
 
+    /// <summary>The latest faked type that the target has called.</summary>
+    public string? Latest { get; private set; }
+
     /// <summary>Returns whether the call has left a gap.</summary>
     /// <param name="subject">The name of a fake's method, or the invocation of a dynamic proxy.</param>
     public bool Note(object subject)
@@ -46,7 +49,7 @@ internal sealed class FakeCalls(CallWatch watch)
 
     private void NoteGuard(string name)
     {
-        string type = name.Split('.')[0];
+        string type = Latest = name.Split('.')[0];
         bool isOpening = !Array.Exists(watch.Calls, static call => call is { Owner: CallOwners.Request, Writes: true });
         if (isOpening ? name[^1] == Fakes.Surrounds : _opening.Exists(first => first != name && first.Split('.')[0] == type))
         {

@@ -24,6 +24,8 @@ internal sealed class RoundTrips
 
     public bool IsBusy => _unanswered.Exists(static trip => trip.Call is { IsLogged: true });
 
+    public Conversation Conversation => _conversation;
+
     public void OnPlaintext(byte[] plaintext) => _plaintext = _conversation.IsEncrypted ? [.. _plaintext, .. plaintext] : [];
 
     /// <summary>Returns true if the bytes are not to be transmitted.</summary>
@@ -114,7 +116,7 @@ internal sealed class RoundTrips
             case CallAction.Refuse:
                 return Refuse(trip, bytes, isFirst);
             default:
-                return TryProbe(trip, bytes);
+                return TryHoldCommit(trip, bytes) || TryProbe(trip, bytes);
         }
     }
 
@@ -167,6 +169,25 @@ internal sealed class RoundTrips
         {
             _connection.AddGap(CallGaps.NotRefused, running);
         }
+    }
+
+    private bool TryHoldCommit(RoundTrip trip, ReadOnlySpan<byte> bytes)
+    {
+        if (trip.Call?.ActionOn(CallPart.Commit) != CallAction.Hold || !trip.Call.Call.HasImplicitCommit)
+        {
+            return false;
+        }
+
+        _connection.Client.Report(trip.Call);
+        Send(_connection.ClientEnd, bytes[..^_conversation.ImplicitCommit.Length]);
+        trip.Call.Hold(() =>
+        {
+            if (_connection.IsOpen)
+            {
+                Send(_connection.ClientEnd, _conversation.ImplicitCommit);
+            }
+        });
+        return true;
     }
 
     private bool TryProbe(RoundTrip trip, ReadOnlySpan<byte> bytes)

@@ -18,6 +18,8 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     /// <summary>Null unless the call goes to another machine.</summary>
     public Machine? Server { get; init; }
 
+    public HostLife? Host { get; init; }
+
     public long Connection { get; init; }
 
     /// <summary>At most <see cref="ConnectionTurns.HeadBytes"/> of its first write.</summary>
@@ -54,6 +56,9 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
             Call = Call with { Fault = fault.Kind };
         }
     }
+
+    /// <summary>Lets its fault act on another part.</summary>
+    public void MoveFault(CallPart part) => Fault = Fault! with { Part = part };
 
     /// <summary>Reports that its message is held. The action runs on a thread of the client, or between steps.</summary>
     public void Hold(Action resume)

@@ -45,6 +45,11 @@ internal sealed class SqliteCalls(CallWatch watch)
         Sqlite.Writes.Running++;
         int result = (int)Sqlite.Call("sqlite3_step", statement);
         Sqlite.Writes.Running--;
+        if (execution is { Rows: 0 } && execution.Entry.ActionOn(CallPart.Answer) == CallAction.Hold)
+        {
+            watch.AwaitRelease(execution.Entry);
+        }
+
         return execution is null ? result : Record(execution, result);
     }
 
@@ -125,11 +130,12 @@ internal sealed class SqliteCalls(CallWatch watch)
         }
 
         FaultMark? fault = entry.Fault is null ? null : watch.Client.Report(entry);
-        bool isHeld = entry.ActionOn(CallPart.Request) == CallAction.Hold;
-        if (isHeld)
+        bool isHeld = entry.Fault?.Action == CallAction.Hold;
+        if (entry.ActionOn(CallPart.Request) == CallAction.Hold)
         {
             watch.AwaitRelease(entry);
             AwaitTurn(connection);
+            watch.Host.Value?.Continue();
         }
 
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);

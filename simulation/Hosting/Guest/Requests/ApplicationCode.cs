@@ -81,7 +81,7 @@ internal sealed class ApplicationCode(HostedProcess process)
     private static bool IsSetUp(Type? type) => type is not null && (type.Name is "Program" or "Startup" or "DbContext"
         || type.GetInterface("Microsoft.EntityFrameworkCore.Diagnostics.IInterceptor") is not null || IsSetUp(type.BaseType));
 
-    private bool IsOfApplication(Type type) => process.OwnCode.Contains(type) && (IsInTestAssembly || !IsOfTests(type));
+    public bool IsOfApplication(Type type) => process.OwnCode.Contains(type) && (IsInTestAssembly || !IsOfTests(type));
 
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 

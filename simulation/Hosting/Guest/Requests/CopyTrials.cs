@@ -1,164 +1,111 @@
-using System.Text;
-using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
 /// <summary>Executes trials on copies of a held request. Its methods block the calling thread of the test process.</summary>
-internal sealed class CopyTrials(RequestRun run, CopyTrials.Sender send, BackgroundWork background, CancellationToken hostStopping)
+internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 {
-    private const int ClientErrors = 400;
-    private const int BodyBytesMax = 256 * 1024;
+    private const int LeakChecks = 8;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    // A worker may hold a connection for a part of each round.
+    private static readonly TimeSpan LeakPause = TimeSpan.FromMilliseconds(1370);
 
-    // A pool may still have a broken connection, and a circuit breaker may be open.
-    private static readonly TimeSpan[] RetryPauses = [TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(61)];
-
-    /// <summary>Starts a copy of the request or of its partner, and calls the action in the execution context of its handler.</summary>
-    public delegate Task<WebAnswer> Sender(RequestMessage? partner, Action enter, CancellationToken cancellation);
-
-    public WebAnswer? LatestAnswer { get; private set; }
+    // Together an hour. After each, a lease can expire, and a retry can become due.
+    private static readonly int[] WaitMinutes = [1, 4, 15, 40, 1];
 
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
     {
         if (run.Plan.Trial is { Kind: TrialKind.Simultaneous })
         {
-            new SimultaneousCopies(run, owner => SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
+            new SimultaneousCopies(run, owner => copies.SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
             return null;
         }
 
-        background.Prepare();
+        copies.Background.Prepare();
         if (run.Plan.Trial is not { } trial)
         {
-            new Screening(run, this, background).Execute();
+            new Screening(run, this, copies).Execute();
             return null;
         }
 
-        run.Trials.Add(Execute(trial));
+        run.Trials.Add(trial.ChecksCache ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
+        if (run.Plan.Waits)
+        {
+            WaitAnHour();
+        }
+
         return run.Trials[^1];
     }
 
     public TrialResult Execute(RequestTrial trial)
     {
+        if (trial is { HasReplica: true, Kind: TrialKind.Overlap })
+        {
+            copies.Hosts.AddReplica();
+        }
+        else
+        {
+            copies.Hosts.RemoveReplica();
+        }
+
         run.Calls.Begin();
         run.Errors.Clear();
-        if (run.Arm(trial) is { } fault)
+        run.Resources.Mark();
+        string[] workers = (trial.IsBackground || trial.ReplacesHost) && !copies.HasHostStopped ? copies.Hosts.Workers(false) : [];
+        TrialResult result = run.Arm(trial) is { } fault ? new InjectedTrial(run, copies, trial, fault).Execute() : Reference(trial);
+        if (copies.Hosts.HasFailed)
         {
-            return Inject(trial, fault);
+            return result with { HasStruck = false };
         }
 
-        bool isReversed = trial.Kind == TrialKind.PartnerFirst;
-        RequestOutcome first = Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
-        bool hasSecond = trial.Kind != TrialKind.Once && Statuses.IsSuccess(first.Status);
-        return new(trial, first) { Second = hasSecond ? Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null };
+        return trial.StartsHost || result.First.IsFatal ? result : result with { Leak = FindLeak(), EndedWorker = Ended(workers, result) };
     }
 
-    private static AnswerContent ContentOf(WebAnswer? answer) => new(
-        answer?.Location, answer?.Body is [_, ..] body ? Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, BodyBytesMax)) : null);
-
-    private TrialResult Inject(RequestTrial trial, ArmedFault fault)
+    private TrialResult Reference(RequestTrial trial)
     {
-        using var cancellation = new CancellationTokenSource();
-        long step = run.World.Scheduler.Steps;
-        Task<WebAnswer> request = SendAsync(trial, CallOwners.Request, cancellation.Token);
-        Task<WebAnswer>? other = null;
-        if (trial.Kind is TrialKind.Overlap or TrialKind.Cancellation)
+        bool isReversed = trial.Kind == TrialKind.PartnerFirst;
+        RequestOutcome first = copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
+        bool hasSecond = trial.Kind != TrialKind.Once && Statuses.IsSuccess(first.Status);
+        return new(trial, first) { Second = hasSecond ? copies.Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null };
+    }
+
+    private string? FindLeak()
+    {
+        for (int check = 0; check < LeakChecks && run.Resources.FindSurplus() is not null; check++)
         {
-            run.Wait(() => fault.HasStruck || request.IsCompleted, Patience);
-            if (fault.HasStruck)
+            run.Sleep(LeakPause);
+        }
+
+        return run.Resources.FindSurplus();
+    }
+
+    // Another worker may have a single job, and end by itself.
+    private string? Ended(string[] workers, TrialResult result)
+    {
+        string? stack = result.First.Calls.FirstOrDefault(static call => call.Fault is not null)?.Stack;
+        string[] ended = workers is [] ? [] : Array.FindAll(copies.Hosts.Workers(haveEnded: true), worker => workers.Contains(worker));
+        return Array.Find(ended, worker => stack?.Contains(worker, StringComparison.Ordinal) == true);
+    }
+
+    // The result is complete after each step, because the process may not survive the next.
+    private void WaitAnHour()
+    {
+        run.FrozenGaps = [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        RequestOutcome latest = run.Trials[^1].Second ?? run.Trials[^1].First;
+        foreach (int minutes in WaitMinutes)
+        {
+            TrialResult result = run.Trials[^1];
+            copies.Background.Skip(TimeSpan.FromMinutes(minutes));
+            latest = result.Second is not null && !Statuses.IsSuccess(latest.Status)
+                ? copies.Complete(result.Trial, CallOwners.Request)
+                : run.Observe(latest.Status, latest.Step) with { Answer = latest.Answer, Calls = [] };
+            if (latest.Status == Statuses.Unauthorized || copies.HasHostStopped || latest.HasUnknownRows)
             {
-                // A callback of the token may block until the held call has ended.
-                Task meanwhile = trial.Kind == TrialKind.Cancellation ? cancellation.CancelAsync()
-                    : other = SendAsync(trial, CallOwners.Other, CancellationToken.None);
-                run.Wait(() => meanwhile.IsCompleted, RequestTrial.HoldTime);
-                fault.Release();
+                return;
             }
 
-            run.Calls.Disarm();
+            run.Trials[^1] = result with { Later = [.. result.Later, latest], HasWaited = result.Later.Count + 1 == WaitMinutes.Length };
         }
-
-        int? otherStatus = other is null ? null : StatusOf(other);
-        AnswerContent otherAnswer = other is null ? default : ContentOf(LatestAnswer);
-        int status = StatusOf(request);
-        if (trial.IsBackground)
-        {
-            run.Wait(() => fault.HasStruck, run.Settling);
-            AwaitUnlocking();
-        }
-
-        RequestOutcome first = Observe(trial, status, otherStatus, step, earlierCalls: 0) with { OtherAnswer = otherAnswer };
-        run.Calls.Disarm();
-        bool isCancelled = cancellation.IsCancellationRequested && status != RequestOutcome.Hung;
-        bool retries = fault.HasStruck && other is null && !first.HasHostStopped && (status >= ClientErrors || run.Plan.Retries);
-        return new TrialResult(trial, isCancelled ? first with { Status = RequestOutcome.Cancelled } : first)
-        {
-            HasStruck = fault.HasStruck,
-            Second = retries ? Complete(trial, CallOwners.Request, RetryPauses) : null,
-        };
-    }
-
-    // A client of SQLite repeats a refused statement until its timeout, and only then throws.
-    private void AwaitUnlocking()
-    {
-        if (Array.Exists(run.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))
-        {
-            run.Sleep(SqliteCalls.LockTime);
-        }
-    }
-
-    /// <summary>Executes a request without a fault. After a server error, it pauses and repeats the request.</summary>
-    private RequestOutcome Complete(RequestTrial trial, int owner, params ReadOnlySpan<TimeSpan> pauses)
-    {
-        run.Errors.Clear();
-        (long step, int earlierCalls) = (run.World.Scheduler.Steps, run.Calls.Count);
-        int status = StatusOf(SendAsync(trial, owner, CancellationToken.None));
-        if (status < RequestOutcome.Threw || pauses.IsEmpty)
-        {
-            return Observe(trial, status, otherStatus: null, step, earlierCalls);
-        }
-
-        run.Sleep(pauses[0]);
-        return Complete(trial, owner, pauses[1..]);
-    }
-
-    private Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
-    {
-        RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
-        return send(partner, () => run.Calls.Owner.Value = owner, cancellation);
-    }
-
-    private int StatusOf(Task<WebAnswer> request)
-    {
-#pragma warning disable VSTHRD002 // The task has completed.
-        LatestAnswer = run.Wait(() => request.IsCompleted, Patience) ? request.Result : null;
-#pragma warning restore VSTHRD002
-        return LatestAnswer?.Status ?? RequestOutcome.Hung;
-    }
-
-    private RequestOutcome Observe(RequestTrial trial, int status, int? otherStatus, long step, int earlierCalls)
-    {
-        background.Await(trial);
-        bool hasStopped = hostStopping.IsCancellationRequested;
-        RequestOutcome outcome = run.Observe(status, step);
-        RequestError?[] errors =
-        [
-            hasStopped ? run.Errors.OfHost() : null,
-            status >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Request) : null,
-            (otherStatus ?? status) >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Other) : null,
-        ];
-        return outcome with
-        {
-            Answer = ContentOf(LatestAnswer),
-            IsAnonymous = LatestAnswer is { IsAnonymous: true },
-            MayHaveNotified = run.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
-                && run.Errors.Of(CallOwners.Request) is not null,
-            OtherStatus = otherStatus,
-            HasHostStopped = hasStopped,
-            Errors = [.. errors.OfType<RequestError>()],
-            Calls = [.. outcome.Calls.Skip(earlierCalls)],
-        };
     }
 }

@@ -137,11 +137,14 @@ internal sealed class HandlerRequests
             trial.End(hasFailed, hasFailed ? _run.Errors.Of(CallOwners.Request) : null);
         }
 
-        var background = new BackgroundWork(_run);
-        var trials = new CopyTrials(
-            _run, (_, enter, cancellation) => call.SendCopyAsync(enter, cancellation), background, call.Service.FindHostStopping());
-        trials.ExecutePlan();
+        new CopyTrials(_run, new RequestCopies(_run, SendAsync, call.Service.FindHostStopping())).ExecutePlan();
         _run.Session.Abandon();
+
+        Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation)
+        {
+            ResolvedService service = call.Service with { Provider = host?.Services ?? call.Service.Provider };
+            return (call with { Service = service }).SendCopyAsync(enter, cancellation);
+        }
     }
 
     private sealed record Frame(object? Target, Action<object?>? End, Frame? Outer)

@@ -52,12 +52,13 @@ internal sealed class RequestErrors
     private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
 
-    private static RequestError Describe(Exception exception)
+    private RequestError Describe(Exception exception)
     {
         (string signature, string text) = TestFailureText.Of(exception, omitsPackages: true);
         return Of([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text) with
         {
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
+            IsInvalidUse = exception.GetBaseException() is InvalidOperationException cause && !_process.OwnCode.Contains(cause.TargetSite),
         };
     }
 

@@ -1,5 +1,7 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
@@ -18,12 +20,33 @@ internal static class TrialList
         [
             .. At(reference, CallOwners.Background, new(TrialKind.Redelivery)),
             .. overlaps,
+            .. At(reference, CallOwners.Request, new(TrialKind.Overlap) { Part = CallPart.Commit }, IsOpenToOverlap),
             .. partners.SelectMany(partner => overlaps.Select(trial => trial with { Partner = partner })),
             .. Failures(reference, CallOwners.Request),
             .. At(reference, CallOwners.Request, new(TrialKind.Cancellation)),
+            .. At(reference, CallOwners.Request, new(TrialKind.Delay)),
+            .. Timeouts(reference, CallOwners.Request),
             .. Failures(reference, CallOwners.Background).Where(static trial => trial.Occurrence == 0),
+            .. Timeouts(reference, CallOwners.Background),
         ];
+
+        bool IsOpenToOverlap(ObservedCall call) => overlaps is not [] && call.HasImplicitCommit;
     }
+
+    /// <summary>Lists the trials of a cached request with one partner.</summary>
+    /// <param name="cold">The execution that has filled the cache.</param>
+    /// <param name="write">An execution of the partner.</param>
+    public static List<RequestTrial> OfCache(RequestOutcome cold, RequestOutcome write) =>
+    [
+        new(TrialKind.Sequence),
+        .. At(cold, CallOwners.Request, new(TrialKind.Delay) { Part = CallPart.Answer }, static call => TableNames.ReadBy(call).Any())
+            .TakeLast(1),
+        .. At(write, CallOwners.Other, new(MachineFaultKind.AnswerLost), static call => call.Writes && call.Protocol.HasRows).TakeLast(1),
+        .. At(write, CallOwners.Other, new(MachineFaultKind.RequestLost), static call => call.Writes && !call.Protocol.HasRows).Take(1),
+    ];
+
+    /// <summary>Whether others can see its change as soon as it has been executed.</summary>
+    public static bool Commits(ObservedCall call) => call.Writes && (!call.IsInTransaction || call.Statements.Any(SqlText.Commits));
 
     public static bool LacksGuard(RequestOutcome reference) => reference.Calls.Any(static call => call.LacksGuard);
 
@@ -35,14 +58,14 @@ internal static class TrialList
             .SelectMany(trial => At(reference, owner, trial)),
     ];
 
-    private static List<RequestTrial> At(RequestOutcome reference, int owner, RequestTrial trial)
+    public static List<RequestTrial> At(RequestOutcome reference, int owner, RequestTrial trial, Predicate<ObservedCall>? matches = null)
     {
         ObservedCall[] calls = [.. reference.Calls.Where(call => call.Owner == owner)];
         return
         [
             .. from call in calls.Index()
                let occurrence = calls.Take(call.Index).Where(earlier => earlier.Name == call.Item.Name).Take(OccurrencesMax).Count()
-               where occurrence < OccurrencesMax && call.Item.Faults.Contains(trial.Fault!.Value)
+               where occurrence < OccurrencesMax && call.Item.Faults.Contains(trial.Fault!.Value) && matches?.Invoke(call.Item) != false
                select trial with
                {
                    Call = call.Item.Name,
@@ -50,5 +73,17 @@ internal static class TrialList
                    IsBackground = owner == CallOwners.Background,
                },
         ];
+    }
+
+    // A database reports a timeout like any other failure, so only a commit adds a case. HttpClient reports it as a cancellation.
+    private static IEnumerable<RequestTrial> Timeouts(RequestOutcome reference, int owner)
+    {
+        var timeout = new RequestTrial(TrialKind.Timeout);
+        return At(reference, owner, timeout with { Part = CallPart.Answer }, MayAnswerLate)
+            .Concat(At(reference, owner, timeout, static call => call is { Writes: true, Protocol.Role: ServerRole.Service }))
+            .Where(static trial => trial.Occurrence == 0);
+
+        static bool MayAnswerLate(ObservedCall call) =>
+            call.Faults.Contains(MachineFaultKind.AnswerLost) && (call.Protocol.Role == ServerRole.Service || Commits(call));
     }
 }

@@ -123,6 +123,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             if (KeepsFrames)
             {
                 new FakePoints(module, Hook).Insert(isPackage);
+                new HostPoints(module, Hook).Insert();
             }
 
             new NativeCallStubs(module, Hook).Insert();

@@ -32,6 +32,9 @@ internal sealed class CommittedRows
 
     public IReadOnlyList<CoverageGap> Gaps => _gaps.All;
 
+    /// <summary>Grows if the process opens another database.</summary>
+    public int Databases => _databases.Count + _calls.Memory.Stores.Count;
+
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
     {

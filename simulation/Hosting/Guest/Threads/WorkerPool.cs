@@ -116,6 +116,13 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         Adjust();
     }
 
+    /// <summary>Called by a worker that will never run again, so that another one takes its place.</summary>
+    public void Replace()
+    {
+        Busy--;
+        Adjust();
+    }
+
     /// <summary>Gives waiting work to free workers, and starts or stops the injection of threads.</summary>
     public void Adjust()
     {

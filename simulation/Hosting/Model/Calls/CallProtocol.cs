@@ -16,4 +16,7 @@ internal sealed record CallProtocol(string Name, ServerRole Role)
 
     /// <summary>Whether its clients send a request before the previous one is answered.</summary>
     public bool IsPipelined { get; init; }
+
+    /// <summary>For a cache: a command that sets its entries aside, and brings them back if it is sent again.</summary>
+    public string? SwapCommand { get; init; }
 }

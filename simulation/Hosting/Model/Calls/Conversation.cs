@@ -20,6 +20,12 @@ internal abstract class Conversation
     /// <summary>Whether <see cref="MakeFail"/> keeps all that precedes the failing statement, which may not have begun yet.</summary>
     public virtual bool CanFailAfterFirstWrite => false;
 
+    /// <summary>Whether a transaction of SQL is open, according to the latest answer.</summary>
+    public virtual bool IsInTransaction => false;
+
+    /// <summary>The bytes of a <see cref="CallPart.Commit"/>.</summary>
+    public virtual ReadOnlySpan<byte> ImplicitCommit => [];
+
     /// <summary>Whether the first bytes of a client belong to this protocol.</summary>
     public abstract bool Recognizes(ReadOnlySpan<byte> first);
 

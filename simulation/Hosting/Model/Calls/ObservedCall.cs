@@ -39,6 +39,18 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
     public string? Stack { get; init; }
 
+    /// <summary>The user's outermost method, such as the loop of a background service.</summary>
+    public string? Worker { get; init; }
+
+    /// <summary>The package that has called the user's outermost method, such as a message bus. Only the first execution has it.</summary>
+    public string? Dispatcher { get; init; }
+
+    /// <summary>Whether the second of two hosts has sent it.</summary>
+    public bool IsOfReplica { get; init; }
+
+    /// <summary>Whether it reads and writes in an implicit transaction, whose <see cref="CallPart.Commit"/> can be held.</summary>
+    public bool HasImplicitCommit { get; init; }
+
     public long Step { get; init; }
 
     public TimeSpan At { get; init; }

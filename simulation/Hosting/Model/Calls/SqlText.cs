@@ -66,6 +66,13 @@ internal static partial class SqlText
     /// <summary>Whether it may lock several existing rows, also through foreign keys or a procedure, and so deadlock by itself.</summary>
     public static bool LocksRows(string shape) => RowLock.IsMatch(shape);
 
+    /// <summary>Whether a batch may write what it has read before. A plain change checks its condition again under a lock.</summary>
+    public static bool ReadsAndWrites(string[] shapes) => Array.Exists(shapes, MayWrite) && Array.Exists(shapes, Reading.IsMatch);
+
+    /// <summary>Whether its session may hold a lock that outlasts transactions.</summary>
+    public static bool HoldsLockAfter(bool heldLock, string shape) =>
+        SessionLock.Match(shape) is { Success: true } use ? use.Groups["take"].Success : heldLock;
+
     public static bool ReadsTable(string shape) => From.IsMatch(shape);
 
     /// <summary>Whether a statement has an identifier, with or without quotes.</summary>
@@ -123,4 +130,10 @@ internal static partial class SqlText
         @"^(?:WITH\b.*[()] ?)?(?:UPDATE|DELETE|MERGE)\b|^(?:CALL|DO)\b|\b(?:FOR|DO|KEY) (?:UPDATE|SHARE)\b(?!.*(?:SKIP LOCKED|NOWAIT))",
         Options)]
     private static partial Regex RowLock { get; }
+
+    [GeneratedRegex(@"\bSELECT\b|^(?:CALL|DO|MERGE)\b", Options)]
+    private static partial Regex Reading { get; }
+
+    [GeneratedRegex(@"\b(?:(?<take>pg_(?:try_)?advisory_lock|GET_LOCK)|pg_advisory_unlock|RELEASE_(?:ALL_)?LOCK)", Options)]
+    private static partial Regex SessionLock { get; }
 }

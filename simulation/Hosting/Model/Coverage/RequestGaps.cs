@@ -47,6 +47,24 @@ internal static class RequestGaps
     public static CoverageGap UnknownRows => new(
         GapKind.NotCompared, "The rows of some trials could not be read.", "Look for a transaction or a lock that a failure leaves open.");
 
+    public static CoverageGap NoFactory => NoNewHost("no WebApplicationFactory has started its host", "Start the application with one.");
+
+    public static CoverageGap StartChangesData => NoNewHost(
+        "a new host of the test's factory resets or replaces the database", "Create and fill the database outside the start of the host.");
+
+    public static CoverageGap NewHostFails => NewHost("does not start");
+
+    /// <param name="problem">Continues "a new host".</param>
+    public static CoverageGap NewHost(string problem) => NoNewHost(
+        $"a new host of the test's factory {problem}", "Let the fixture own what hosts must share, such as signing keys and connections.");
+
+    public static CoverageGap StaticState(string field) =>
+        NoNewHost($"a new host would share the static field {field}", "Keep that state in a singleton service.");
+
+    public static CoverageGap CacheNotChecked => NotTried(
+        "Its answer is cached, but could not be compared with a fresh one after a change.",
+        "Add a test that reads, changes the data, and reads again.");
+
     public static CoverageGap RunFailed(string test, string message) => NotTried(
         $"A run of {test} has ended before its trials: {message.Split('\n')[0]}",
         "Let the test pass alone, and without a short time limit.");
@@ -70,4 +88,7 @@ internal static class RequestGaps
         "Switch that background work off in the test.");
 
     private static CoverageGap NotTried(string reason, string remedy) => new(GapKind.NotTried, reason, remedy);
+
+    private static CoverageGap NoNewHost(string reason, string remedy) =>
+        NotTried($"Restarts, crashes and a second replica are not tried, because {reason}.", remedy);
 }

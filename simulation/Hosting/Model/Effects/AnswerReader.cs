@@ -43,6 +43,15 @@ internal sealed class AnswerReader
 
     public Cell[] NewsIn(AnswerContent answer) => Except(Read(answer), _usual[0]);
 
+    /// <summary>Returns what only the first answer has. A cache repeats generated values, so all that look generated are ignored.</summary>
+    public Cell[] Compare(AnswerContent first, AnswerContent second)
+    {
+        return Except(Masked(first), Masked(second));
+
+        Cell[] Masked(AnswerContent answer) =>
+            Array.ConvertAll(Read(answer), static cell => cell.Mask < Mask.Tokens ? cell with { Mask = Mask.Tokens } : cell);
+    }
+
     public bool LacksData(AnswerContent answer) => Array.TrueForAll(_usual, usual => Except(usual, Read(answer)) is not []);
 
     /// <summary>Whether an answer without a fault has this new value.</summary>

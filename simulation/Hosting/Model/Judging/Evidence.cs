@@ -59,10 +59,15 @@ internal sealed class Evidence
     public bool IsBackground => Trial.Trial.IsBackground;
 
     /// <summary>Whether the fault has hit a cache or another service, without which many applications deliberately continue.</summary>
-    public bool MayBeOptional => Struck?.Protocol.Role is ServerRole.Cache or ServerRole.Service;
+    public bool MayBeOptional => !Trial.Trial.ReplacesHost && Struck?.Protocol.Role is ServerRole.Cache or ServerRole.Service;
 
     /// <summary>Whether each execution without a fault has an answer, and leaves the host running.</summary>
     public bool UsuallyEnds => !Expected.Includes(static usual => usual.IsFatal);
+
+    /// <summary>Whether something has changed a part that was missing, during the following hour.</summary>
+    public bool ChangesLater => Trial.Later is [.., var last]
+        && Expected.Reader.Read(last with { ClockTicks = Trial.First.ClockTicks }).Without(Committed)
+            .Has(part => Once.Without(Committed).At(part).Any());
 
     public IEnumerable<RequestError> Errors => Expectation.OutcomesOf(Trial).SelectMany(static outcome => outcome.Errors);
 

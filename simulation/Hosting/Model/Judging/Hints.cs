@@ -60,6 +60,8 @@ internal static partial class Hints
             .Select(static type => new Hint(type, Cell: null, $"{type} comes from a circuit breaker that closes later")),
     ];
 
+    public static Hint ForLog(string table) => new(table, Cell: null, $"{table} only records attempts") { IsTable = true };
+
     private static bool Covers(Hint hint, EffectPart part) =>
         hint.Subject == part.Subject && (hint.Cell is null || (part.IsUpdate && part.Cells[0].Name == hint.Cell));
 
@@ -69,15 +71,11 @@ internal static partial class Hints
         where LogTable.IsMatch(WordsOf(table))
         where !all.Has(part => part.Subject == table && part.Growth is not null)
         where !evidence.Once.Beyond(evidence.Committed).Has(part => part.Subject == table && Bookkeeping.HasAmount(evidence.Expected, part))
-        select new Hint(table, Cell: null, $"{table} only records attempts") { IsTable = true };
+        select ForLog(table);
 
-    // A fault adds attempts, but an overlap must not lose one. A constant describes neither.
+    // A fault adds attempts, but an overlap must not lose one.
     private static IEnumerable<Hint> ForCells(Evidence evidence, Effect all) =>
-        from part in all.Rows.Parts
-        from one in part.Cells
-        group (part.IsUpdate, one.New) by (part.Subject, one.Name) into values
-        where values.Any(value => value.IsUpdate || value.New != values.First().New)
-        let cell = values.Key
+        from cell in all.Rows.Parts.SelectMany(static part => part.Cells, static (part, cell) => (part.Subject, cell.Name)).Distinct()
         let words = WordsOf(cell.Name)
         where VersionColumn.IsMatch(words) || (evidence.Overlap is null && AttemptColumn.IsMatch(words))
         select new Hint(cell.Subject, cell.Name, $"{cell.Subject}.{cell.Name} only describes writes or attempts");

@@ -30,6 +30,15 @@ internal sealed record Judgement
     /// <summary>Identifies a cause that many routes share; null if the cause lies in the route.</summary>
     public string? SharedCause { get; init; }
 
+    /// <summary>A cause whose finding also explains this one.</summary>
+    public string? WiderCause { get; init; }
+
+    /// <summary>Begins the title, in place of the route.</summary>
+    public string? Subject { get; init; }
+
+    /// <summary>What is wrong, if the effect does not show it.</summary>
+    public string? Observation { get; init; }
+
     /// <summary>The table whose acceptance in the baseline removes the warning.</summary>
     public string? DoubtfulTable { get; private init; }
 

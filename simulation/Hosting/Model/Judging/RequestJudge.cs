@@ -2,6 +2,7 @@ using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Rows;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Judging;
@@ -17,7 +18,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
     public bool IsIgnored(TrialResult trial)
     {
-        return trial is { Trial.IsBackground: false }
+        return trial.Trial is { IsBackground: false, ReplacesHost: false }
             && trial.First.Calls.Any(static call => call.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
             && trial.First.Status == Expected.Alone.Status
             && Count(trial.First) <= Count(Expected.Alone);
@@ -41,18 +42,71 @@ internal sealed class RequestJudge(RequestPlan plan)
             return null;
         }
 
+        if (trial.Trial.HasBacklog)
+        {
+            return OfBacklog()?.Judge(trial with { Trial = trial.Trial with { HasBacklog = false } });
+        }
+
+        RequestVerdict? verdict = JudgeMoment(trial, testFailure);
+        foreach (RequestOutcome later in verdict is { NeedsTime: true } ? trial.Later : [])
+        {
+            // A worker that ends the difference makes the trial sound. A client that does may leave a warning.
+            RequestOutcome state = WithoutStart(later, trial.Trial);
+            TrialResult byWorker = new(trial.Trial, trial.First with { Rows = state.Rows, Effects = state.Effects });
+            RequestVerdict? then = JudgeMoment(trial.Second is null ? byWorker : new(trial.Trial, trial.First) { Second = state }, null);
+            if (then is null || (!then.IsError && Expected.Reader.Read(state).Is(Expected.Once)))
+            {
+                return then;
+            }
+        }
+
+        return verdict;
+    }
+
+    /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>
+    public RequestJudge? OfBacklog()
+    {
+        TrialResult[] both =
+        [
+            .. from usual in plan.References
+               where usual is { Trial.Partner: null, Second: not null } && usual.Second.Status == usual.First.Status
+               let second = usual.Second!
+               select new TrialResult(new(TrialKind.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
+        ];
+        return both is [] ? null : new RequestJudge(plan with { References = both });
+    }
+
+    /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
+    public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.StartsHost ? outcome : outcome with
+    {
+        Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table))],
+        Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect))],
+    };
+
+    public Expectation ExpectationOf(int? partner) =>
+        partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
+
+    private bool IsUsual(string? subject) => Expected.Known.Has(part => part.Subject == subject);
+
+    private RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
+    {
+        trial = trial with
+        {
+            First = WithoutStart(trial.First, trial.Trial),
+            Second = trial.Second is { } second ? WithoutStart(second, trial.Trial) : null,
+        };
         var evidence = new Evidence(ExpectationOf(trial.Trial.Partner), trial, testFailure);
         (RequestRule rule, Judgement judgement) = RequestRules.Check(evidence);
         if (judgement.IsError && FindExcuse(evidence, rule) is [_, ..] hints)
         {
-            judgement = judgement.Because(hints);
+            // Without a version of its format, a table may look like a log. That is one warning for all routes.
+            string? table = CheckWithout(evidence, hints).DoubtfulTable;
+            bool isLog = Array.TrueForAll(hints, hint => hint.Subject == table);
+            judgement = judgement.Because(isLog ? [Hints.ForLog(table!)] : hints);
         }
 
         return judgement.IsSound ? null : new VerdictText(evidence).Explain(rule, judgement);
     }
-
-    public Expectation ExpectationOf(int? partner) =>
-        partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
 
     /// <summary>Returns the fewest hints without whose changes there is no error; none if the error remains.</summary>
     private Hint[] FindExcuse(Evidence evidence, RequestRule rule)
@@ -71,10 +125,12 @@ internal sealed class RequestJudge(RequestPlan plan)
 
         return needed;
 
-        bool IsErrorWithout(Hint[] hints)
-        {
-            var expected = new Expectation(plan, evidence.Trial.Trial.Partner, hints);
-            return RequestRules.Check(new Evidence(expected, evidence.Trial, evidence.TestFailure)).Judgement.IsError;
-        }
+        bool IsErrorWithout(Hint[] hints) => CheckWithout(evidence, hints).IsError;
+    }
+
+    private Judgement CheckWithout(Evidence evidence, Hint[] hints)
+    {
+        var expected = new Expectation(plan, evidence.Trial.Trial.Partner, hints);
+        return RequestRules.Check(new Evidence(expected, evidence.Trial, evidence.TestFailure)).Judgement;
     }
 }

@@ -19,6 +19,15 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>See <see cref="Judgement.IsMinor"/>.</summary>
     public bool IsMinor { get; init; }
 
+    /// <summary>See <see cref="Judgement.WiderCause"/>.</summary>
+    public string? WiderCause { get; init; }
+
+    /// <summary>Equal for routes that fail at the same lines. Unlike a cause, it is valid for only one build.</summary>
+    public string? Site { get; init; }
+
+    /// <summary>Whether leases and retries may still change it.</summary>
+    public bool NeedsTime { get; init; }
+
     public string Title { get; init; } = string.Empty;
 
     /// <summary>The answers and the committed rows, with and without the fault.</summary>

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Requests;
@@ -28,20 +29,30 @@ internal sealed class VerdictText(Evidence evidence)
 
         string?[] lines =
         [
-            Trial.First.HasHostStopped ? "The host has stopped, so it serves no further request." : DescribeOutcome(),
+            Trial.First.HasHostStopped ? "The host has stopped, so it serves no further request."
+                : judgement.Observation ?? DescribeOutcome(),
             rule.ShowsRetry ? DescribeRetry() : null,
+            DescribeLaterWork(judgement),
             rule is IgnoredFailure ? $"Then the test fails: {evidence.TestFailure}" : judgement.Exception?.Text,
             judgement.Condition is { } condition ? $"This is sound if {condition}." : null,
         ];
         string family = rule.FamilyOf(evidence);
         string ownCause = $"{family} {Place()}";
         string[] tables = judgement.Difference.Tables;
+        string[] others = judgement.IsError || tables is [] ? [] : [ownCause, RequestVerdict.CauseOf(tables)];
+
+        // Several workers may share the file that makes their calls.
+        string? worker = evidence is { IsBackground: true, Struck: { Worker: { } outer } call }
+            && !outer.Contains(Path.GetFileNameWithoutExtension(call.File ?? outer), StringComparison.Ordinal) ? $" of {outer}" : null;
         return new RequestVerdict(rule, judgement.IsError)
         {
             Name = family,
-            Cause = judgement.SharedCause ?? ownCause,
-            OtherCauses = judgement.IsError || tables is [] ? [] : [ownCause, RequestVerdict.CauseOf(tables)],
-            Title = $"{subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
+            Cause = judgement.SharedCause ?? ownCause + worker,
+            Site = judgement.SharedCause is null ? SiteOf(rule) : null,
+            WiderCause = judgement.WiderCause,
+            NeedsTime = !evidence.IsDirect && (!judgement.Difference.IsEmpty || (rule is NoRecovery && Trial.Trial.ReplacesHost)),
+            OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],
+            Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
             IsMinor = judgement.IsMinor,
             Tables = tables,
@@ -77,6 +88,7 @@ internal sealed class VerdictText(Evidence evidence)
         {
             { OtherStatus: { } other } => $"The answers are {own} and {Describe(other, outcome.OtherAnswer, Expected.OtherAnswers)}.",
             { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.PatienceSeconds} s.",
+            { Status: RequestOutcome.Dropped } when Trial.Trial.ReplacesHost => "The client gets no answer.",
             { Status: RequestOutcome.Cancelled } => "The request is cancelled.",
             _ when evidence.IsDirect => outcome.Status == RequestOutcome.Returned ? "The method returns." : "The method throws.",
             _ => $"The answer is {own}.",
@@ -109,6 +121,25 @@ internal sealed class VerdictText(Evidence evidence)
             ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
             : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
         return $"{answers}, with {(effect.Is(Committed) ? "the same effect" : EffectText.Of(effect, Committed))}.";
+    }
+
+    private string? DescribeLaterWork(Judgement judgement)
+    {
+        ObservedCall? write = LaterWork.WritesOf(Expected.Alone)
+            .LastOrDefault(call =>
+                judgement.Difference.Has(part => part.Subject == call.Effect || TableNames.IsWritten(part.Subject, call)));
+        return !Trial.HasWaited || write?.Worker is null || Expected.Once.Without(Committed).IsEmpty ? null
+            : $"It is still missing after an hour. Without the fault, {write.Worker} completes it ({write.OuterSource ?? write.Source}).";
+    }
+
+    // The routes of one shared method, such as that of a base class, make the same two calls.
+    private string? SiteOf(RequestRule rule)
+    {
+        ObservedCall? previous = Trial.First.Calls.TakeWhile(static call => call.Fault is null)
+            .LastOrDefault(static call => call.Owner == CallOwners.Request);
+        return evidence is { IsBackground: false, Trial.Trial.Partner: null, Struck: { OuterSource: not null } struck }
+            && previous?.OuterSource is not null && TableNames.WrittenBy(struck).Any()
+            ? $"{rule.Name} {struck.Name} {struck.Source} {struck.OuterSource} {previous.Source} {previous.OuterSource}" : null;
     }
 
     private string? DescribeRetry()

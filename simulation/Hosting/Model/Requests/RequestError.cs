@@ -11,4 +11,7 @@ internal sealed record RequestError(IReadOnlyList<string> Types, string Signatur
 
     /// <summary>The outermost of the user's methods that it has left; null if there is none.</summary>
     public string? OutermostMethod { get; init; }
+
+    /// <summary>Whether a library reports that one of its objects is in use or disposed.</summary>
+    public bool IsInvalidUse { get; init; }
 }

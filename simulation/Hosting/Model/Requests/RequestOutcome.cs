@@ -21,6 +21,9 @@ internal sealed record RequestOutcome(int Status)
 
     public const int Threw = 500;
 
+    /// <summary>The status of a request whose host has ended, as a proxy reports it.</summary>
+    public const int Dropped = 502;
+
     /// <summary>Longer than the default timeouts of database clients and of <see cref="HttpClient"/>.</summary>
     public const int PatienceSeconds = 110;
 
@@ -63,6 +66,14 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The step at which the request began.</summary>
     public long Step { get; init; }
 
+    /// <summary>The step at which it was answered.</summary>
+    public long AnswerStep { get; init; } = long.MaxValue;
+
+    /// <summary>A faked type that the request has called, and that may stand for a durable queue.</summary>
+    public string? Fake { get; init; }
+
     /// <summary>Whether a request has no answer, or the host has stopped.</summary>
     public bool IsFatal => HasHostStopped || Status == Hung || OtherStatus == Hung;
+
+    public bool HasUnknownRows => Rows.Any(static row => row.Kind == RowChangeKind.Unknown);
 }

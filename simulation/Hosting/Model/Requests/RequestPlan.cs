@@ -45,6 +45,10 @@ internal sealed record RequestPlan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Retries { get; init; }
 
+    /// <summary>Whether an hour passes after the trial. See <see cref="TrialResult.Later"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Waits { get; init; }
+
     /// <summary>The route of the target, which a verdict names.</summary>
     public string Route { get; init; } = string.Empty;
 

@@ -29,12 +29,16 @@ internal sealed record RequestTrial([property: JsonIgnore] TrialKind Kind)
     [JsonIgnore]
     public MachineFaultKind? Fault => Kind switch
     {
-        TrialKind.Overlap or TrialKind.Cancellation => MachineFaultKind.Hold,
+        TrialKind.Overlap or TrialKind.Cancellation or TrialKind.Delay or TrialKind.Timeout => MachineFaultKind.Hold,
+        TrialKind.Restart or TrialKind.Crash => MachineFaultKind.Hold,
         TrialKind.Redelivery => MachineFaultKind.Redelivery,
         _ => field,
     };
 
-    /// <summary>The <see cref="ObservedCall.Name"/> of the call; empty for a reference.</summary>
+    /// <summary>
+    /// The <see cref="ObservedCall.Name"/> of the call; empty for a reference. Without one, a host is replaced right after the answer, or
+    /// after the background work if that is meant.
+    /// </summary>
     public string Call { get; init; } = string.Empty;
 
     /// <summary>How many calls with this name precede it.</summary>
@@ -45,4 +49,29 @@ internal sealed record RequestTrial([property: JsonIgnore] TrialKind Kind)
 
     /// <summary>An index into <see cref="RequestPlan.Partners"/>.</summary>
     public int? Partner { get; init; }
+
+    /// <summary>The part of the call that is held.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public CallPart Part { get; init; }
+
+    /// <summary>Whether a second host runs while the call is held. It receives the other request of an overlap.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasReplica { get; init; }
+
+    /// <summary>Whether a second copy is answered while the call is held, so that its work waits in a queue.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasBacklog { get; init; }
+
+    /// <summary>
+    /// Whether the request fills a cache, and is sent again after its partner has changed the data. A failure then strikes the partner.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ChecksCache { get; init; }
+
+    /// <summary>The first trial with a new host. It shows whether the factory of the test allows the others.</summary>
+    internal static RequestTrial IdleRestart => new(TrialKind.Restart) { IsBackground = true };
+
+    internal bool ReplacesHost => Kind is TrialKind.Restart or TrialKind.Crash;
+
+    internal bool StartsHost => ReplacesHost || HasReplica || ChecksCache;
 }

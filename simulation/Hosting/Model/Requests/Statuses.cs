@@ -3,6 +3,7 @@ namespace SimGraph.Hosting.Model.Requests;
 /// <summary>What an HTTP status means to a client.</summary>
 internal static class Statuses
 {
+    public const int Unauthorized = 401;
     public const int NotFound = 404;
 
     public static bool IsSuccess(int status) => status is > RequestOutcome.Hung and < 400;

@@ -26,4 +26,16 @@ internal enum TrialKind
 
     /// <summary>No call fails, but copies run at the same time, for the race detector.</summary>
     Simultaneous,
+
+    /// <summary>The call is held for less than a usual timeout.</summary>
+    Delay,
+
+    /// <summary>The call is held until its caller gives up.</summary>
+    Timeout,
+
+    /// <summary>The host is stopped gracefully during the call, and a new one starts.</summary>
+    Restart,
+
+    /// <summary>The host ends at once before the call, and a new one starts.</summary>
+    Crash,
 }

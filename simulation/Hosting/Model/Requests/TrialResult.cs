@@ -13,4 +13,22 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// Its rows and effects include those of <see cref="First"/>, and its calls and exceptions do not.
     /// </summary>
     public RequestOutcome? Second { get; init; }
+
+    /// <summary>The states during the following hour, in which the client repeats a request that has not succeeded.</summary>
+    public IReadOnlyList<RequestOutcome> Later { get; init; } = [];
+
+    /// <summary>Whether that whole hour could be observed.</summary>
+    public bool HasWaited { get; init; }
+
+    /// <summary>What has not been returned, such as "connection"; null if everything has.</summary>
+    public string? Leak { get; init; }
+
+    /// <summary>The class of the background service that has met the fault, if it has ended since.</summary>
+    public string? EndedWorker { get; init; }
+
+    /// <summary>Null unless a graceful stop has left something running.</summary>
+    public UnfinishedStop? Stop { get; init; }
+
+    /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
+    public RequestOutcome? Fresh { get; init; }
 }

@@ -19,6 +19,18 @@ global using WebArrival = (
     System.Threading.CancellationToken ClientLeft,
     System.Threading.CancellationToken HostStopping);
 
+// A host whose pipeline is being built. Stop receives whether an entry point awaits the shutdown, and then does the rest itself.
+// Workers lists its background services.
+global using WebHostParts = (
+    object Services,
+    System.Threading.CancellationToken Stopping,
+    System.Func<
+        (string Method, string Url, string[] Headers, byte[] Body), System.Action, System.Threading.CancellationToken,
+        System.Threading.Tasks.Task<
+            (int Status, string? Location, byte[] Body, bool IsAnonymous, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
+    System.Func<bool, System.Threading.Tasks.Task> Stop,
+    System.Func<(System.Type Class, bool HasEnded)[]> Workers);
+
 // An HTTP call whose handler a test has replaced. Sent returns null when the handler may run, or the status that answers in its place.
 // Answer receives the status and the body, and ends when they arrive. Both fail with an IOException if the connection breaks.
 global using StubCall = (System.Threading.Tasks.Task<int?> Sent, System.Func<int, string, System.Threading.Tasks.Task> Answer);

@@ -15,7 +15,7 @@ internal static class Prices
         }
         catch (Exception) when (!edition.IsRepaired)
         {
-            // The cache looks optional, but its entries never expire.
+            // The cache looks optional, but its entries stay for an hour.
         }
     }
 
@@ -28,7 +28,7 @@ internal static class Prices
         }
 
         Product product = await db.Products.SingleAsync(product => product.Id == id);
-        await cache.StringSetAsync(KeyOf(id), product.Price);
+        await cache.StringSetAsync(KeyOf(id), product.Price, TimeSpan.FromHours(1));
         return product.Price;
     }
 

@@ -254,11 +254,11 @@ public sealed class EvidenceTests
     }
 
     [Fact]
-    public void The_name_of_a_constant_lowers_no_error()
+    public void A_log_with_a_version_is_one_warning_for_all_routes()
     {
         const string Rows = "u#1:name=a>b +t:format_version=3";
         var request = new JudgedRequest($"200 {Rows}") { Twice = $"200 {Rows}" };
 
-        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"200/200 {Rows} +t:format_version=3", kind: TrialKind.Overlap)));
+        Assert.Equal("table t", request.Judge.Judge(Trial($"200/200 {Rows} +t:format_version=3", kind: TrialKind.Overlap))!.Cause);
     }
 }

@@ -30,6 +30,9 @@ internal sealed class TestHangs
 
     public void Restart() => _start = (_world.Now, _world.Scheduler.Steps);
 
+    /// <summary>Leaves out a time in which the process will not run.</summary>
+    public void Postpone(TimeSpan time) => _start = (_world.Now + time, _world.Scheduler.Steps);
+
     private void Check()
     {
         int minutes = (int)Math.Round((_world.Now - _start.Time).TotalMinutes);

@@ -73,6 +73,12 @@ internal sealed class TestObserver
     /// <summary>Answers the calls from <see cref="ThreadCall.AskService"/> on. It may block and throw.</summary>
     public Func<ThreadCall, object?, bool>? Intercept { get; set; }
 
+    /// <summary>Receives every call before anything else does. It may block.</summary>
+    public Action<ThreadCall>? Gate { get; set; }
+
+    /// <summary>Receives the thread on which a factory runs the entry point of an application.</summary>
+    public Action<HostedThread>? StartingApplication { get; set; }
+
     public TestHangs Hangs { get; }
 
     public OutsideCalls Outside { get; }
@@ -86,6 +92,7 @@ internal sealed class TestObserver
     /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
+        Gate?.Invoke(call);
         if (_applications.Contains(self) && _singleton.Value is null)
         {
             _singleton.Value = _applications;
@@ -147,6 +154,7 @@ internal sealed class TestObserver
         {
             _applications.RemoveAll(static application => application.HasEnded);
             _applications.Add(thread);
+            StartingApplication?.Invoke(thread);
         }
         else if (IsWorkOfTest)
         {

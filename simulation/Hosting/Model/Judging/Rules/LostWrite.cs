@@ -16,7 +16,9 @@ internal sealed class LostWrite : RequestRule
 
     public override string FamilyOf(Evidence evidence) => "lost";
 
-    public override Judgement Check(Evidence evidence)
+    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.ReplacesHost ? Judgement.Sound : FindMissing(evidence);
+
+    public static Judgement FindMissing(Evidence evidence)
     {
         // The remains of a request that may have failed are a partial write.
         if (evidence.Fault is not { HasFailed: false } fault || evidence.IsDirect
@@ -37,11 +39,16 @@ internal sealed class LostWrite : RequestRule
 
         Effect difference = missing.Plus(fault.Unusual);
         bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(evidence.Expected.IsAmount);
-        return Judgement.Error(difference)
-            .Unless(MayBeCompletedLater(evidence, fault, missing), "later background work completes it")
+        bool isAbandoned = LaterWork.IsAbandoned(evidence, difference.Tables);
+        bool isFinal = evidence.Trial.Trial.ReplacesHost ? !evidence.ChangesLater
+            : isAbandoned && evidence is { Trial.HasWaited: true, ChangesLater: false };
+        bool mayBeCompleted = !isFinal && (evidence.Trial.Trial.ReplacesHost || MayBeCompletedLater(evidence, fault, missing));
+        string? wider = isAbandoned && onlyValuesDiffer && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
+        return (Judgement.Error(difference) with { WiderCause = wider })
+            .Unless(mayBeCompleted, "later background work completes it")
             .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
             .Unless(MayBeReported(evidence, missing), "the answer reports the failure")
-            .Unless(onlyValuesDiffer, "both values are valid")
+            .Unless(onlyValuesDiffer && !isAbandoned, "both values are valid")
             .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
             .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)

@@ -34,7 +34,8 @@ internal sealed class NoRecovery : RequestRule
         }
 
         bool asksCache = !Statuses.IsServerError(retry.Status) && retry.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache);
-        return error.Unless(retry.Status is 429 or 503 || asksCache, "a circuit breaker, a limit or a lock expires later");
+        bool mayExpire = !evidence.Trial.HasWaited && (retry.Status is 429 or 503 || asksCache);
+        return error.Unless(mayExpire, "a circuit breaker, a limit or a lock expires later");
     }
 
     // After a part of the effect, the remains are the cause. After all of it, the retry is a second request.

@@ -16,6 +16,9 @@ internal abstract class RequestRule
     /// <summary>Whether a finding says what a retry of the client has done.</summary>
     public virtual bool ShowsRetry => false;
 
+    /// <summary>Whether a team may decide against the claim for its whole application.</summary>
+    public virtual bool IsOfDesign => false;
+
     /// <summary>
     /// Returns the word that begins its signatures and ends its file names. One defect can break several rules of a family, so a route has
     /// one finding for each family. Baselines contain this word too.

@@ -7,10 +7,15 @@ namespace SimGraph.Hosting.Model.Judging.Rules;
 /// <summary>All rules. If a trial breaks several, the first error counts, or else the first warning.</summary>
 internal static class RequestRules
 {
-    public static IReadOnlyList<RequestRule> All { get; } =
+    private static readonly RequestRule OfReplicas = new SingleInstance();
+    private static readonly RequestRule OfCaches = new StaleRead();
+
+    private static readonly RequestRule[] OfOneHost =
     [
         new HostStops(),
         new Hang(),
+        new WorkerEnds(),
+        new SlowCall(),
         new DuplicateDelivery(),
         new NoRecovery(),
         new LostUpdate(),
@@ -19,6 +24,9 @@ internal static class RequestRules
         new DuplicateCall(),
         new PartialWrite(),
         new LostWrite(),
+        new LostWork(),
+        new StuckWork(),
+        new VolatileWork(),
         new WriteSkew(),
         new DoubleUse(),
         new UnhandledConflict(),
@@ -26,17 +34,28 @@ internal static class RequestRules
         new IgnoredFailure(),
         new FallbackValue(),
         new UnrelatedException(),
+        new ResourceLeak(),
+        new UncleanStop(),
         new WrongStatus(),
     ];
 
-    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
-        All.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
+    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches];
+
+    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) => evidence.Trial.Trial switch
+    {
+        { ChecksCache: true } => (OfCaches, OfCaches.Check(evidence)),
+        { HasReplica: true } => (OfReplicas, OfReplicas.Check(evidence)),
+        _ => CheckOneHost(evidence),
+    };
+
+    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) =>
+        OfOneHost.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
             .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound, one.Judgement.IsMinor));
 
     // HTTP lets clients repeat or omit a query, so its changes cannot be essential, unless a repetition is refused.
     private static Judgement Check(RequestRule rule, Evidence evidence)
     {
-        Judgement judgement = WeighTest(rule.Check(evidence), rule, evidence);
+        Judgement judgement = WeighTest(WeighCrash(rule.Check(evidence), evidence), rule, evidence);
         bool isOptional = evidence.Expected.IsQuery && evidence.Expected.Orders.All(static one => Statuses.IsSuccess(one.Second!.Status));
         if (!isOptional || judgement.Difference.IsEmpty)
         {
@@ -48,6 +67,18 @@ internal static class RequestRules
         bool countsReads = difference.Has(part => evidence.Once.At(part).Any(static usual => usual.Growth == 1))
             && !difference.Has(static part => part.IsCall || part.IsDeletion);
         return judgement.Unless(isDoubtful: true, "the changes of this query are optional") with { IsMinor = countsReads };
+    }
+
+    // An error handler that compensates is work in memory. Only a client that is refused for good shows more than its loss.
+    private static Judgement WeighCrash(Judgement judgement, Evidence evidence)
+    {
+        if (evidence.Trial is not { Trial.Kind: TrialKind.Crash, Second: { } retry } trial)
+        {
+            return judgement;
+        }
+
+        bool staysRefused = trial.HasWaited && !trial.Later.Append(retry).Any(static one => Statuses.IsSuccess(one.Status));
+        return judgement.Unless(!staysRefused || evidence.Expected.Alone.MissingGuard is not null, "a crash may leave this behind");
     }
 
     /// <summary>Considers what the test has replaced, or does not show.</summary>

@@ -45,8 +45,14 @@ internal sealed class UnhandledConflict : RequestRule
 
         // The data is right, and only the loser of a rare race sees the failure.
         bool fails = statuses.Except(usual).Any(static status => Statuses.IsServerError(status) && !Statuses.InvitesRetry(status));
+        RequestError? exception = evidence.Errors.LastOrDefault();
         return fails && !both.Calls.Any(static call => call.IsSerializationFailure)
-            ? Judgement.Warning("clients repeat a failed request") with { Exception = evidence.Errors.LastOrDefault(), IsMinor = true }
+            ? Judgement.Warning("clients repeat a failed request") with
+            {
+                Exception = exception,
+                IsMinor = true,
+                WiderCause = SlowCall.CauseOf(exception),
+            }
             : Judgement.Sound;
     }
 }

@@ -15,6 +15,8 @@ internal sealed class MySqlConversation : Conversation
 
     public override CallProtocol Protocol => Traits;
 
+    public override bool IsInTransaction => _isInTransaction;
+
     public override bool Recognizes(ReadOnlySpan<byte> first) => MySqlPackets.IsLogin(first);
 
     public override bool AsksForTls(ReadOnlySpan<byte> first) => MySqlPackets.AsksForTls(first);

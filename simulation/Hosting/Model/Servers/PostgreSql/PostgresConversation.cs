@@ -25,7 +25,11 @@ internal sealed class PostgresConversation : Conversation
 
     public override CallProtocol Protocol => Traits;
 
+    public override bool IsInTransaction => _isInTransaction;
+
     public override bool CanFailAfterFirstWrite => !IsEncrypted;
+
+    public override ReadOnlySpan<byte> ImplicitCommit => [(byte)'S', 0, 0, 0, 4];
 
     private static ReadOnlySpan<byte> TlsRequest => [0, 0, 0, 8, 4, 210, 22, 47];
 
@@ -73,6 +77,7 @@ internal sealed class PostgresConversation : Conversation
             Statements = shapes,
             Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
+            HasImplicitCommit = !IsEncrypted && !_isInTransaction && request.EndsWith(ImplicitCommit) && SqlText.ReadsAndWrites(shapes),
             Faults = CallFault.OfRoundTrip(hasVictim),
             HidesWrites = !IsEncrypted && !hasVictim && FunctionCallsIn(all) is not [],
         };

@@ -13,7 +13,7 @@ internal sealed partial class RedisConversation : Conversation
     private readonly RedisProtocol _protocol = new();
     private bool _isInTransaction;
 
-    public static CallProtocol Traits { get; } = new("Redis", ServerRole.Cache) { IsPipelined = true };
+    public static CallProtocol Traits { get; } = new("Redis", ServerRole.Cache) { IsPipelined = true, SwapCommand = "SWAPDB 0 15\r\n" };
 
     public override CallProtocol Protocol => Traits;
 

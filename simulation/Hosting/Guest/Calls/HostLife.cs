@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
+
+namespace SimGraph.Hosting.Guest.Calls;
+
+/// <summary>Stands for the process that a host has in production. It flows with the execution context into all work of that host.</summary>
+internal sealed class HostLife
+{
+    public bool IsReplica { get; init; }
+
+    /// <summary>When that process has exited or crashed; null while it runs.</summary>
+    public TimeSpan? Ended { get; set; }
+
+    /// <summary>Called by the work of the host. After the end, it does not return, so that no <c>finally</c> runs.</summary>
+    public void Continue()
+    {
+        if (Ended is null || Caller.Process is not { } process || ThreadControl.Self is not { Initializers: 0 } self)
+        {
+            return;
+        }
+
+        if (self.Work is not null)
+        {
+            process.Pool.Replace();
+        }
+
+        process.WaitUntil(static () => false, "nothing, because its host has ended");
+    }
+}

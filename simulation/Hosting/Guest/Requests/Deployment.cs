@@ -1,0 +1,146 @@
+using System.Reflection;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Hosts;
+using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Suites.Stops;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Hosting.Guest.Requests;
+
+/// <summary>The hosts that serve the copies of a request. Its methods block the calling thread.</summary>
+internal sealed class Deployment(RequestRun run, ApplicationHost original)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+
+    private static readonly TimeSpan ShutdownTimeoutMin = TimeSpan.FromSeconds(4);
+
+    // The statements that are under way end, and the servers notice the reset connections.
+    private static readonly TimeSpan Downtime = TimeSpan.FromMilliseconds(200);
+
+    public ApplicationHost Original => original;
+
+    public ApplicationHost Current { get => field ?? original; private set; }
+
+    public ApplicationHost? Replica { get; private set; }
+
+    public int Starts { get; private set; }
+
+    /// <summary>Whether a new host has not started.</summary>
+    public bool HasFailed { get; private set; }
+
+    /// <summary>Returns the application's background services that have, or have not, ended.</summary>
+    public string[] Workers(bool haveEnded)
+    {
+        (Type Class, bool HasEnded)[] all = Current.Parts?.Workers() ?? [];
+        return Caller.Unsimulated(() => all.Where(one => one.HasEnded == haveEnded && run.Code.IsOfApplication(one.Class))
+            .Select(static one => StartedWork.NameOf(one.Class)).ToArray());
+    }
+
+    /// <summary>Stops the current host as SIGTERM does.</summary>
+    /// <param name="request">The request that may be under way.</param>
+    /// <param name="release">Lets the held call continue.</param>
+    public UnfinishedStop? Stop(Task request, Action release)
+    {
+        Func<bool> hasStopped = BeginStop(Current, request);
+        run.Wait(hasStopped, RequestTrial.HoldTime);
+        if (hasStopped())
+        {
+            run.Hosts.End(Current);
+        }
+
+        release();
+        bool isPrompt = run.Wait(hasStopped, ShutdownTimeoutMin);
+        bool hangs = !run.Wait(hasStopped, Patience);
+        run.Hosts.End(Current);
+        string? worker = isPrompt ? null : Workers(haveEnded: false).FirstOrDefault();
+        return hangs || worker is not null ? new UnfinishedStop(worker, HasTimedOut: true) : null;
+    }
+
+    /// <summary>Ends the current host at once, and starts another.</summary>
+    public void Replace()
+    {
+        Remove(Current);
+        Current = Start(isReplica: false) ?? Current;
+    }
+
+    public void AddReplica() => Replica ??= Start(isReplica: true);
+
+    public void RemoveReplica()
+    {
+        if (Replica is { } replica)
+        {
+            Replica = null;
+            run.Wait(BeginStop(replica, Task.CompletedTask), Patience);
+            Remove(replica);
+        }
+    }
+
+    private Func<bool> BeginStop(ApplicationHost host, Task request)
+    {
+        host.Draining = request;
+        Task? stop = null;
+        Task begun = RunInAsync(host, () => stop = host.Parts!.Value.Stop(host.Main is not null));
+        return () => begun.IsCompleted && (host.Main?.HasEnded ?? stop?.IsCompleted ?? true);
+    }
+
+    private void Remove(ApplicationHost host)
+    {
+        run.Hosts.End(host);
+        run.Sleep(Downtime);
+        foreach (WatchedConnection connection in run.Calls.Connections.ToArray())
+        {
+            connection.OnEndOf(host.Life);
+        }
+
+        run.Sleep(Downtime);
+    }
+
+    // A derived factory repeats the whole configuration of the test.
+    private ApplicationHost? Start(bool isReplica)
+    {
+        Starts++;
+        ApplicationHost host = run.Hosts.Add(isReplica);
+        Action<object> unchanged = static _ => { };
+        MethodInfo? derive = Caller.Unsimulated(() => original.Factory?.GetType().GetMethods()
+            .LastOrDefault(static method => method.Name == "WithWebHostBuilder"));
+        Task start = RunInAsync(host, () =>
+            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), "get_Services"));
+        run.Wait(() => start.IsCompleted, Patience);
+        HasFailed |= !start.IsCompletedSuccessfully || host.Parts is not { Stopping.IsCancellationRequested: false };
+        if (HasFailed)
+        {
+            run.HostGap = start.Exception?.InnerException?.GetBaseException() is { } cause
+                ? Caller.Unsimulated(() => RequestGaps.NewHost($"throws {cause.GetType().Name} ({cause.Message.Split('\n')[0]})"))
+                : RequestGaps.NewHostFails;
+            return null;
+        }
+
+        host.Parts!.Value.Workers();
+        return host;
+    }
+
+    // The thread ends with its action or with the process. It inherits nothing from the trial.
+    private Task RunInAsync(ApplicationHost host, Action action)
+    {
+        var ended = new TaskCompletionSource();
+        new Thread(Run, RequestRun.StackBytes) { Name = "deployment", IsBackground = true }.UnsafeStart();
+        return ended.Task;
+
+        void Run()
+        {
+            run.Calls.Host.Value = host.Life;
+            try
+            {
+                action();
+                ended.SetResult();
+            }
+#pragma warning disable CA1031 // The application may throw anything.
+            catch (Exception exception)
+#pragma warning restore CA1031
+            {
+                ended.SetException(exception);
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+namespace SimGraph.Hosting.Model.Judging.Rules;
+
+internal sealed class SingleInstance : RequestRule
+{
+    public override string Name => "single-instance";
+
+    public override string Claim => "Two replicas have the effect of one.";
+
+    public override string Predicate => "has another effect";
+
+    public override string Repair =>
+        "Let the database decide, and not a lock in memory: use FOR UPDATE SKIP LOCKED, a conditional UPDATE or a unique index.";
+
+    public override bool IsOfDesign => true;
+
+    public override Judgement Check(Evidence evidence)
+    {
+        Judgement wrong = RequestRules.CheckOneHost(evidence).Judgement;
+        bool hasActed = evidence.Trial.First.Calls.Any(static call => call is { IsOfReplica: true, Writes: true });
+        if (wrong.IsSound || wrong.IsMinor || !hasActed)
+        {
+            return Judgement.Sound;
+        }
+
+        return Judgement.Warning("only one instance runs, also during a deployment", wrong.Difference) with
+        {
+            Exception = wrong.Exception,
+            SharedCause = evidence.IsBackground ? $"{Name} {LaterWork.PlaceOf(evidence)}" : null,
+        };
+    }
+}
