@@ -80,13 +80,14 @@ internal sealed class RequestJudge(RequestPlan plan)
     public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.StartsHost ? outcome : outcome with
     {
         Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table))],
-        Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect))],
+        Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect!))],
     };
 
     public Expectation ExpectationOf(int? partner) =>
         partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
 
-    private bool IsUsual(string? subject) => Expected.Known.Has(part => part.Subject == subject);
+    private bool IsUsual(string subject) => Expected.Known.Has(part => part.Subject == subject)
+        || Expected.Alone.Calls.Any(call => call.Owner == CallOwners.Request && TableNames.IsWritten(subject, call));
 
     private RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
     {

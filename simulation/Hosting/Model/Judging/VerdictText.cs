@@ -125,7 +125,7 @@ internal sealed class VerdictText(Evidence evidence)
 
     private string? DescribeLaterWork(Judgement judgement)
     {
-        ObservedCall? write = LaterWork.WritesOf(Expected.Alone)
+        ObservedCall? write = LaterWork.WritesOf(Expected.Alone).DistinctBy(static call => call.Name)
             .LastOrDefault(call =>
                 judgement.Difference.Has(part => part.Subject == call.Effect || TableNames.IsWritten(part.Subject, call)));
         return !Trial.HasWaited || write?.Worker is null || Expected.Once.Without(Committed).IsEmpty ? null

@@ -1,0 +1,40 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Servers;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Restarts, crashes and replicates the hosts of tests/Programs/HandlerTests/Depot.</summary>
+public sealed class DeploymentSweepTests(PatchingFixture fixture)
+{
+    private static readonly string[] Findings =
+    [
+        "GET /count stale-read Error", "POST /clean worker-ends Error", "POST /gate single-instance Warning", "POST /job stuck-work Error",
+        "POST /leak resource-leak Error", "POST /move partial-write Warning", "POST /queue lost-work Error",
+        "POST /unique duplicate-row Error",
+    ];
+
+    [Fact]
+    public async Task Each_bug_breaks_its_rule_and_a_host_that_cannot_be_separated_is_not_blamed()
+    {
+        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Depot.Tests"), fixture.Runtime, cancellation);
+        var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlySweeps = true };
+
+        SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
+
+        TestFinding[] swept = [.. report.Findings.Where(static found => found.Result.RequestVerdict is not null)];
+        Assert.Equal(
+            Findings,
+            swept.Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict!.Rule.Name} {found.Rank}")
+                .Order(StringComparer.Ordinal));
+        var gaps = report.Sweep!.Coverage.ToDictionary(static route => route.Route, static route => route.Gaps);
+        Assert.Empty(gaps["POST /lease"]);
+        Assert.Equal([RequestGaps.StartChangesData], gaps["POST /reset"]);
+        Assert.Equal([RequestGaps.StaticState("Depot.Stock.StaticGate")], gaps["POST /static"]);
+        TestFinding crash = swept.Single(static found => found.Routes is ["POST /job"]);
+        Assert.Equal(crash.Result.Hash, assembly.Run(crash.Run, cancellation).Hash);
+    }
+}
