@@ -11,12 +11,13 @@ namespace SimGraph.Hosting.Guest.Hosts;
 internal sealed class StaticState(CallWatch calls, Func<Type, bool> isOfApplication)
 {
     private readonly List<(string Name, object Value)> _read = [];
+    private readonly List<string> _written = [];
     private readonly List<string> _ofTests = [];
     private string _latest = string.Empty;
 
     public string? Field { get; private set; }
 
-    /// <summary>Call it after a first execution, which initializes lazy fields.</summary>
+    /// <summary>Call it after a first execution, which fills lazy tables.</summary>
     public void Watch() => calls.Process.Observer!.Called += OnCall;
 
     // A table whose keys are types only caches reflection.
@@ -37,6 +38,11 @@ internal sealed class StaticState(CallWatch calls, Func<Type, bool> isOfApplicat
         {
             case ThreadCall.ReadStatic:
                 _latest = (string)subject!;
+                break;
+
+            // A single write may initialize a lazy field.
+            case ThreadCall.WriteStatic when !_written.Contains((string)subject!):
+                _written.Add((string)subject!);
                 break;
             case ThreadCall.WriteStatic:
                 Note((string)subject!);
