@@ -22,7 +22,8 @@ internal sealed class RequestInterceptor(
 
     public WebHostParts Parts => (
         services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
-        new HostControl(services).StopAsync, new HostControl(services).Workers);
+        new HostControl(services).StopAsync, new HostControl(services).Workers,
+        () => services.GetService<ClockServices>()?.Read(services) ?? []);
 
     public async Task HandleAsync(HttpContext context)
     {

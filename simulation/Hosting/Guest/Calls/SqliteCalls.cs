@@ -45,7 +45,10 @@ internal sealed class SqliteCalls(CallWatch watch)
         Sqlite.Writes.Running++;
         int result = (int)Sqlite.Call("sqlite3_step", statement);
         Sqlite.Writes.Running--;
-        if (execution is { Rows: 0 } && execution.Entry.ActionOn(CallPart.Answer) == CallAction.Hold)
+
+        // Only the end of a query releases its lock, but a client may not read that far.
+        if ((execution is { Rows: 0 } && execution.Entry.ActionOn(CallPart.Answer) == CallAction.Hold)
+            || (result == Done && execution?.Entry.ActionOn(CallPart.Commit) == CallAction.Hold))
         {
             watch.AwaitRelease(execution.Entry);
         }
@@ -135,7 +138,6 @@ internal sealed class SqliteCalls(CallWatch watch)
         {
             watch.AwaitRelease(entry);
             AwaitTurn(connection);
-            watch.Host.Value?.Continue();
         }
 
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
@@ -185,7 +187,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             Done => verb,
             _ => $"error {result}: {Text("sqlite3_errstr", result)}",
         };
-        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done) };
+        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done), IsReadToEnd = result == Done };
 
         // The lowest byte of an extended result is the primary one.
         execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + RetryPauseMax : default;

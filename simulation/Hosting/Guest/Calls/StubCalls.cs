@@ -53,6 +53,11 @@ internal sealed class StubCalls(CallWatch watch)
         var released = new TaskCompletionSource<int?>(TaskCreationOptions.RunContinuationsAsynchronously);
         call.Hold(() =>
         {
+            if (call.Host is { Ended: not null })
+            {
+                return;
+            }
+
             // The continuation must go to the thread pool of the process.
             if (Caller.Process is not null)
             {

@@ -26,6 +26,7 @@ internal sealed class StaticState(CallWatch calls, Func<Type, bool> isOfApplicat
         "System.Threading" => !type.IsGenericType && !type.IsValueType,
         "System.Collections.Concurrent" => type.GenericTypeArguments is not [{ Name: nameof(Type) }, _],
         "System.Threading.Channels" => true,
+        "System" when type.GenericTypeArguments is [var lazy] && type.Name == typeof(Lazy<>).Name => Synchronizes(lazy),
         _ => type.Name == "MemoryCache",
     };
 

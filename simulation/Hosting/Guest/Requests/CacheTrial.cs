@@ -56,7 +56,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
             later.Add(copies.Complete(trial, CallOwners.Request));
         }
 
-        return result with { Fresh = fresh, Later = later, HasWaited = true };
+        return result with { Fresh = fresh, Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
     }
 
     // The second answer comes from the new cache, and so has the same form as that of the old one.

@@ -10,9 +10,6 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     // A worker may hold a connection for a part of each round.
     private static readonly TimeSpan LeakPause = TimeSpan.FromMilliseconds(1370);
 
-    // Together an hour. After each, a lease can expire, and a retry can become due.
-    private static readonly int[] WaitMinutes = [1, 4, 15, 40, 1];
-
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
     {
@@ -32,7 +29,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         run.Trials.Add(trial.ChecksCache ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
         if (run.Plan.Waits)
         {
-            WaitAnHour();
+            new Convergence(run, copies).Await();
         }
 
         return run.Trials[^1];
@@ -86,26 +83,5 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         string? stack = result.First.Calls.FirstOrDefault(static call => call.Fault is not null)?.Stack;
         string[] ended = workers is [] ? [] : Array.FindAll(copies.Hosts.Workers(haveEnded: true), worker => workers.Contains(worker));
         return Array.Find(ended, worker => stack?.Contains(worker, StringComparison.Ordinal) == true);
-    }
-
-    // The result is complete after each step, because the process may not survive the next.
-    private void WaitAnHour()
-    {
-        run.FrozenGaps = [.. run.Rows.Gaps, .. run.Calls.Gaps];
-        RequestOutcome latest = run.Trials[^1].Second ?? run.Trials[^1].First;
-        foreach (int minutes in WaitMinutes)
-        {
-            TrialResult result = run.Trials[^1];
-            copies.Background.Skip(TimeSpan.FromMinutes(minutes));
-            latest = result.Second is not null && !Statuses.IsSuccess(latest.Status)
-                ? copies.Complete(result.Trial, CallOwners.Request)
-                : run.Observe(latest.Status, latest.Step) with { Answer = latest.Answer, Calls = [] };
-            if (latest.Status == Statuses.Unauthorized || copies.HasHostStopped || latest.HasUnknownRows)
-            {
-                return;
-            }
-
-            run.Trials[^1] = result with { Later = [.. result.Later, latest], HasWaited = result.Later.Count + 1 == WaitMinutes.Length };
-        }
     }
 }

@@ -2,7 +2,9 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Hosts;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Guest.Suites.Stops;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 
@@ -13,6 +15,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
 
+    private static readonly TimeSpan ClockTick = TimeSpan.FromMilliseconds(1100);
     private static readonly TimeSpan ShutdownTimeoutMin = TimeSpan.FromSeconds(4);
 
     // The statements that are under way end, and the servers notice the reset connections.
@@ -26,7 +29,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
 
     public int Starts { get; private set; }
 
-    /// <summary>Whether a new host has not started.</summary>
+    /// <summary>Whether a new host has not started as a new process would.</summary>
     public bool HasFailed { get; private set; }
 
     /// <summary>Returns the application's background services that have, or have not, ended.</summary>
@@ -37,19 +40,27 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
             .Select(static one => StartedWork.NameOf(one.Class)).ToArray());
     }
 
+    /// <summary>Returns the name of a clock that does not advance during a wait; null if there is none.</summary>
+    public string? FindFrozenClock()
+    {
+        (string Name, string Time)[] before = Read();
+        run.Sleep(ClockTick);
+        return Array.Find(Read(), clock => before.Contains(clock)).Name;
+
+        (string Name, string Time)[] Read() => Current.Parts is { Stopping.IsCancellationRequested: false } parts ? parts.Clocks() : [];
+    }
+
     /// <summary>Stops the current host as SIGTERM does.</summary>
     /// <param name="request">The request that may be under way.</param>
-    /// <param name="release">Lets the held call continue.</param>
+    /// <param name="release">Lets the held call continue, if the stop waits that long.</param>
     public UnfinishedStop? Stop(Task request, Action release)
     {
         Func<bool> hasStopped = BeginStop(Current, request);
-        run.Wait(hasStopped, RequestTrial.HoldTime);
-        if (hasStopped())
+        if (!run.Wait(hasStopped, RequestTrial.HoldTime))
         {
-            run.Hosts.End(Current);
+            release();
         }
 
-        release();
         bool isPrompt = run.Wait(hasStopped, ShutdownTimeoutMin);
         bool hangs = !run.Wait(hasStopped, Patience);
         run.Hosts.End(Current);
@@ -61,6 +72,13 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     public void Replace()
     {
         Remove(Current);
+        SqliteLibraries sqlite = run.Session.Process.Assemblies.Sqlite;
+        if (sqlite.Connections.Exists(connection => (int)sqlite.Call("sqlite3_get_autocommit", connection.Handle) == 0))
+        {
+            Fail(RequestGaps.NewHost("would meet an open transaction of SQLite"));
+            return;
+        }
+
         Current = Start(isReplica: false) ?? Current;
     }
 
@@ -104,21 +122,35 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         Action<object> unchanged = static _ => { };
         MethodInfo? derive = Caller.Unsimulated(() => original.Factory?.GetType().GetMethods()
             .LastOrDefault(static method => method.Name == "WithWebHostBuilder"));
+        run.Calls.Sending += NoteReset;
         Task start = RunInAsync(host, () =>
             ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), "get_Services"));
         run.Wait(() => start.IsCompleted, Patience);
-        HasFailed |= !start.IsCompletedSuccessfully || host.Parts is not { Stopping.IsCancellationRequested: false };
-        if (HasFailed)
+        run.Calls.Sending -= NoteReset;
+        if (start.Exception?.InnerException?.GetBaseException() is { } cause)
         {
-            run.HostGap = start.Exception?.InnerException?.GetBaseException() is { } cause
-                ? Caller.Unsimulated(() => RequestGaps.NewHost($"throws {cause.GetType().Name} ({cause.Message.Split('\n')[0]})"))
-                : RequestGaps.NewHostFails;
-            return null;
+            Fail(Caller.Unsimulated(() => RequestGaps.NewHost($"throws {cause.GetType().Name} ({cause.Message.Split('\n')[0]})")));
+        }
+        else if (!start.IsCompleted || host.Parts is not { Stopping.IsCancellationRequested: false })
+        {
+            Fail(RequestGaps.NewHostFails);
         }
 
-        host.Parts!.Value.Workers();
-        return host;
+        return HasFailed ? null : host;
     }
+
+    // A table that is empty without pending work, as an outbox is, does not show its reset in the rows.
+    private void NoteReset(ObservedCall call)
+    {
+        if (Caller.Unsimulated(() => call.Protocol.HasRows && call.Statements.Any(SqlText.Deletes))
+            && run.Calls.Origins.MethodsOfCaller() is var stack
+            && Caller.Unsimulated(() => stack.Any(method => !run.Code.IsOfApplication(method.DeclaringType!))))
+        {
+            Fail(RequestGaps.StartChangesData);
+        }
+    }
+
+    private void Fail(CoverageGap gap) => (run.HostGap, HasFailed) = (HasFailed ? run.HostGap : gap, true);
 
     // The thread ends with its action or with the process. It inherits nothing from the trial.
     private Task RunInAsync(ApplicationHost host, Action action)

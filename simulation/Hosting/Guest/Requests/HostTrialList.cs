@@ -21,18 +21,27 @@ internal sealed class HostTrialList(RequestOutcome reference)
         RequestTrial restart = new(TrialKind.Restart), crash = new(TrialKind.Crash);
         return
         [
-            .. from overlap in TrialList.At(reference, CallOwners.Request, new(TrialKind.Overlap), static call => call.Writes)
+            .. from overlap in TrialList.At(reference, CallOwners.Request, new(TrialKind.Overlap), IsAwaitedWrite)
                where !earlier.Any(result => result.Trial == overlap && IsLeftToServers(result))
                select overlap with { HasReplica = true },
             .. OfWorker(new(TrialKind.Delay) { HasReplica = true }, IsWork),
             .. _later is [] ? Array.Empty<RequestTrial>() : [restart, crash],
-            .. TrialList.At(reference, CallOwners.Request, restart, call => FollowsCommit(call) || (_later is not [] && call.Writes)),
+            .. TrialList.At(reference, CallOwners.Request, restart, call => FollowsCommit(call) || MayOutlastAnswer(call)),
             .. TrialList.At(reference, CallOwners.Request, crash, FollowsCommit),
-            .. OfWorker(restart, IsWork),
+            .. OfWorker(restart, call => IsWork(call) && !IsInSqliteTransaction(call)),
             .. OfWorker(restart with { HasBacklog = true }, IsWork).Take(1),
             .. OfWorker(crash, call => IsWork(call) && (FollowsCommit(call) || reference.Calls.Any(static one => one.IsDelivery()))),
         ];
+
+        // Without the result of a delay, it is unknown whether the request awaits a call.
+        bool MayOutlastAnswer(ObservedCall call) => Changes(call) && !IsInSqliteTransaction(call) && (_later is not []
+            || !earlier.Any(one => one is { Trial.Kind: TrialKind.Delay, AnswersEarly: false } && one.Trial.Call == call.Name));
+
+        bool IsAwaitedWrite(ObservedCall call) => call.Writes && !LaterWork.IsLater(call, reference);
     }
+
+    // The transaction of a library does not end with a host.
+    private static bool IsInSqliteTransaction(ObservedCall? call) => call?.Protocol == CallProtocol.Sqlite && call.IsInTransaction;
 
     // If the second copy has come as far during the hold, nothing in memory has kept it back.
     private static bool IsLeftToServers(TrialResult overlap) =>
@@ -61,10 +70,10 @@ internal sealed class HostTrialList(RequestOutcome reference)
             return false;
         }
 
-        // The transaction of a library does not end with a host. And Npgsql sends BEGIN together with the first statement.
+        // Npgsql sends BEGIN together with the first statement.
         ObservedCall? next = own.Skip(index).FirstOrDefault(static one => one.Protocol.HasRows);
         bool isOpen = next is { IsInTransaction: true };
         bool hasBegun = isOpen && own[index - 1].Statements.Aggregate(false, SqlText.IsInTransactionAfter);
-        return !hasBegun && !(isOpen && next!.Protocol == CallProtocol.Sqlite);
+        return !hasBegun && !IsInSqliteTransaction(next);
     }
 }

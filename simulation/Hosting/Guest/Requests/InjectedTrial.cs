@@ -19,13 +19,15 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     private static readonly TimeSpan BelowTimeout = TimeSpan.FromSeconds(25);
 
     private readonly ApplicationHost _host = copies.Hosts.Current;
-    private ObservedCall? _struck;
+    private RunningCall? _struck;
+    private bool _answersEarly;
     private Task<WebAnswer>? _other;
     private UnfinishedStop? _stop;
 
     private bool HasStruck => fault.HasStruck || trial.Call is [];
 
-    private bool IsSentAgain => run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == _struck!.Owner;
+    private bool IsSentAgain =>
+        run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == _struck!.Call.Owner;
 
     public TrialResult Execute()
     {
@@ -60,6 +62,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         return new TrialResult(trial, isCancelled ? first with { Status = RequestOutcome.Cancelled } : first)
         {
             HasStruck = HasStruck,
+            AnswersEarly = _answersEarly,
             Second = retries && !copies.Hosts.HasFailed ? copies.Retry(trial, CallOwners.Request) : null,
             Stop = _stop ?? (trial.Kind == TrialKind.Restart && _host.Survivor is { } work ? new(work, HasTimedOut: false) : null),
         };
@@ -67,11 +70,27 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private void OnStruck(RunningCall call)
     {
-        _struck = call.Call;
+        _struck = call;
         if (trial.Kind == TrialKind.Crash)
         {
-            call.Call = call.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
+            LoseCall();
             run.Hosts.End(_host);
+        }
+    }
+
+    private void LoseCall() => _struck?.Call = _struck.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
+
+    private void Stop(Task request)
+    {
+        bool isAwaited = false;
+        _stop = copies.Hosts.Stop(request, () =>
+        {
+            isAwaited = true;
+            fault.Release();
+        });
+        if (!isAwaited)
+        {
+            LoseCall();
         }
     }
 
@@ -115,14 +134,15 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
                 break;
             case TrialKind.Delay:
                 run.Sleep(RequestTrial.HoldTime);
+                _answersEarly = request.IsCompleted;
                 break;
             case TrialKind.Timeout:
-                TimeSpan limit = _struck!.Protocol.Role == ServerRole.Service ? Patience : BeyondTimeout;
+                TimeSpan limit = _struck!.Call.Protocol.Role == ServerRole.Service ? Patience : BeyondTimeout;
                 run.Wait(() => (request.IsCompleted && !trial.IsBackground) || IsSentAgain || copies.HasHostStopped, limit);
                 run.Sleep(ExecutionTime);
                 break;
             case TrialKind.Restart:
-                _stop = copies.Hosts.Stop(request, fault.Release);
+                Stop(request);
                 break;
         }
 

@@ -15,7 +15,8 @@ internal static class TrialList
     public static List<RequestTrial> OfRequest(RequestOutcome reference, IReadOnlyList<int> partners)
     {
         bool hasEffect = reference.Rows.Count + reference.Effects.Count > 0;
-        List<RequestTrial> overlaps = hasEffect && !LacksGuard(reference) ? At(reference, CallOwners.Request, new(TrialKind.Overlap)) : [];
+        List<RequestTrial> overlaps =
+            hasEffect && !LacksGuard(reference) ? At(reference, CallOwners.Request, new(TrialKind.Overlap), IsAwaited) : [];
         return
         [
             .. At(reference, CallOwners.Background, new(TrialKind.Redelivery)),
@@ -23,24 +24,26 @@ internal static class TrialList
             .. At(reference, CallOwners.Request, new(TrialKind.Overlap) { Part = CallPart.Commit }, IsOpenToOverlap),
             .. partners.SelectMany(partner => overlaps.Select(trial => trial with { Partner = partner })),
             .. Failures(reference, CallOwners.Request),
-            .. At(reference, CallOwners.Request, new(TrialKind.Cancellation)),
+            .. At(reference, CallOwners.Request, new(TrialKind.Cancellation), IsAwaited),
             .. At(reference, CallOwners.Request, new(TrialKind.Delay)),
             .. Timeouts(reference, CallOwners.Request),
             .. Failures(reference, CallOwners.Background).Where(static trial => trial.Occurrence == 0),
             .. Timeouts(reference, CallOwners.Background),
         ];
 
-        bool IsOpenToOverlap(ObservedCall call) => overlaps is not [] && call.HasImplicitCommit;
+        bool IsOpenToOverlap(ObservedCall call) => overlaps is not [] && call.HasImplicitCommit && IsAwaited(call);
+
+        bool IsAwaited(ObservedCall call) => !LaterWork.IsLater(call, reference);
     }
 
     /// <summary>Lists the trials of a cached request with one partner.</summary>
     /// <param name="cold">The execution that has filled the cache.</param>
+    /// <param name="load">Its call whose answer is cached.</param>
     /// <param name="write">An execution of the partner.</param>
-    public static List<RequestTrial> OfCache(RequestOutcome cold, RequestOutcome write) =>
+    public static List<RequestTrial> OfCache(RequestOutcome cold, ObservedCall load, RequestOutcome write) =>
     [
         new(TrialKind.Sequence),
-        .. At(cold, CallOwners.Request, new(TrialKind.Delay) { Part = CallPart.Answer }, static call => TableNames.ReadBy(call).Any())
-            .TakeLast(1),
+        .. At(cold, CallOwners.Request, new(TrialKind.Delay) { Part = load.IsReadToEnd ? CallPart.Commit : CallPart.Answer }, load.Equals),
         .. At(write, CallOwners.Other, new(MachineFaultKind.AnswerLost), static call => call.Writes && call.Protocol.HasRows).TakeLast(1),
         .. At(write, CallOwners.Other, new(MachineFaultKind.RequestLost), static call => call.Writes && !call.Protocol.HasRows).Take(1),
     ];

@@ -49,6 +49,8 @@ internal static partial class SqlText
 
     public static bool Changes(string shape) => Change.IsMatch(shape);
 
+    public static bool Deletes(string shape) => shape.Split(' ')[0].ToUpperInvariant() is "DELETE" or "TRUNCATE" or "DROP";
+
     public static bool Commits(string shape) => Commit.IsMatch(shape);
 
     public static bool BeginsOrEndsTransaction(string shape) => Boundary.IsMatch(shape);
@@ -69,9 +71,8 @@ internal static partial class SqlText
     /// <summary>Whether a batch may write what it has read before. A plain change checks its condition again under a lock.</summary>
     public static bool ReadsAndWrites(string[] shapes) => Array.Exists(shapes, MayWrite) && Array.Exists(shapes, Reading.IsMatch);
 
-    /// <summary>Whether its session may hold a lock that outlasts transactions.</summary>
-    public static bool HoldsLockAfter(bool heldLock, string shape) =>
-        SessionLock.Match(shape) is { Success: true } use ? use.Groups["take"].Success : heldLock;
+    /// <summary>Whether it asks for, or releases, a lock that outlasts transactions; null if it does neither.</summary>
+    public static bool? TakesLock(string shape) => SessionLock.Match(shape) is { Success: true } use ? use.Groups["take"].Success : null;
 
     public static bool ReadsTable(string shape) => From.IsMatch(shape);
 

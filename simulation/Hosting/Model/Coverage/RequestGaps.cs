@@ -13,7 +13,7 @@ internal static class RequestGaps
 
     public static CoverageGap NoCalls => NotTried(
         "Its requests make no call that can get a fault.",
-        "If a fake replaces its database or another server, use the real one. Otherwise there is nothing to try.");
+        "If a fake replaces its database or another server, use the real one.");
 
     public static CoverageGap Stream =>
         NotTried("A stream cannot be sent again.", "Run the service from a Compose file, with simgraph host.");
@@ -50,7 +50,7 @@ internal static class RequestGaps
     public static CoverageGap NoFactory => NoNewHost("no WebApplicationFactory has started its host", "Start the application with one.");
 
     public static CoverageGap StartChangesData => NoNewHost(
-        "a new host of the test's factory resets or replaces the database", "Create and fill the database outside the start of the host.");
+        "a new host of the test's factory changes or replaces the database", "Create and fill the database outside the start of the host.");
 
     public static CoverageGap NewHostFails => NewHost("does not start");
 

@@ -64,11 +64,6 @@ internal sealed class Evidence
     /// <summary>Whether each execution without a fault has an answer, and leaves the host running.</summary>
     public bool UsuallyEnds => !Expected.Includes(static usual => usual.IsFatal);
 
-    /// <summary>Whether something has changed a part that was missing, during the following hour.</summary>
-    public bool ChangesLater => Trial.Later is [.., var last]
-        && Expected.Reader.Read(last with { ClockTicks = Trial.First.ClockTicks }).Without(Committed)
-            .Has(part => Once.Without(Committed).At(part).Any());
-
     public IEnumerable<RequestError> Errors => Expectation.OutcomesOf(Trial).SelectMany(static outcome => outcome.Errors);
 
     public IEnumerable<ObservedCall> CallsAfterFault => Trial.First.Calls.SkipWhile(static call => call.Fault is null).Skip(1);

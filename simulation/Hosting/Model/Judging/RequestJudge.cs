@@ -48,19 +48,7 @@ internal sealed class RequestJudge(RequestPlan plan)
         }
 
         RequestVerdict? verdict = JudgeMoment(trial, testFailure);
-        foreach (RequestOutcome later in verdict is { NeedsTime: true } ? trial.Later : [])
-        {
-            // A worker that ends the difference makes the trial sound. A client that does may leave a warning.
-            RequestOutcome state = WithoutStart(later, trial.Trial);
-            TrialResult byWorker = new(trial.Trial, trial.First with { Rows = state.Rows, Effects = state.Effects });
-            RequestVerdict? then = JudgeMoment(trial.Second is null ? byWorker : new(trial.Trial, trial.First) { Second = state }, null);
-            if (then is null || (!then.IsError && Expected.Reader.Read(state).Is(Expected.Once)))
-            {
-                return then;
-            }
-        }
-
-        return verdict;
+        return verdict is { NeedsTime: true } ? JudgeLater(trial, verdict) : verdict;
     }
 
     /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>
@@ -79,7 +67,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
     public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.StartsHost ? outcome : outcome with
     {
-        Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table))],
+        Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table)).Select(WithUsualIds)],
         Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect!))],
     };
 
@@ -88,6 +76,41 @@ internal sealed class RequestJudge(RequestPlan plan)
 
     private bool IsUsual(string subject) => Expected.Known.Has(part => part.Subject == subject)
         || Expected.Alone.Calls.Any(call => call.Owner == CallOwners.Request && TableNames.IsWritten(subject, call));
+
+    // Each host may have its own ID, which it stores with a claim.
+    private RowChange WithUsualIds(RowChange row) => row with
+    {
+        Columns =
+        [
+            .. from column in row.Columns
+               let usual = plan.References.SelectMany(static one => one.First.Rows).Where(one => one.Table == row.Table)
+                   .SelectMany(static one => one.Columns).Where(one => one.Name == column.Name).Select(static one => one.New).Distinct()
+               select usual.ToArray() is [var only] && Masks.Apply(Mask.Times, only) == Masks.Apply(Mask.Times, column.New)
+                   ? column with { New = only } : column,
+        ],
+    };
+
+    // A worker that ends the difference makes the trial sound. One that ends elsewhere, or a client that retries, may leave a warning.
+    private RequestVerdict? JudgeLater(TrialResult trial, RequestVerdict verdict)
+    {
+        Effect early = Read(trial.First), missing = Expected.Once.Without(early);
+        foreach (RequestOutcome later in trial.Later)
+        {
+            RequestOutcome byWorker = trial.First with { Rows = later.Rows, Effects = later.Effects };
+            bool isResumed = trial.Second is null && Read(byWorker).Without(early).Has(part => missing.At(part).Any());
+            TrialResult moment = trial.Second is null ? new(trial.Trial, byWorker) : new(trial.Trial, trial.First) { Second = later };
+            if (JudgeMoment(moment with { IsResumed = isResumed }, testFailure: null) is not { } then)
+            {
+                return null;
+            }
+
+            verdict = isResumed || (!then.IsError && Read(later).Is(Expected.Once)) ? then : verdict;
+        }
+
+        return verdict;
+
+        Effect Read(RequestOutcome outcome) => Expected.Reader.Read(WithoutStart(outcome, trial.Trial));
+    }
 
     private RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
     {
@@ -104,6 +127,14 @@ internal sealed class RequestJudge(RequestPlan plan)
             string? table = CheckWithout(evidence, hints).DoubtfulTable;
             bool isLog = Array.TrueForAll(hints, hint => hint.Subject == table);
             judgement = judgement.Because(isLog ? [Hints.ForLog(table!)] : hints);
+        }
+
+        // Work that has been resumed counts its attempts.
+        if (trial.Trial.IsBackground && judgement is { IsError: false, Difference.IsEmpty: false }
+            && Hints.For(evidence).Where(static hint => hint.Cell is not null).ToArray() is [_, ..] counters
+            && CheckWithout(evidence, counters).IsSound)
+        {
+            judgement = judgement with { IsMinor = true };
         }
 
         return judgement.IsSound ? null : new VerdictText(evidence).Explain(rule, judgement);

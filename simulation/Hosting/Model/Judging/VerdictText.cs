@@ -50,7 +50,7 @@ internal sealed class VerdictText(Evidence evidence)
             Cause = judgement.SharedCause ?? ownCause + worker,
             Site = judgement.SharedCause is null ? SiteOf(rule) : null,
             WiderCause = judgement.WiderCause,
-            NeedsTime = !evidence.IsDirect && (!judgement.Difference.IsEmpty || (rule is NoRecovery && Trial.Trial.ReplacesHost)),
+            NeedsTime = !evidence.IsDirect && (!judgement.Difference.IsEmpty || (rule is NoRecovery && !judgement.IsError)),
             OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],
             Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),

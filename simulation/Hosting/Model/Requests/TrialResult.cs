@@ -20,6 +20,15 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// <summary>Whether that whole hour could be observed.</summary>
     public bool HasWaited { get; init; }
 
+    /// <summary>A clock of the application that has not seen that time pass.</summary>
+    public string? FrozenClock { get; init; }
+
+    /// <summary>Whether the rows are those of a later moment, at which a worker has taken up the work again.</summary>
+    public bool IsResumed { get; init; }
+
+    /// <summary>Whether the request was answered while its call was held.</summary>
+    public bool AnswersEarly { get; init; }
+
     /// <summary>What has not been returned, such as "connection"; null if everything has.</summary>
     public string? Leak { get; init; }
 

@@ -20,7 +20,7 @@ global using WebArrival = (
     System.Threading.CancellationToken HostStopping);
 
 // A host whose pipeline is being built. Stop receives whether an entry point awaits the shutdown, and then does the rest itself.
-// Workers lists its background services.
+// Workers lists its background services, and Clocks reads the services that tell the time.
 global using WebHostParts = (
     object Services,
     System.Threading.CancellationToken Stopping,
@@ -29,7 +29,8 @@ global using WebHostParts = (
         System.Threading.Tasks.Task<
             (int Status, string? Location, byte[] Body, bool IsAnonymous, System.Func<System.Threading.Tasks.Task> Relay)>> Send,
     System.Func<bool, System.Threading.Tasks.Task> Stop,
-    System.Func<(System.Type Class, bool HasEnded)[]> Workers);
+    System.Func<(System.Type Class, bool HasEnded)[]> Workers,
+    System.Func<(string Name, string Time)[]> Clocks);
 
 // An HTTP call whose handler a test has replaced. Sent returns null when the handler may run, or the status that answers in its place.
 // Answer receives the status and the body, and ends when they arrive. Both fail with an IOException if the connection breaks.

@@ -239,7 +239,7 @@ public sealed class EvidenceTests
     [InlineData("unhandled-conflict?", true, "t#1:state=open>paid u#1:role=a>b")]
     public void A_row_that_stands_in_for_a_user_is_a_token(string verdict, bool isAnonymous, string rows)
     {
-        var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call("SELECT * FROM t")] };
+        var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call("SELECT * FROM t WHERE c = ***")] };
 
         Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Trial($"200/200 {rows}", kind: TrialKind.Overlap)));
     }

@@ -1,9 +1,11 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Model.Judging.Rules;
 
-internal sealed class DoubleUse : RequestRule
+internal sealed partial class DoubleUse : RequestRule
 {
     public override string Name => "double-use";
 
@@ -12,6 +14,10 @@ internal sealed class DoubleUse : RequestRule
     public override string Predicate => "accepts a single-use token twice";
 
     public override string Repair => "Mark it as used with a conditional UPDATE or DELETE, and continue only if that has changed a row.";
+
+    // A value that is masked, or too long to be guessed.
+    [GeneratedRegex(@"= ?(?:'?\*\*\*|'[^' ]{16})")]
+    private static partial Regex Secret { get; }
 
     public override string FamilyOf(Evidence evidence) => "overlap-status";
 
@@ -44,17 +50,17 @@ internal sealed class DoubleUse : RequestRule
         return hints.Length == granted.Length ? Judgement.Error().Because(hints) : Judgement.Error();
     }
 
-    // A request without a user looks up a row, only marks or deletes it, and changes other data. That row is its permission.
+    // A request without a user looks up a row by a secret, only marks or deletes it, and changes other data. That row is its permission.
     private static bool SpendsCredential(Evidence evidence)
     {
         RequestOutcome usual = evidence.Expected.Alone;
-        string? table = usual.Calls.Where(static call => call.Owner == CallOwners.Request).SelectMany(TableNames.ReadBy).FirstOrDefault();
-        if (!usual.IsAnonymous || table is null || evidence.Expected.Plan.IsDeletion)
+        ObservedCall? lookup = usual.Calls.FirstOrDefault(static call => call.Owner == CallOwners.Request && TableNames.ReadBy(call).Any());
+        if (!usual.IsAnonymous || lookup is null || !Secret.IsMatch(lookup.Text) || evidence.Expected.Plan.IsDeletion)
         {
             return false;
         }
 
-        Effect spent = evidence.Once.Where(part => TableNames.Matches(table, part.Subject));
+        Effect spent = evidence.Once.Where(part => TableNames.Matches(TableNames.ReadBy(lookup).First(), part.Subject));
         return spent.Parts is [var mark] && IsMark(mark) && evidence.Once.Without(spent).Has(static part => part.IsUpdate);
     }
 

@@ -21,6 +21,8 @@ internal sealed class LostWork : RequestRule
         RequestOutcome usual = evidence.Expected.Alone;
         string? carrier = LaterWork.WritesOf(usual).FirstOrDefault()?.Dispatcher ?? usual.Fake;
         bool isDoubtful = carrier is not null && !usual.Calls.Any(static call => call.IsDelivery());
+        string? clock = evidence.Committed.Rows.IsEmpty ? null : evidence.Trial.FrozenClock;
+        judgement = judgement.Unless(clock is not null, $"the work is resumed when {clock}, which the test has frozen, advances");
         return judgement.Unless(isDoubtful, $"{carrier} stores the work durably outside of tests") with
         {
             SharedCause = judgement.SharedCause ?? CauseOf(evidence),

@@ -40,11 +40,11 @@ internal sealed class LostWrite : RequestRule
         Effect difference = missing.Plus(fault.Unusual);
         bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(evidence.Expected.IsAmount);
         bool isAbandoned = LaterWork.IsAbandoned(evidence, difference.Tables);
-        bool isFinal = evidence.Trial.Trial.ReplacesHost ? !evidence.ChangesLater
-            : isAbandoned && evidence is { Trial.HasWaited: true, ChangesLater: false };
-        bool mayBeCompleted = !isFinal && (evidence.Trial.Trial.ReplacesHost || MayBeCompletedLater(evidence, fault, missing));
-        string? wider = isAbandoned && onlyValuesDiffer && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
+        bool isFinal = evidence.Trial.Trial.ReplacesHost || (isAbandoned && evidence.Trial.HasWaited);
+        bool mayBeCompleted = !isFinal && MayBeCompletedLater(evidence, fault, missing);
+        string? wider = isAbandoned && !fault.Unusual.IsEmpty && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
         return (Judgement.Error(difference) with { WiderCause = wider })
+            .Unless(evidence.Trial.IsResumed, "this later state is a valid end of the work")
             .Unless(mayBeCompleted, "later background work completes it")
             .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
             .Unless(MayBeReported(evidence, missing), "the answer reports the failure")

@@ -1,3 +1,6 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Requests;
+
 namespace SimGraph.Hosting.Model.Judging.Rules;
 
 internal sealed class ResourceLeak : RequestRule
@@ -12,7 +15,17 @@ internal sealed class ResourceLeak : RequestRule
 
     public override Judgement Check(Evidence evidence)
     {
-        if (evidence.Trial.Leak is not { } resource || evidence.Expected.Plan.References.Any(static usual => usual.Leak is not null))
+        IReadOnlyList<TrialResult> references = evidence.Expected.Plan.References;
+        if (evidence is { Trial.Leak: { } always, IsBackground: false } && references.All(static usual => usual.Leak is not null))
+        {
+            return Judgement.Error().Unless(evidence.Struck?.Protocol == CallProtocol.Sqlite, "only the test leaves it open") with
+            {
+                Observation = $"Each request leaves one more {always} in use, even without the fault.",
+                SharedCause = $"{Name} in {evidence.Struck?.File}",
+            };
+        }
+
+        if (evidence.Trial.Leak is not { } resource || references.Any(static usual => usual.Leak is not null))
         {
             return Judgement.Sound;
         }

@@ -19,7 +19,7 @@ internal sealed class StaleRead : RequestRule
 
     public override Judgement Check(Evidence evidence)
     {
-        if (evidence.Trial is not { Second: { } next, Fresh: { } fresh } || !Differ(next, fresh))
+        if (evidence.Trial is not { Second: { } next, Fresh: { } fresh } || !IsStale())
         {
             return Judgement.Sound;
         }
@@ -35,6 +35,12 @@ internal sealed class StaleRead : RequestRule
             Observation = $"The next answer is {Describe(next, fresh)}. With empty caches, it is {Describe(fresh, next)}.",
             SharedCause = $"{Name} {evidence.Expected.Plan.Route}",
         };
+
+        // A value that the writer has put into the cache may only have another format.
+        bool IsStale() => next.Status != fresh.Status
+            || Surplus(next, fresh).Except(Surplus(next, evidence.Trial.First)).Any()
+            || Surplus(fresh, next).Intersect(Surplus(fresh, evidence.Trial.First))
+                .ExceptBy(Surplus(next, fresh).Select(static cell => cell.Name), static cell => cell.Name).Any();
 
         Cell[] Surplus(RequestOutcome one, RequestOutcome other) => evidence.Expected.Answers.Compare(one.Answer, other.Answer);
 
