@@ -10,6 +10,7 @@ public sealed class DeploymentSweepTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =
     [
+        "GET /count single-instance Warning",
         "GET /count stale-read Error", "POST /clean worker-ends Error", "POST /gate single-instance Warning", "POST /job stuck-work Error",
         "POST /leak resource-leak Error", "POST /move partial-write Warning", "POST /queue lost-work Error",
         "POST /unique duplicate-row Error",

@@ -150,8 +150,9 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     // A request that is wrong on one host is wrong on two.
     private static bool Explains(SweepRun wider, SweepRun run) => (wider.IsError || !run.IsError)
         && (wider.Result.Signature == run.Result.RequestVerdict?.WiderCause
-            || (run.Plan.Trial is { Kind: TrialKind.Overlap, HasReplica: true } && wider.Plan.Route == run.Plan.Route
-                && wider is { Plan.Trial: { Kind: TrialKind.Overlap, HasReplica: false }, Result.RequestVerdict.IsMinor: false }));
+            || (run.Plan.Trial is { IsBackground: false, HasReplica: true } && wider.Plan.Route == run.Plan.Route
+                && wider is { Plan.Trial: { HasReplica: false } single, Result.RequestVerdict.IsMinor: false }
+                && single.Kind == run.Plan.Trial.Kind));
 
     // A request that loses the update of its own copy also loses that of any other request.
     private static bool Implies(SweepRun copies, SweepRun pair) =>

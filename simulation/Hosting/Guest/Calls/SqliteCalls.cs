@@ -45,14 +45,6 @@ internal sealed class SqliteCalls(CallWatch watch)
         Sqlite.Writes.Running++;
         int result = (int)Sqlite.Call("sqlite3_step", statement);
         Sqlite.Writes.Running--;
-
-        // Only the end of a query releases its lock, but a client may not read that far.
-        if ((execution is { Rows: 0 } && execution.Entry.ActionOn(CallPart.Answer) == CallAction.Hold)
-            || (result == Done && execution?.Entry.ActionOn(CallPart.Commit) == CallAction.Hold))
-        {
-            watch.AwaitRelease(execution.Entry);
-        }
-
         return execution is null ? result : Record(execution, result);
     }
 
@@ -140,10 +132,25 @@ internal sealed class SqliteCalls(CallWatch watch)
             AwaitTurn(connection);
         }
 
+        if (entry.ActionOn(CallPart.Answer) == CallAction.Hold)
+        {
+            Sqlite.WasReset = ended => HoldAnswer(ended == statement ? entry : null);
+        }
+
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
         _running.RemoveRange(0, _running.Count < RunningMax ? 0 : 1);
         _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = isHeld ? null : fault });
         return _running[^1];
+    }
+
+    // Until its reset, a query keeps its lock, so that no writer could overtake it.
+    private void HoldAnswer(RunningCall? query)
+    {
+        if (query is not null)
+        {
+            Sqlite.WasReset = null;
+            watch.AwaitRelease(query);
+        }
     }
 
     // After an exception, the next attempt is the application's.
@@ -187,7 +194,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             Done => verb,
             _ => $"error {result}: {Text("sqlite3_errstr", result)}",
         };
-        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done), IsReadToEnd = result == Done };
+        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done) };
 
         // The lowest byte of an extended result is the primary one.
         execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + RetryPauseMax : default;

@@ -20,12 +20,20 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
     // An entry that outlasts the last of these waits counts as permanent.
     private static readonly int[] WaitMinutes = [1, 9, 51, 24 * 60, 31 * 24 * 60];
 
+    private int _databases;
+
     /// <summary>Returns the calls with which a request has loaded rows.</summary>
     public static ObservedCall[] LoadsOf(RequestOutcome outcome) =>
         [.. outcome.Calls.Where(static call => call is { Owner: not CallOwners.Background, Protocol.HasRows: true })];
 
     public TrialResult Execute()
     {
+        _databases = run.Rows.Databases;
+        if (trial.HasReplica)
+        {
+            AddReplica();
+        }
+
         run.Calls.Begin();
         long step = run.World.Scheduler.Steps;
         ArmedFault? fault = run.Arm(trial);
@@ -50,7 +58,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         }
 
         List<RequestOutcome> later = [];
-        foreach (int minutes in WaitMinutes.TakeWhile(_ => later.LastOrDefault(next).Answer != fresh.Answer))
+        foreach (int minutes in WaitMinutes.TakeWhile(_ => !trial.HasReplica && later.LastOrDefault(next).Answer != fresh.Answer))
         {
             copies.Background.Skip(TimeSpan.FromMinutes(minutes));
             later.Add(copies.Complete(trial, CallOwners.Request));
@@ -59,22 +67,29 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         return result with { Fresh = fresh, Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
     }
 
+    private void AddReplica()
+    {
+        run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        copies.Hosts.AddReplica();
+    }
+
     // The second answer comes from the new cache, and so has the same form as that of the old one.
     private RequestOutcome? ReadFresh(RequestOutcome next)
     {
-        run.FrozenGaps = [.. run.Rows.Gaps, .. run.Calls.Gaps];
-        int databases = run.Rows.Databases;
         WatchedConnection[] all = [.. run.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
         WatchedConnection[] caches = Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
         Array.ForEach(caches, Swap);
-        copies.Hosts.AddReplica();
+        AddReplica();
         RequestTrial onReplica = trial with { HasReplica = true, Partner = null };
         RequestOutcome cold = copies.Complete(onReplica, CallOwners.Other), warm = copies.Complete(onReplica, CallOwners.Other);
         Array.ForEach(caches, Swap);
-        bool hasSameData = run.Rows.Databases == databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
+        bool hasSameData = run.Rows.Databases == _databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
         bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status == Statuses.NotFound;
-        bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && LoadsOf(cold).Length > LoadsOf(next).Length;
-        run.HostGap = isValid ? null : RequestGaps.CacheNotChecked;
+
+        // A replica that has made the change may have filled its cache with it.
+        bool isFresh = trial.HasReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
+        bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
+        run.HostGap = isValid ? null : run.HostGap ?? RequestGaps.CacheNotChecked;
         return isValid ? warm : null;
     }
 

@@ -43,7 +43,9 @@ internal static class TrialList
     public static List<RequestTrial> OfCache(RequestOutcome cold, ObservedCall load, RequestOutcome write) =>
     [
         new(TrialKind.Sequence),
-        .. At(cold, CallOwners.Request, new(TrialKind.Delay) { Part = load.IsReadToEnd ? CallPart.Commit : CallPart.Answer }, load.Equals),
+        .. cold.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache)
+            ? Array.Empty<RequestTrial>() : [new(TrialKind.Sequence) { HasReplica = true }],
+        .. At(cold, CallOwners.Request, new(TrialKind.Delay) { Part = CallPart.Answer }, load.Equals),
         .. At(write, CallOwners.Other, new(MachineFaultKind.AnswerLost), static call => call.Writes && call.Protocol.HasRows).TakeLast(1),
         .. At(write, CallOwners.Other, new(MachineFaultKind.RequestLost), static call => call.Writes && !call.Protocol.HasRows).Take(1),
     ];

@@ -12,6 +12,7 @@ internal static unsafe class SqliteExports
     public static nint Find(string name) => name switch
     {
         "sqlite3_step" => (nint)(delegate* unmanaged<nint, int>)&Step,
+        "sqlite3_reset" => (nint)(delegate* unmanaged<nint, int>)&Reset,
         "sqlite3_close" => (nint)(delegate* unmanaged<nint, int>)&Close,
         "sqlite3_close_v2" => (nint)(delegate* unmanaged<nint, int>)&CloseLater,
         "sqlite3_update_hook" => (nint)(delegate* unmanaged<nint, nint, nint, nint>)&ReplaceHook,
@@ -29,6 +30,14 @@ internal static unsafe class SqliteExports
             Sqlite.Completed?.Invoke(statement);
         }
 
+        return result;
+    }
+
+    [UnmanagedCallersOnly]
+    private static int Reset(nint statement)
+    {
+        int result = (int)Sqlite.Call("sqlite3_reset", statement);
+        Sqlite.WasReset?.Invoke(statement);
         return result;
     }
 

@@ -23,6 +23,9 @@ internal sealed class SqliteLibraries
     /// <summary>Receives the program's calls of <c>sqlite3_step</c> in the first library.</summary>
     public Func<nint, int>? Stepping { get; set; }
 
+    /// <summary>Receives each statement after <c>sqlite3_reset</c>. It may block.</summary>
+    public Action<nint>? WasReset { get; set; }
+
     /// <summary>Receives each statement that <see cref="Stepping"/> has executed to its end. It may block.</summary>
     public Action<nint>? Completed { get; set; }
 
@@ -75,7 +78,7 @@ internal sealed class SqliteLibraries
     /// <summary>Discards all state of the previous process, which must have ended.</summary>
     public void Reset()
     {
-        (Stepping, Completed, Closing, Writes) = (null, null, null, new());
+        (Stepping, WasReset, Completed, Closing, Writes) = (null, null, null, null, new());
         Connections.Clear();
         Heap.FreeAll();
         foreach (LibraryCopy copy in _copies.Values)

@@ -51,9 +51,6 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether it reads and writes in an implicit transaction, whose <see cref="CallPart.Commit"/> can be held.</summary>
     public bool HasImplicitCommit { get; init; }
 
-    /// <summary>Whether the client of SQLite has asked for all rows.</summary>
-    public bool IsReadToEnd { get; init; }
-
     public long Step { get; init; }
 
     public TimeSpan At { get; init; }

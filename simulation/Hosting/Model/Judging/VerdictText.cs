@@ -50,7 +50,8 @@ internal sealed class VerdictText(Evidence evidence)
             Cause = judgement.SharedCause ?? ownCause + worker,
             Site = judgement.SharedCause is null ? SiteOf(rule) : null,
             WiderCause = judgement.WiderCause,
-            NeedsTime = !evidence.IsDirect && (!judgement.Difference.IsEmpty || (rule is NoRecovery && !judgement.IsError)),
+            NeedsTime = !evidence.IsDirect
+                && (!judgement.Difference.IsEmpty || (rule is NoRecovery && (!judgement.IsError || Trial.HasWaited))),
             OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],
             Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
@@ -135,6 +136,11 @@ internal sealed class VerdictText(Evidence evidence)
     // The routes of one shared method, such as that of a base class, make the same two calls.
     private string? SiteOf(RequestRule rule)
     {
+        if (rule is DuplicateCall && evidence is { IsBackground: true, Struck.Worker: { } worker })
+        {
+            return $"{rule.Name} {worker}";
+        }
+
         ObservedCall? previous = Trial.First.Calls.TakeWhile(static call => call.Fault is null)
             .LastOrDefault(static call => call.Owner == CallOwners.Request);
         return evidence is { IsBackground: false, Trial.Trial.Partner: null, Struck: { OuterSource: not null } struck }

@@ -8,6 +8,7 @@ internal static class TrialText
     /// <summary>Returns a clause that follows "if".</summary>
     public static string ConditionOf(RequestTrial trial, ObservedCall? struck, string other) => trial switch
     {
+        { ChecksCache: true, HasReplica: true } => $"{other} changes its data on a second replica",
         { ChecksCache: true, Kind: TrialKind.Sequence } => $"{other} changes its data",
         { ChecksCache: true, Kind: TrialKind.Delay } => $"it overlaps with {other}",
         { ChecksCache: true } => $"a call of {other} fails",

@@ -30,7 +30,7 @@ public sealed class CallFaultTableTests
     }
 
     [Theory]
-    [InlineData("Crash")]
+    [InlineData("Pause")]
     [InlineData("Failure")]
     [InlineData("Unheard")]
     public void Another_trial_is_refused(string name) => Assert.Contains(

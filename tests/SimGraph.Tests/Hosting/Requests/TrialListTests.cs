@@ -24,6 +24,7 @@ public sealed class TrialListTests
             [
                 new(TrialKind.Overlap) { Call = "UPDATE" }, new(TrialKind.Overlap) { Call = "UPDATE", Partner = 2 },
                 new(MachineFaultKind.AnswerLost) { Call = "UPDATE" }, new(TrialKind.Cancellation) { Call = "UPDATE" },
+                new(TrialKind.Delay) { Call = "UPDATE" },
                 new RequestTrial(MachineFaultKind.AnswerLost) { Call = "SELECT", IsBackground = true },
             ],
             TrialList.OfRequest(reference, partners: [2]));
@@ -31,7 +32,7 @@ public sealed class TrialListTests
 
     [Fact]
     public void A_request_without_an_effect_is_not_overlapped() => Assert.Equal(
-        [TrialKind.Failure, TrialKind.Cancellation],
+        [TrialKind.Failure, TrialKind.Cancellation, TrialKind.Delay],
         TrialList.OfRequest(new(200) { Calls = [Update] }, []).Select(static trial => trial.Kind));
 
     [Fact]

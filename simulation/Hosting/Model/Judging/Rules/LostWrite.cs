@@ -52,7 +52,7 @@ internal sealed class LostWrite : RequestRule
             .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
             .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
-            .UnlessLog(!fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
+            .UnlessLog(!evidence.Trial.Trial.ReplacesHost && !fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
     }
 
     // An answer that merely shows the amounts as they are stored reports no failure.

@@ -41,15 +41,12 @@ internal static class RequestRules
 
     public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches];
 
-    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) => evidence.Trial.Trial switch
-    {
-        { ChecksCache: true } => (OfCaches, OfCaches.Check(evidence)),
-        { HasReplica: true } => (OfReplicas, OfReplicas.Check(evidence)),
-        _ => CheckOneHost(evidence),
-    };
+    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
+        evidence.Trial.Trial.HasReplica ? (OfReplicas, OfReplicas.Check(evidence)) : CheckOneHost(evidence);
 
-    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) =>
-        OfOneHost.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
+    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) => evidence.Trial.Trial.ChecksCache
+        ? (OfCaches, OfCaches.Check(evidence))
+        : OfOneHost.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
             .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound, one.Judgement.IsMinor));
 
     // HTTP lets clients repeat or omit a query, so its changes cannot be essential, unless a repetition is refused.

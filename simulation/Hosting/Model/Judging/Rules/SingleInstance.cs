@@ -6,10 +6,10 @@ internal sealed class SingleInstance : RequestRule
 
     public override string Claim => "Two replicas have the effect of one.";
 
-    public override string Predicate => "has another effect";
+    public override string Predicate => "has another result";
 
     public override string Repair =>
-        "Let the database decide, and not a lock in memory: use FOR UPDATE SKIP LOCKED, a conditional UPDATE or a unique index.";
+        "Keep locks and caches in a shared server. Claim work with FOR UPDATE SKIP LOCKED, a conditional UPDATE or a unique index.";
 
     public override bool IsOfDesign => true;
 
@@ -25,6 +25,7 @@ internal sealed class SingleInstance : RequestRule
         return Judgement.Warning("only one instance runs, also during a deployment", wrong.Difference) with
         {
             Exception = wrong.Exception,
+            Observation = wrong.Observation,
             SharedCause = evidence.IsBackground ? $"{Name} {LaterWork.PlaceOf(evidence)}" : null,
         };
     }
