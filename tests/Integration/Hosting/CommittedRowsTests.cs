@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Servers;
@@ -71,7 +72,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
 
     private static void Check(Expected expected, RequestReport report)
     {
-        IEnumerable<string> reasons = report.Gaps.Select(static gap => gap.Reason);
+        IEnumerable<string> reasons = report.Gaps.Except([RequestGaps.NoFactory]).Select(static gap => gap.Reason);
         Assert.Equal(expected.Gaps, reasons, static (part, reason) => reason.Contains(part, StringComparison.Ordinal));
         Assert.Empty(report.Remaining);
         Assert.All(report.References, reference => Assert.Equal(expected.Rows, reference.First.Rows.Select(Describe)));

@@ -89,7 +89,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         // A replica that has made the change may have filled its cache with it.
         bool isFresh = trial.HasReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
         bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
-        run.HostGap = isValid ? null : run.HostGap ?? RequestGaps.CacheNotChecked;
+        run.HostGap = isValid ? null : RequestGaps.CacheNotChecked;
         return isValid ? warm : null;
     }
 

@@ -47,7 +47,7 @@ internal sealed class HostTrialList(RequestOutcome reference)
     private static bool IsLeftToServers(TrialResult overlap) =>
         overlap.First.Calls.FirstOrDefault(static call => call.Fault is not null) is { } held
         && overlap.First.Calls.Any(call => call.Owner == CallOwners.Other && call.At < held.At + RequestTrial.HoldTime
-            && (call.Name == held.Name || (held.IsInTransaction && call.Writes)));
+            && (call.Name == held.Name || (held.IsInTransaction && Changes(call))));
 
     private static bool Changes(ObservedCall call) =>
         call.Writes || (call.Protocol == CallProtocol.Sqlite && call.Statements.Any(SqlText.BeginsOrEndsTransaction));

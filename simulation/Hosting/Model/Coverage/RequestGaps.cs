@@ -56,14 +56,15 @@ internal static class RequestGaps
 
     /// <param name="problem">Continues "a new host".</param>
     public static CoverageGap NewHost(string problem) => NoNewHost(
-        $"a new host of the test's factory {problem}", "Let the fixture own what hosts must share, such as signing keys and connections.");
+        $"a new host of the test's factory {problem}",
+        "Let the fixture create what hosts must share, such as tables and signing keys, outside the start of the host.");
 
     public static CoverageGap StaticState(string field) =>
         NoNewHost($"a new host would share the static field {field}", "Keep that state in a singleton service.");
 
     public static CoverageGap CacheNotChecked => NotTried(
         "Its answer is cached, but could not be compared with a fresh one after a change.",
-        "Add a test that reads, changes the data, and reads again.");
+        "Add a test that reads, changes the data, and reads again, with a factory that can start a second host.");
 
     public static CoverageGap RunFailed(string test, string message) => NotTried(
         $"A run of {test} has ended before its trials: {message.Split('\n')[0]}",
