@@ -43,7 +43,7 @@ internal sealed class SweepLog(string route)
     public bool IsConfirmed(RequestVerdict verdict) =>
         Confirmed.Exists(known => known.Result.Signature == verdict.Cause
         && (verdict.IsMinor || known.Result.RequestVerdict is not { IsMinor: true })
-            && (!verdict.IsError || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
+            && (!(verdict.IsError || verdict.MayRise) || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 

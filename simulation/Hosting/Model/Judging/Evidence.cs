@@ -64,6 +64,10 @@ internal sealed class Evidence
     /// <summary>Whether each execution without a fault has an answer, and leaves the host running.</summary>
     public bool UsuallyEnds => !Expected.Includes(static usual => usual.IsFatal);
 
+    /// <summary>Whether the client of a crashed request has repeated it for an hour without success.</summary>
+    public bool StaysRefused => Trial is { Trial.Kind: TrialKind.Crash, HasWaited: true, Second: { } retry }
+        && !Trial.Later.Append(retry).Any(static one => Statuses.IsSuccess(one.Status));
+
     public IEnumerable<RequestError> Errors => Expectation.OutcomesOf(Trial).SelectMany(static outcome => outcome.Errors);
 
     public IEnumerable<ObservedCall> CallsAfterFault => Trial.First.Calls.SkipWhile(static call => call.Fault is null).Skip(1);

@@ -6,7 +6,10 @@ namespace SimGraph.Hosting.Model.Judging;
 /// <summary>Finds the signs that an application deliberately keeps a part of a request that has failed.</summary>
 internal static class Remains
 {
-    public static Judgement Weigh(Judgement judgement, Evidence evidence, FaultEvidence fault) => judgement
+    public static Judgement Weigh(Judgement judgement, Evidence evidence, FaultEvidence fault) =>
+        evidence.StaysRefused ? judgement : WeighSigns(judgement, evidence, fault);
+
+    private static Judgement WeighSigns(Judgement judgement, Evidence evidence, FaultEvidence fault) => judgement
         .Unless(!fault.Unusual.Calls.Plus(fault.Duplicates.Calls).IsEmpty, "the additional call compensates for the others")
         .Unless(
             fault.MarksFailure && !fault.Effect.Has(part => part.Growth is not null || part.IsDeletion || (part.IsCall && fault.Refunds)),

@@ -48,7 +48,7 @@ internal sealed class RequestJudge(RequestPlan plan)
         }
 
         RequestVerdict? verdict = JudgeMoment(trial, testFailure);
-        return verdict is { NeedsTime: true } ? JudgeLater(trial, verdict) : verdict;
+        return verdict is { NeedsTime: true } ? new LaterJudge(this, trial).Revise(verdict) : verdict;
     }
 
     /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>
@@ -74,45 +74,8 @@ internal sealed class RequestJudge(RequestPlan plan)
     public Expectation ExpectationOf(int? partner) =>
         partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
 
-    private bool IsUsual(string subject) => Expected.Known.Has(part => part.Subject == subject)
-        || Expected.Alone.Calls.Any(call => call.Owner == CallOwners.Request && TableNames.IsWritten(subject, call));
-
-    // Each host may have its own ID, which it stores with a claim.
-    private RowChange WithUsualIds(RowChange row) => row with
-    {
-        Columns =
-        [
-            .. from column in row.Columns
-               let usual = plan.References.SelectMany(static one => one.First.Rows).Where(one => one.Table == row.Table)
-                   .SelectMany(static one => one.Columns).Where(one => one.Name == column.Name).Select(static one => one.New).Distinct()
-               select usual.ToArray() is [var only] && Masks.Apply(Mask.Times, only) == Masks.Apply(Mask.Times, column.New)
-                   ? column with { New = only } : column,
-        ],
-    };
-
-    // A worker that ends the difference makes the trial sound. One that ends elsewhere, or a client that retries, may leave a warning.
-    private RequestVerdict? JudgeLater(TrialResult trial, RequestVerdict verdict)
-    {
-        Effect early = Read(trial.First), missing = Expected.Once.Without(early);
-        foreach (RequestOutcome later in trial.Later)
-        {
-            RequestOutcome byWorker = trial.First with { Rows = later.Rows, Effects = later.Effects };
-            bool isResumed = trial.Second is null && Read(byWorker).Without(early).Has(part => missing.At(part).Any());
-            TrialResult moment = trial.Second is null ? new(trial.Trial, byWorker) : new(trial.Trial, trial.First) { Second = later };
-            if (JudgeMoment(moment with { IsResumed = isResumed }, testFailure: null) is not { } then)
-            {
-                return null;
-            }
-
-            verdict = isResumed || (!then.IsError && Read(later).Is(Expected.Once)) ? then : verdict;
-        }
-
-        return verdict;
-
-        Effect Read(RequestOutcome outcome) => Expected.Reader.Read(WithoutStart(outcome, trial.Trial));
-    }
-
-    private RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
+    /// <summary>Judges a trial without the time after it.</summary>
+    public RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
     {
         trial = trial with
         {
@@ -139,6 +102,23 @@ internal sealed class RequestJudge(RequestPlan plan)
 
         return judgement.IsSound ? null : new VerdictText(evidence).Explain(rule, judgement);
     }
+
+    /// <summary>Whether the request changes a table, or makes a call, without a fault.</summary>
+    public bool IsUsual(string subject) => Expected.Known.Has(part => part.Subject == subject)
+        || Expected.Alone.Calls.Any(call => call.Owner == CallOwners.Request && TableNames.IsWritten(subject, call));
+
+    // Each host may have its own ID, which it stores with a claim.
+    private RowChange WithUsualIds(RowChange row) => row with
+    {
+        Columns =
+        [
+            .. from column in row.Columns
+               let usual = plan.References.SelectMany(static one => one.First.Rows).Where(one => one.Table == row.Table)
+                   .SelectMany(static one => one.Columns).Where(one => one.Name == column.Name).Select(static one => one.New).Distinct()
+               select usual.ToArray() is [var only] && Masks.Apply(Mask.Times, only) == Masks.Apply(Mask.Times, column.New)
+                   ? column with { New = only } : column,
+        ],
+    };
 
     /// <summary>Returns the fewest hints without whose changes there is no error; none if the error remains.</summary>
     private Hint[] FindExcuse(Evidence evidence, RequestRule rule)

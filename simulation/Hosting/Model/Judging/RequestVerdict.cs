@@ -28,6 +28,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Whether leases and retries may still change it.</summary>
     public bool NeedsTime { get; init; }
 
+    /// <summary>Whether it becomes an error if that time changes nothing.</summary>
+    public bool MayRise { get; init; }
+
     public string Title { get; init; } = string.Empty;
 
     /// <summary>The answers and the committed rows, with and without the fault.</summary>

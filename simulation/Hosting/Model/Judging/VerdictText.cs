@@ -32,7 +32,7 @@ internal sealed class VerdictText(Evidence evidence)
             Trial.First.HasHostStopped ? "The host has stopped, so it serves no further request."
                 : judgement.Observation ?? DescribeOutcome(),
             rule.ShowsRetry ? DescribeRetry() : null,
-            DescribeLaterWork(judgement),
+            rule is LostWrite or LostWork or StuckWork or VolatileWork ? DescribeLaterWork(judgement) : null,
             rule is IgnoredFailure ? $"Then the test fails: {evidence.TestFailure}" : judgement.Exception?.Text,
             judgement.Condition is { } condition ? $"This is sound if {condition}." : null,
         ];
@@ -50,6 +50,7 @@ internal sealed class VerdictText(Evidence evidence)
             Cause = judgement.SharedCause ?? ownCause + worker,
             Site = judgement.SharedCause is null ? SiteOf(rule) : null,
             WiderCause = judgement.WiderCause,
+            MayRise = Trial is { Trial.Kind: TrialKind.Crash, Later: [], Second: { } retry } && !Statuses.IsSuccess(retry.Status),
             NeedsTime = !evidence.IsDirect
                 && (!judgement.Difference.IsEmpty || (rule is NoRecovery && (!judgement.IsError || Trial.HasWaited))),
             OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],

@@ -20,6 +20,11 @@ internal sealed class Database(MySqlDataSource source)
 
     public async Task CreateAsync()
     {
+        if (await ExecuteAsync(null, "SHOW TABLES LIKE 'accounts'") is not null)
+        {
+            return;
+        }
+
         await using var command = source.CreateCommand(Schema);
         await command.ExecuteNonQueryAsync();
     }

@@ -25,6 +25,27 @@ public sealed class LaterVerdictTests
         Assert.Equal(verdict, Job.VerdictOf(restart with { FrozenClock = frozen }));
     }
 
+    [Theory]
+    [InlineData("sound", "200 +bills:sum=20")]
+    [InlineData("lost-work", "200")]
+    [InlineData("lost-work", "200 +jobs:state=done")]
+    public void Only_its_other_changes_show_that_a_job_was_done(string verdict, string later)
+    {
+        TrialResult restart = Then(Trial("200 +jobs:state=running", kind: TrialKind.Restart), later);
+
+        Assert.Equal(verdict, (Job with { Once = "200 +jobs:state=done +bills:sum=20" }).VerdictOf(restart));
+    }
+
+    [Fact]
+    public void A_claim_that_refuses_every_retry_is_an_error_only_after_the_wait()
+    {
+        const string Refused = "409 +jobs:state=running";
+        TrialResult crash = Trial("502 +jobs:state=running", Refused, TrialKind.Crash);
+
+        Assert.True(Job.Judge.Judge(crash) is { IsError: false, MayRise: true });
+        Assert.Equal("partial-write", Job.VerdictOf(Then(crash, Refused)));
+    }
+
     [Fact]
     public void Work_that_only_a_crash_loses_is_a_warning() =>
         Assert.Equal("volatile-work?", Job.VerdictOf(Then(Trial("200", kind: TrialKind.Crash), "200")));

@@ -42,9 +42,10 @@ internal sealed class LostWrite : RequestRule
         bool isAbandoned = LaterWork.IsAbandoned(evidence, difference.Tables);
         bool isFinal = evidence.Trial.Trial.ReplacesHost || (isAbandoned && evidence.Trial.HasWaited);
         bool mayBeCompleted = !isFinal && MayBeCompletedLater(evidence, fault, missing);
-        string? wider = isAbandoned && !fault.Unusual.IsEmpty && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
+        bool looksDone = fault is { Unusual.IsEmpty: true, Notes.IsEmpty: true, Effect.IsEmpty: false };
+        string? wider = isAbandoned && !fault.Effect.IsEmpty && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
         return (Judgement.Error(difference) with { WiderCause = wider })
-            .Unless(evidence.Trial.IsResumed, "this later state is a valid end of the work")
+            .Unless(evidence.Trial.IsResumed && !looksDone, "this later state is a valid end of the work")
             .Unless(mayBeCompleted, "later background work completes it")
             .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
             .Unless(MayBeReported(evidence, missing), "the answer reports the failure")

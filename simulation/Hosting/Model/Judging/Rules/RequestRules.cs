@@ -67,16 +67,10 @@ internal static class RequestRules
     }
 
     // An error handler that compensates is work in memory. Only a client that is refused for good shows more than its loss.
-    private static Judgement WeighCrash(Judgement judgement, Evidence evidence)
-    {
-        if (evidence.Trial is not { Trial.Kind: TrialKind.Crash, Second: { } retry } trial)
-        {
-            return judgement;
-        }
-
-        bool staysRefused = trial.HasWaited && !trial.Later.Append(retry).Any(static one => Statuses.IsSuccess(one.Status));
-        return judgement.Unless(!staysRefused || evidence.Expected.Alone.MissingGuard is not null, "a crash may leave this behind");
-    }
+    private static Judgement WeighCrash(Judgement judgement, Evidence evidence) => judgement.Unless(
+        evidence.Trial is { Trial.Kind: TrialKind.Crash, Second: not null }
+            && (!evidence.StaysRefused || evidence.Expected.Alone.MissingGuard is not null),
+        "a crash may leave these changes");
 
     /// <summary>Considers what the test has replaced, or does not show.</summary>
     private static Judgement WeighTest(Judgement judgement, RequestRule rule, Evidence evidence)
