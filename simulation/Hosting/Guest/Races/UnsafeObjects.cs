@@ -5,7 +5,7 @@ using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Races;
 
-/// <summary>Recognizes the objects that are not thread-safe, also behind views such as <c>Values</c> or a LINQ query.</summary>
+/// <summary>Recognizes the objects that are not thread-safe, also through views such as <c>Values</c> or a LINQ query.</summary>
 /// <param name="unsimulated">Runs reflection, whose caches a program must not notice.</param>
 internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated)
 {

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Model.Suites;
 
-/// <summary>Who has created a database on <c>localhost</c> that its first login did not find. A run reports the highest.</summary>
+/// <summary>The creator of a database on <c>localhost</c> that its first login did not find. A run reports the highest.</summary>
 internal enum DatabaseOrigin
 {
     /// <summary>There was no such login.</summary>
@@ -11,6 +11,6 @@ internal enum DatabaseOrigin
     /// <summary>The tests, after that login had failed.</summary>
     Tests,
 
-    /// <summary>Nobody has created it.</summary>
+    /// <summary>It has not been created.</summary>
     Missing,
 }
