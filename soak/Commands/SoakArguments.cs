@@ -37,7 +37,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
 
     private readonly Option<string?> _shard = new("--shard")
     {
-        Description = "This is machine N of M: each has seeds of its own. Merge their files later.",
+        Description = "This is machine N of M: each has seeds of its own, and its part of the routes. Merge their files later.",
         HelpName = "N/M",
     };
 
@@ -191,6 +191,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             ComposeFiles = compose,
             HostOptions = _hosted.WordsOf(parsed),
             Tests = tests,
+            Shard = Shard.Parse(parsed.GetValue(_shard)),
             InjectsFaults = parsed.GetValue(_faults),
             Baseline = ResultFiles.OpenBaseline(parsed.GetValue(_baseline), updates: false),
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,

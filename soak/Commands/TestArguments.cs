@@ -54,6 +54,12 @@ internal sealed class TestArguments
             + "This runs to its end and replaces the seeds, unless you set a limit.",
     };
 
+    private readonly Option<string[]> _routes = new("--route")
+    {
+        Description = "With --faults: only this route, such as \"POST /orders\", or this path. * stands for any text. Repeat it for more.",
+        HelpName = "ROUTE",
+    };
+
     private readonly Option<TimeSpan?> _cpuTime = CampaignArguments.CpuTime();
     private readonly Option<long?> _seeds = CampaignArguments.Seeds("At most this many seeds for each test.");
     private readonly Option<ulong> _from = CampaignArguments.From();
@@ -87,7 +93,8 @@ internal sealed class TestArguments
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
-        Option[] all = [_filters, _compose, _faults, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
+        Option[] all =
+            [_filters, _compose, _faults, _routes, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
         foreach (Option option in all.Concat(SetupOptions).Append(_list))
         {
             command.Options.Add(option);
@@ -144,8 +151,15 @@ internal sealed class TestArguments
         };
     }
 
+    /// <exception cref="UsageException">The options contradict each other.</exception>
     public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
     {
+        string[] routes = parsed.GetValue(_routes) ?? [];
+        if (routes is not [] && !parsed.GetValue(_faults))
+        {
+            throw new UsageException("--route needs --faults");
+        }
+
         bool hasLimit = parsed.GetValue(_seeds) is not null || (parsed.GetValue(_time) ?? parsed.GetValue(_cpuTime)) is not null;
         return new SuiteOptions
         {
@@ -155,6 +169,7 @@ internal sealed class TestArguments
             CpuTime = parsed.GetValue(_cpuTime),
             InjectsFaults = parsed.GetValue(_faults),
             OnlySweeps = parsed.GetValue(_faults) && !hasLimit,
+            Routes = routes,
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,

@@ -31,6 +31,7 @@ internal static class TestCommand
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
         new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
         new("simgraph test --faults", "integration tests, with every fault at each call of each request"),
+        new("simgraph test --faults --route \"POST /orders*\"", "the same for some routes"),
         new("simgraph test --compose compose.yaml --faults", "the same for tests that expect servers on localhost"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
         new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
@@ -64,35 +65,7 @@ internal static class TestCommand
                 return tests is [] ? throw new UsageException(arguments.DescribeNoTests(parsed)) : ExitCodes.Held;
             }
 
-            Func<SuiteReport, SuiteReport> publish = outputs.Open(parsed, terminal.Out);
-
-            // A shard may be empty, but a filter that matches no test of any shard is a mistake.
-            bool hasMatch = false;
-            bool Selects(TestMethod test)
-            {
-                hasMatch = true;
-                return shard.Includes(test);
-            }
-
-            var early = new EarlyRecordings(outputs.FolderOf(parsed));
-            options = options with { Selects = Selects, Found = early.Save, AcceptedTables = outputs.AcceptedTables };
-            SuiteReport report = Explore(Build(), options, terminal);
-            if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
-            {
-                IEnumerable<string> skipped = report.Skipped.Select(static one => TestText.Line($"{one.Name} was skipped: {one.Reason}"));
-                throw new UsageException(string.Join("\n  ", skipped.Prepend(arguments.DescribeNoTests(parsed))));
-            }
-
-            report = publish(report with
-            {
-                IsShard = shard.Count > 1,
-                IsFiltered = setup.Filters is not [],
-                IsInterrupted = terminal.Interrupted.IsCancellationRequested,
-                MustBeComplete = options.FailOn.Incomplete,
-            });
-            early.Remove();
-            SuiteView.Write(report, terminal);
-            return ExitCodeOf(report);
+            return Explore(parsed, arguments, outputs, options, terminal);
         });
         return command;
     }
@@ -106,10 +79,55 @@ internal static class TestCommand
         return CommandExit.CodeOf(report.IsInterrupted ? [] : errors, report.IsInterrupted, isInconclusive: report.Shortcoming is not null);
     }
 
-    private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal)
+    private static int Explore(ParseResult parsed, TestArguments arguments, TestOutputs outputs, SuiteOptions options, Terminal terminal)
     {
-        // A number of seeds promises the same findings whatever ran before.
-        options = options with { StopsSlowRuns = true, Memory = options.Seeds is null ? SuiteMemory.OfUser() : null };
-        return SuiteProgressView.Watch(terminal, progress => suites.Explore(options, progress, terminal.Interrupted));
+        SuiteSetup setup = arguments.SetupOf(parsed);
+        Shard shard = outputs.ShardOf(parsed);
+        var files = new FindingFiles(outputs.FolderOf(parsed));
+        Func<SuiteReport, SuiteReport> publish = outputs.Open(parsed, files, terminal.Out);
+
+        // A shard may be empty, but a filter that matches no test of any shard is a mistake.
+        bool hasMatch = false;
+        bool Selects(TestMethod test)
+        {
+            hasMatch = true;
+            return shard.Includes(test);
+        }
+
+        var recordings = new EarlyRecordings(outputs.FolderOf(parsed));
+        var early = new EarlyFindings(files);
+        var suites = BuiltSuites.Of(arguments.PathsOf(parsed), terminal, setup);
+        var view = new SuiteProgressView(terminal, TimeProvider.System, options.InjectsFaults);
+        options = options with
+        {
+            Selects = Selects,
+            RouteShard = options.InjectsFaults ? shard.Includes : null,
+            Found = recordings.Save,
+            Confirmed = finding => view.Print(early.Announce(finding)),
+            Accepts = finding => outputs.Baseline.Accepts(FindingText.Describe(finding)),
+            AcceptedTables = outputs.Baseline.Tables,
+            StopsSlowRuns = true,
+
+            // A number of seeds promises the same findings whatever ran before.
+            Memory = options.Seeds is null ? SuiteMemory.OfUser() : null,
+        };
+        SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted));
+        if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
+        {
+            IEnumerable<string> skipped = report.Skipped.Select(static one => TestText.Line($"{one.Name} was skipped: {one.Reason}"));
+            throw new UsageException(string.Join("\n  ", skipped.Prepend(arguments.DescribeNoTests(parsed))));
+        }
+
+        report = publish(report with
+        {
+            IsShard = shard.Count > 1,
+            IsFiltered = setup.Filters is not [],
+            IsInterrupted = terminal.Interrupted.IsCancellationRequested,
+            MustBeComplete = options.FailOn.Incomplete,
+        });
+        recordings.Remove();
+        early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
+        SuiteView.Write(report, terminal);
+        return SweepText.Unmatched(options.Routes, report) is { } mistake ? throw new UsageException(mistake) : ExitCodeOf(report);
     }
 }

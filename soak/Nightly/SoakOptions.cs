@@ -51,6 +51,9 @@ internal sealed record SoakOptions
     /// <summary>Whether the requests of <see cref="Tests"/> meet faults.</summary>
     public bool InjectsFaults { get; init; }
 
+    /// <summary>Selects the routes that meet them on this machine.</summary>
+    public Shard Shard { get; init; } = new(1, 1);
+
     /// <summary>The findings of <see cref="Tests"/> that are no failures.</summary>
     public Baseline Baseline { get; init; } = new();
 

@@ -66,6 +66,10 @@ internal sealed partial record BaselineLine(string Text)
         return (Rule is null || Rule == rule) && WithUpperMethod(Route) == WithUpperMethod(Field(route));
     }
 
+    /// <summary>Whether it is about this route alone.</summary>
+    public bool Names(string route) =>
+        TrailingComment.Replace(Text, string.Empty).EndsWith($" {Field(route)}", StringComparison.OrdinalIgnoreCase);
+
     private static string WithUpperMethod(string route) =>
         route.Split(' ', 2) is [var method, var path] ? $"{method.ToUpperInvariant()} {path}" : route;
 

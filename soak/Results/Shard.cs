@@ -31,6 +31,9 @@ internal sealed record Shard(int Number, int Count)
             : throw new UsageException($"--shard: '{text}' is not of the form 3/8");
 
     /// <summary>Depends only on the name of the class, so the tests of a class stay together, and new tests move no others.</summary>
-    public bool Includes(TestMethod test) =>
-        BinaryPrimitives.ReadUInt32LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(test.Class))) % Count == Number - 1;
+    public bool Includes(TestMethod test) => Includes(test.Class);
+
+    /// <summary>Whether it has the class or the route with this name.</summary>
+    public bool Includes(string name) =>
+        BinaryPrimitives.ReadUInt32LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(name))) % Count == Number - 1;
 }

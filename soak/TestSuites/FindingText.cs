@@ -62,7 +62,7 @@ internal static class FindingText
         _ => "note",
     };
 
-    private static string TitleOf(TestFinding finding) =>
+    public static string TitleOf(TestFinding finding) =>
         finding.Result.RequestVerdict?.Title ?? finding.Result.Stop?.Title
         ?? (finding.Run.IsSimultaneous
             ? $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}"

@@ -32,7 +32,9 @@ internal static class SuiteBaseline
         bool isOfCopies = line is { Subject: Finding.AnySubject, Kind: nameof(TestVerdict.CollectionRace) or nameof(TestVerdict.Hung) };
         if (line.Suite is null || line.Kind == nameof(TestVerdict.Request) || isOfCopies)
         {
-            return report.Sweep is not null;
+            // Any other line may be needed by a route that was left out.
+            return report.Sweep is { Unselected: [], OfOtherShards: [] }
+                || report.Sweep?.Coverage.Any(route => line.Names(route.Route)) == true;
         }
 
         if (report.IsShard || report.IsFiltered)

@@ -1,58 +1,123 @@
-using System.Diagnostics;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Soak.Rendering;
 using Spectre.Console;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a few lines.</summary>
-internal static class SuiteProgressView
+/// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a line now and then.</summary>
+internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, bool sweeps)
 {
     private const int SlowLinesMax = 10;
+    private const string EraseRestOfLine = "\e[K";
 
-    public static SuiteReport Watch(Terminal terminal, Func<Action<string, SuiteProgress>, SuiteReport> explore)
+    private static readonly TimeSpan FirstLine = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromSeconds(25);
+
+    private readonly long _start = clock.GetTimestamp();
+    private readonly Lock _gate = new();
+    private readonly ProgressSchedule _schedule = new(isVerbose: false);
+    private readonly HashSet<string> _obstructed = [];
+    private readonly HashSet<string> _named = [];
+    private string _state = "listing the tests";
+    private bool _hasEnded;
+
+    private string Status => $"{Quantity.Time(clock.GetElapsedTime(_start))}: {_state}";
+
+    public SuiteReport Watch(Func<Action<string, SuiteProgress>, SuiteReport> explore)
     {
-        var clock = Stopwatch.StartNew();
-        string Status(string assembly, SuiteProgress progress) =>
-            $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}"
-            + (progress.Slow is [] ? null : $"; slow: {TestText.Line(FindingText.List(progress.Slow))}");
-        HashSet<string> obstructed = [];
         if (terminal.IsInteractive)
         {
             return terminal.Console.Status().Start("Listing the tests", status => explore((assembly, progress) =>
             {
-                WriteObstacle(assembly, progress, terminal.Console.WriteLine);
-                status.Status(Markup.Escape(Status(assembly, progress)));
+                Update(assembly, progress, terminal.Console.WriteLine);
+                status.Status(Markup.Escape(Status));
             }));
         }
 
-        var schedule = new ProgressSchedule(isVerbose: false);
-        HashSet<string> named = [];
-        return explore((assembly, progress) =>
+        // A campaign reports nothing while it lists its tests or reviews its findings.
+        using ITimer? timer = sweeps ? clock.CreateTimer(_ => OnTimer(), null, FirstLine, SweepInterval) : null;
+        try
         {
-            WriteObstacle(assembly, progress, terminal.Error.WriteLine);
-            bool hasNewName = named.Count < SlowLinesMax && progress.Slow.Any(named.Add);
-            if (schedule.TryTake(clock.Elapsed) || hasNewName)
-            {
-                terminal.Out.WriteLine(Status(assembly, progress));
-                terminal.Out.Flush();
-            }
-        });
-
-        // What stops one test often stops all, and the report comes only after each has been tried.
-        void WriteObstacle(string assembly, SuiteProgress progress, Action<string> write)
+            return explore(OnProgress);
+        }
+        finally
         {
-            if (progress.Obstacle is var (test, message) && obstructed.Add(assembly))
+            lock (_gate)
             {
-                write($"{TestText.Line(test)}: {TestText.Lines(message, 1).FirstOrDefault()}");
+                _hasEnded = true;
             }
         }
+    }
+
+    /// <summary>Prints lines of safe text at once, above the status line and without wrapping them.</summary>
+    public void Print(params string[] lines)
+    {
+        if (terminal.IsInteractive)
+        {
+            terminal.Console.Write(new ControlCode(string.Concat(lines.Select(static line => $"{EraseRestOfLine}{line}\n"))));
+            return;
+        }
+
+        lock (_gate)
+        {
+            if (!_hasEnded)
+            {
+                Array.ForEach(lines, terminal.Out.WriteLine);
+                terminal.Out.Flush();
+            }
+        }
+    }
+
+    private void OnTimer()
+    {
+        try
+        {
+            Print(Status);
+        }
+        catch (IOException)
+        {
+            // The report meets the same failure, on a thread that can handle it.
+        }
+    }
+
+    private void OnProgress(string assembly, SuiteProgress progress)
+    {
+        Update(assembly, progress, terminal.Error.WriteLine);
+        bool hasNewName = _named.Count < SlowLinesMax && progress.Slow.Any(_named.Add);
+        if ((!sweeps && _schedule.TryTake(clock.GetElapsedTime(_start))) || hasNewName)
+        {
+            Print(Status);
+        }
+    }
+
+    private void Update(string assembly, SuiteProgress progress, Action<string> warn)
+    {
+        string? slow = progress.Slow is [] ? null : $"; slow: {FindingText.List(progress.Slow)}";
+        _state = TestText.Line($"{assembly}: {Describe(progress)}{slow}");
+
+        // What stops one test often stops all, and the report comes only after each has been tried.
+        if (progress.Obstacle is var (test, message) && _obstructed.Add(assembly))
+        {
+            warn($"{TestText.Line(test)}: {TestText.Lines(message, 1).FirstOrDefault()}");
+        }
+    }
+
+    private static string Describe(SweepProgress sweep)
+    {
+        string? begun = sweep.Begun > 0 ? $", {Quantity.Count(sweep.Begun)} begun" : null;
+        string? left = sweep.Left switch
+        {
+            null => null,
+            { TotalMinutes: < 1 } time => $", about {Math.Max(1, (int)time.TotalSeconds)} s left",
+            { } time => $", about {Quantity.Time(time)} left",
+        };
+        return $"{Quantity.Count(sweep.Done)} of {Quantity.Count(sweep.Routes, "route")} done{begun}{left}";
     }
 
     private static string Describe(SuiteProgress progress) => progress switch
     {
         { IsExplaining: true } => "shrinking and confirming the findings",
-        { Requests: var (finished, all) } => $"faults in {Quantity.Count(finished)} of {Quantity.Count(all, "distinct request")}",
+        { Sweep: { } sweep } => Describe(sweep),
         _ when progress.Runs <= progress.Tests =>
             $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
         _ => $"{Quantity.Count(progress.Runs, "run")}, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",

@@ -1,5 +1,7 @@
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -12,19 +14,21 @@ internal static class SweepText
 
     public static List<string> Lines(SuiteReport report)
     {
-        if (report.Sweep is not { Coverage: [_, ..] routes } sweep)
+        if (report.Sweep is not { Coverage: var routes } sweep || AllRoutes(sweep) is [])
         {
             return [];
         }
 
         ILookup<RouteState, string> states = routes.ToLookup(static one => one.State, static one => one.Route);
         int tried = routes.Count(static route => route.Trials > 0);
+        string? unselected = sweep.Unselected is [] ? null : $", {sweep.Unselected.Count} not selected";
+        string? elsewhere = sweep.OfOtherShards is [] ? null : $", {sweep.OfOtherShards.Count} in other shards";
         List<string> lines =
         [
             $"Faults at {Quantity.Count(sweep.Calls, "call")} of {tried} of {Quantity.Count(routes.Count, "route")}: "
                 + $"{Quantity.Count(sweep.Trials, "trial")} in {Quantity.Count(sweep.Runs, "run")}.",
             $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
-                + $"{states[RouteState.NotReached].Count()} not reached.",
+                + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
             .. Gaps(routes),
         ];
         if (sweep.SimultaneousRoutes is [_, ..] copied)
@@ -45,6 +49,28 @@ internal static class SweepText
         ? $"Incomplete: a limit ended the sweep before {remainder}." : null;
 
     public static string Describe(CoverageGap gap) => $"{gap.Reason} {gap.Remedy}".TrimEnd();
+
+    /// <summary>Describes the first value of <c>--route</c> that matches nothing; null if there is none, or tests have not run.</summary>
+    public static string? Unmatched(IEnumerable<string> patterns, SuiteReport report)
+    {
+        if (report is not { Sweep: { } sweep, IsInterrupted: false, Unfinished: [], Skipped: [] })
+        {
+            return null;
+        }
+
+        string[] routes = AllRoutes(sweep);
+        if (patterns.FirstOrDefault(one => !routes.Any(route => RoutePattern.Matches(one, route))) is not { } pattern)
+        {
+            return null;
+        }
+
+        string nearest = FindingText.List([.. RoutePattern.Nearest(pattern, routes)]);
+        string hint = routes is [] ? "the tests have shown no routes" : $"the nearest are {nearest}";
+        return TestText.Line($"--route: no route matches {Spelling.Quote(pattern)}; {hint}");
+    }
+
+    private static string[] AllRoutes(SweepTotals sweep) =>
+        [.. sweep.Coverage.Select(static one => one.Route), .. sweep.Unselected, .. sweep.OfOtherShards];
 
     private static IEnumerable<string> Gaps(IReadOnlyList<RouteCoverage> routes)
     {
@@ -74,7 +100,6 @@ internal static class SweepText
 
     private static string NoTest(SuiteReport report) => report switch
     {
-        { IsShard: true } => "No test of this shard",
         { IsFiltered: true } => "No selected test",
         { Unfinished: not [] } => "No test that has run",
         _ => "No test",

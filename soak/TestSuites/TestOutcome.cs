@@ -29,6 +29,8 @@ internal static class TestOutcome
             .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
             .. unlisted,
             .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
+            .. from route in report.Sweep?.Unselected ?? []
+               select new ResultRow(Routes, Routes, route, default) { SkipReason = "not selected by --route" },
             .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
             {
                 SkipReason = one.IsSlow ? "set aside as slow" : "not reached",

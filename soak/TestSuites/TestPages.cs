@@ -14,16 +14,14 @@ internal static class TestPages
     private const int NameLengthMax = 120;
 
     /// <summary>Returns the report with the paths of the files. A folder that cannot be written costs only the files.</summary>
-    public static SuiteReport Write(SuiteReport report, string folder, TextWriter output)
+    public static SuiteReport Write(SuiteReport report, FindingFiles files, TextWriter output)
     {
         TestFinding[] findings = [.. report.Findings];
-        HashSet<string> names = [];
         int pages = 0;
         string? problem = null;
         foreach ((int index, TestFinding finding) in report.Findings.Index().Where(static one => !one.Item.IsAccepted))
         {
-            string name = NameOf(finding);
-            string path = Path.Join(folder, names.Add(name) ? name : $"{name}-{index + 1}");
+            string path = files.Take(finding);
             try
             {
                 findings[index] = WithRecording(finding, path);

@@ -128,13 +128,14 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         var early = new EarlyRecordings(options.Folder);
         var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0, Found = early.Save };
         campaign = sweeps ? campaign with { InjectsFaults = true, Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
+        campaign = campaign with { RouteShard = options.Shard.Includes, Confirmed = early.Save };
         SuiteReport report =
             suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, terminal.Interrupted);
 
         // The findings of an interrupted campaign may lack their final rank.
         terminal.Interrupted.ThrowIfCancellationRequested();
-        report = SuiteBaseline.Apply(options.Baseline, report);
-        report = sweeps ? TestPages.Write(report, options.Folder, terminal.Out) : report;
+        report = SuiteBaseline.Apply(options.Baseline, report with { IsShard = report.Sweep is { OfOtherShards: not [] } });
+        report = sweeps ? TestPages.Write(report, new FindingFiles(options.Folder), terminal.Out) : report;
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns);
         early.Remove();

@@ -66,6 +66,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         {
             _ when failure is { Occurred: false, Answer: { } answer } => $"{answer.Text} ",
             FailureStatus.Fixed => $"{Quantity.Count(failure.CleanRuns)} clean runs since: fixed with a confidence of 95 %. ",
+            FailureStatus.Unseen when failure.NeedsAnswer => "Not checked since. ",
             FailureStatus.Unseen =>
                 $"{Quantity.Count(failure.CleanRuns)} clean runs since; fixed after {Quantity.Count(failure.CleanRunsNeeded)}. ",
             _ => string.Empty,

@@ -78,7 +78,10 @@ internal sealed record SoakFailure
     /// <summary>The latest answer since its last occurrence. It outweighs any number of clean runs, which may not reach it.</summary>
     public StoredAnswer? Answer { get; init; }
 
-    public bool IsFixed => Answer?.IsFixed ?? CleanRuns >= CleanRunsNeeded;
+    /// <summary>Whether it belongs to known routes. Clean runs then prove nothing, since they may be the trials of another shard.</summary>
+    public bool NeedsAnswer => StoredTestRun.Of(this) is { IsSwept: true, Context: not null };
+
+    public bool IsFixed => Answer?.IsFixed ?? (CleanRuns >= CleanRunsNeeded && !NeedsAnswer);
 
     /// <summary>Whether a run of this session showed it.</summary>
     public bool Occurred => Status is FailureStatus.New or FailureStatus.Known;

@@ -97,7 +97,7 @@ internal sealed partial class RequestStory
     }
 
     // The line in a shared method, such as a repository, does not say which step of the request this is.
-    private static string SourceOf(ObservedCall call) =>
+    public static string SourceOf(ObservedCall call) =>
         call.OuterSource is null ? $"{call.Source}" : $"{call.Source} ← {call.OuterSource}";
 
     private void AddGap(ObservedCall[] omitted)

@@ -20,17 +20,29 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
 {
     private const int ScreeningsMax = 16;
     private const int AttemptsPerCause = 3;
+    private const int FirstTrialsMin = 3;
 
     private readonly List<(string Cause, bool IsError)> _attempts = [];
     private TestMethod[] _tests = [target.Test];
 
     public SweepLog Log { get; } = new(target.Request.Route);
 
-    /// <summary>The trials of background work that its first run has planned.</summary>
-    public IReadOnlyList<RequestTrial> Background { get; private set; } = [];
+    /// <summary>The trials of background work that its first screening has planned; null until that is known.</summary>
+    public IReadOnlyList<RequestTrial>? Background { get; private set; }
+
+    /// <summary>0 while its next run is one of the most promising: the first screening, and the confirmations of its errors.</summary>
+    public int Depth { get; private set; }
+
+    /// <summary>See <see cref="RequestPlan.DefersHosts"/>.</summary>
+    public bool DefersHosts { get; set; }
+
+    private bool OmitsTrials { get; init; }
 
     public static IEnumerable<RequestSweep> Select(RequestTargets targets, IReadOnlyList<string> acceptedTables) =>
         targets.Distinct().Select(target => new RequestSweep(target, targets.PartnersOf(target), acceptedTables));
+
+    /// <summary>Returns a cheaper sweep of the same request, which is of use only until it knows the <see cref="Background"/>.</summary>
+    public RequestSweep WithoutTrials() => new(target, partners, acceptedTables) { OmitsTrials = true };
 
     /// <summary>Screens again after each trial that has damaged the process, and confirms the suspects in between.</summary>
     /// <param name="skipped">The trials that another sweep has.</param>
@@ -39,6 +51,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         RequestPlan? plan = FirstPlan() with { Skipped = skipped };
         for (int round = 1; plan is not null; round++)
         {
+            Depth = 2 * (round - 1);
             var screening = new SweepRun(_tests, plan);
             yield return screening;
             if (round == 1 && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
@@ -61,30 +74,41 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
             }
 
             RequestReport report = screening.Result.Requests!;
-            RequestTrial[] done = [.. report.Trials.Select(static one => one.Trial)];
-            if (round == 1)
-            {
-                // Another request may send another kind of message through the same queue.
-                Background =
-                [
-                    .. done.Concat(report.Remaining)
-                        .Where(static one => one is { IsBackground: true, Kind: not TrialKind.Redelivery, StartsHost: false }),
-                ];
-            }
-
+            Background ??= SharedTrialsOf(report);
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
             Suspect[] suspects = [.. Judge(plan, report), .. unscreened.Select(trial => new Suspect(plan.Confirming(trial, report)))];
-            foreach (SweepRun run in suspects.Where(IsWorthARun).SelectMany(Confirm))
+            foreach ((int index, Suspect suspect) in suspects.Where(IsWorthARun).Index())
             {
-                yield return run;
+                // A direct request has had no trial so far.
+                bool isPromising = suspect.Expected is { IsError: true } || (report.Trials is [] && index < FirstTrialsMin);
+                Depth = (2 * (round - 1)) + (isPromising ? 0 : 1);
+                foreach (SweepRun run in Confirm(suspect))
+                {
+                    yield return run;
+                }
             }
 
-            bool hasMore = unscreened.Length < report.Remaining.Count;
-            plan = hasMore ? plan with { Skipped = [.. plan.Skipped, .. done, .. unscreened], Settling = report.Settling } : null;
+            plan = unscreened.Length < report.Remaining.Count ? NextPlan(plan, report, unscreened) : null;
         }
 
+        Background ??= [];
         Log.IsFinished = true;
     }
+
+    // Another request may send another kind of message through the same queue.
+    private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
+    [
+        .. report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
+            .Where(static one => one is { IsBackground: true, Kind: not TrialKind.Redelivery, StartsHost: false }),
+    ];
+
+    private static RequestPlan NextPlan(RequestPlan plan, RequestReport report, RequestTrial[] unscreened) => plan with
+    {
+        Skipped = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
+        Settling = report.Settling,
+        DefersHosts = false,
+        Earlier = plan.DefersHosts && report.Remaining[0] == RequestTrial.IdleRestart ? report.Trials : [],
+    };
 
     private IEnumerable<SweepRun> Confirm(Suspect suspect)
     {
@@ -136,10 +160,12 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         Log.Confirmed.Add(own);
     }
 
-    public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSweep> sweeps) =>
+    /// <param name="sweeps">The sweeps to report, in the order of <see cref="Select"/>, which decides the run that shows a cause.</param>
+    /// <param name="confirmed">The runs that may explain theirs.</param>
+    public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSweep> sweeps, IReadOnlyList<SweepRun> confirmed) =>
         from sweep in sweeps
         from run in sweep.Log.Confirmed
-        where !sweeps.SelectMany(static other => other.Log.Confirmed).Any(other => Implies(other, run) || Explains(other, run))
+        where !confirmed.Any(other => Implies(other, run) || Explains(other, run))
         orderby !run.IsError, run.Result.RequestVerdict is { IsMinor: true }
         group (Sweep: sweep, Run: run) by run.Result.Signature into cause
         let first = cause.First().Run
@@ -185,6 +211,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         SeesHandlers = !target.Request.IsHttp,
         Route = target.Request.Route,
         AcceptedTables = acceptedTables,
+        OmitsTrials = OmitsTrials,
+        DefersHosts = DefersHosts,
         Partners = [.. partners.Select(static one => one.ToPartner())],
     };
 

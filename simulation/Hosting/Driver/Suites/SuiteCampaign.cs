@@ -17,6 +17,7 @@ internal sealed class SuiteCampaign(
     ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
 {
     private readonly SuiteOptions _options = options.Validated();
+    private readonly HashSet<(FindingRank Rank, string? Cause)> _announced = [];
     private BuildIdentity? _build;
 
     private string Name => Path.GetFileNameWithoutExtension(assembly.Path);
@@ -50,12 +51,13 @@ internal sealed class SuiteCampaign(
         }
 
         Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
-        SoloTrial[] tests =
-            [.. listed.Where(_options.Selects).Select(test => new SoloTrial(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
+        IEnumerable<TestMethod> running = _options.RouteShard is null ? listed.Where(_options.Selects) : listed;
+        SoloTrial[] tests = [.. running.Select(test => new SoloTrial(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
         var source = new TrialSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
         {
             Progressed = progress,
             Failed = Keep,
+            Confirmed = _options.Confirmed is null ? null : Announce,
             Cancellation = cancellation,
         };
 
@@ -71,10 +73,9 @@ internal sealed class SuiteCampaign(
         CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
         source.IncludeVariants();
         Remember(listed, tests, known);
-        TestFinding[] ofTests = SuiteFindings.Of(Name, tests, source.Further, source.Fields);
-        TestFinding[] findings = [.. source.Sweeps.Findings(Name).Where(swept => !ofTests.Any(own => ShowsStop(own, swept))), .. ofTests];
-        findings = Review(findings, source, cancellation);
-        return new SuiteReport(TotalsOf(tests, source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
+        TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
+        source.Sweeps.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
+        return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
             CombinedRuns = source.Further.Where(static trial => trial is not FaultTrial).Sum(static trial => (long)trial.Runs),
             Counters = explored.CountersAndFaults(),
@@ -84,7 +85,14 @@ internal sealed class SuiteCampaign(
         };
     }
 
-    private TestTotals[] TotalsOf(SoloTrial[] tests, TrialSource source)
+    private TestFinding[] FindingsOf(SoloTrial[] tests, TrialSource source)
+    {
+        TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further, source.Fields);
+        TestFinding[] ofAllShards = [.. ofTests, .. SuiteFindings.Of(Name, [.. tests.Except(source.OwnTests)], [], [])];
+        return [.. source.Sweeps.Findings(Name).Where(swept => !ofAllShards.Any(own => ShowsStop(own, swept))), .. ofTests];
+    }
+
+    private TestTotals[] TotalsOf(TrialSource source)
     {
         var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
         TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
@@ -93,7 +101,7 @@ internal sealed class SuiteCampaign(
             IsSetAside = one.IsSlow,
             LacksSeeds = !source.OmitsSeeds && one is { Runs: <= 1, HasMore: true },
         };
-        return [.. tests.Where(static test => test.Quiet is not null).Select(Of)];
+        return [.. source.OwnTests.Where(static test => test.Quiet is not null).Select(Of)];
     }
 
     private void Remember(IReadOnlyList<TestMethod> listed, SoloTrial[] tests, Dictionary<string, TestMemory> known)
@@ -118,11 +126,34 @@ internal sealed class SuiteCampaign(
         }
     }
 
-    private void Keep(TestRun run, TestRunResult result)
+    private void Keep(TestRun run, TestRunResult result) =>
+        _options.Found?.Invoke(Recorded(new TestFinding(FindingRank.Error, Name, run, result)));
+
+    private void Announce(RequestSweeps sweeps)
     {
-        var finding = new TestFinding(FindingRank.Error, Name, run, result);
-        _options.Found?.Invoke(finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) });
+        foreach (TestFinding found in sweeps.Findings(Name).Select(one => one with { IsForbidden = _options.FailOn.Forbids(one) }))
+        {
+            if (found.IsMinor || _options.Accepts(found))
+            {
+                continue;
+            }
+
+            // A further route can give a finding another signature or another site.
+            (FindingRank, string?)[] keys =
+                [(found.Rank, found.Result.Signature), (found.Rank, found.Result.RequestVerdict?.Site ?? found.Result.Signature)];
+            if (!_announced.Overlaps(keys))
+            {
+                // The other findings of its routes are still unknown.
+                TestFinding placed = found.Among([], sweeps.Totals().Coverage, sweeps.SendersOf);
+                _options.Confirmed!(Recorded(placed with { Context = placed.Context! with { Others = null } }));
+            }
+
+            _announced.UnionWith(keys);
+        }
     }
+
+    private TestFinding Recorded(TestFinding finding) =>
+        finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) };
 
     private TestFinding[] Review(TestFinding[] findings, TrialSource source, CancellationToken cancellation)
     {

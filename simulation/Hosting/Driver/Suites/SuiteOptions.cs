@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Driver.Suites;
@@ -40,8 +41,17 @@ internal sealed record SuiteOptions
     /// <summary>Whether the first runs and the sweep ignore time limits, and the sweep replaces the seeds of passing tests.</summary>
     public bool OnlySweeps { get; init; }
 
-    /// <summary>The routes that are swept; empty for all.</summary>
+    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, the campaign only sweeps the routes that match.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>
+    /// Selects the routes of one shard. Every test then has its first run, whatever <see cref="Selects"/> says, because all shards must
+    /// know the same requests.
+    /// </summary>
+    public Func<string, bool>? RouteShard { get; init; }
+
+    /// <summary>Whether the baseline lists a finding, which is then neither announced nor remembered.</summary>
+    public Func<TestFinding, bool> Accepts { get; init; } = static _ => false;
 
     /// <summary>The tables that the sweep does not compare.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
@@ -65,8 +75,15 @@ internal sealed record SuiteOptions
     /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
     public int Comparisons { get; init; }
 
-    /// <summary>Receives each failure with its recording as soon as it is found, before its rank is known.</summary>
+    /// <summary>Receives each failure of a test with its recording as soon as it is found, before its rank is known.</summary>
     public Action<TestFinding>? Found { get; init; }
+
+    /// <summary>Receives each finding of the sweep with its recording when it is confirmed. A later one may still explain it.</summary>
+    public Action<TestFinding>? Confirmed { get; init; }
+
+    public bool Owns(string route) => RouteShard?.Invoke(route) ?? true;
+
+    public bool IsSelected(string route) => Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route));
 
     /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
     public SuiteOptions Validated() => Jobs < 1 || (Seeds is null && Limit is null) || Seeds < 0 || Limit < TimeSpan.Zero

@@ -116,6 +116,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     private KeyValuePair<string, long> PremiseOf(SweepTotals sweep) => Premises.Of(
         sweep.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
         Remainder is not null ? "no fault was injected in time. Allow more with --time"
+            : sweep.Unselected is not [] ? "no fault was injected into the selected routes. Select others with --route"
             : "no fault was injected, because no passing test makes its application call a supported database, cache, broker or "
                 + "HTTP service (docs/guide/integration-tests.md). Select integration tests, or start their servers with --compose");
 }

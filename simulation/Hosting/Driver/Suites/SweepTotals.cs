@@ -5,8 +5,13 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <summary>How much of an application has met faults. A method that tests call directly counts as a route.</summary>
 internal sealed record SweepTotals
 {
-    /// <summary>The routes of the hosts that the tests have started.</summary>
+    /// <summary>The routes of the hosts that the tests have started, except those in the next two lists.</summary>
     public IReadOnlyList<RouteCoverage> Coverage { get; init; } = [];
+
+    /// <summary>The routes of this shard that <see cref="SuiteOptions.Routes"/> leaves out.</summary>
+    public IReadOnlyList<string> Unselected { get; init; } = [];
+
+    public IReadOnlyList<string> OfOtherShards { get; init; } = [];
 
     /// <summary>Those of <see cref="SuiteOptions.AcceptedTables"/> that a request has changed.</summary>
     public IReadOnlyList<string> UsedAcceptedTables { get; init; } = [];
@@ -27,6 +32,8 @@ internal sealed record SweepTotals
     public SweepTotals Plus(SweepTotals? next) => next is null ? this : new()
     {
         Coverage = RouteCoverage.Merge([.. Coverage, .. next.Coverage]),
+        Unselected = [.. Unselected.Union(next.Unselected)],
+        OfOtherShards = [.. OfOtherShards.Union(next.OfOtherShards)],
         UsedAcceptedTables = [.. UsedAcceptedTables.Union(next.UsedAcceptedTables)],
         SimultaneousRoutes = [.. SimultaneousRoutes.Union(next.SimultaneousRoutes)],
         Calls = Calls + next.Calls,

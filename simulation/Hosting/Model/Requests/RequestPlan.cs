@@ -41,6 +41,14 @@ internal sealed record RequestPlan
     [JsonIgnore]
     public bool OmitsTrials { get; init; }
 
+    /// <summary>Whether screening leaves the trials with new hosts to the next run.</summary>
+    [JsonIgnore]
+    public bool DefersHosts { get; init; }
+
+    /// <summary>The results of the screening that has deferred those trials, which show that some are needless.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
+
     /// <summary>Whether the client repeats the request even after a successful status, because the body may report a failure.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Retries { get; init; }
@@ -64,6 +72,8 @@ internal sealed record RequestPlan
     {
         Trial = trial,
         Skipped = [],
+        DefersHosts = false,
+        Earlier = [],
         Partners = trial.Partner is null ? [] : Partners,
         Settling = screening.Settling,
         References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],

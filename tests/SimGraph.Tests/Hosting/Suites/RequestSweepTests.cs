@@ -121,7 +121,7 @@ public sealed class RequestSweepTests
     private static RowChange Row(string key, string balance) =>
         new("accounts", key) { Kind = RowChangeKind.Updated, Columns = [new("balance", "100", balance)] };
 
-    private static string TextOf(SuiteReport report)
+    internal static string TextOf(SuiteReport report)
     {
         using var output = new StringWriter { NewLine = "\n" };
         SuiteView.Write(report, Terminal.Of(output, output, isInteractive: false, CancellationToken.None));

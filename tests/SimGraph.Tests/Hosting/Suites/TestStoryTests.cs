@@ -46,7 +46,7 @@ public sealed class TestStoryTests
         TestFinding error = LostUpdate(noise: 0);
         var report = new SuiteReport([], [error with { IsAccepted = true }, error, error, error, error], TimeSpan.Zero);
 
-        report = TestPages.Write(report, folder.Path, TextWriter.Null);
+        report = TestPages.Write(report, new FindingFiles(folder.Path), TextWriter.Null);
 
         Assert.Equal([false, true, true, true, false], report.Findings.Select(static finding => File.Exists(finding.Page)));
         Assert.Equal(3, Directory.GetFiles(folder.Path).Length);

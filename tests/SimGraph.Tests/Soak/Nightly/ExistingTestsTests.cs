@@ -49,6 +49,20 @@ public sealed class ExistingTestsTests
     }
 
     [Fact]
+    public void The_clean_trials_of_another_shard_do_not_fix_the_error_of_a_route()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        ScriptedSuite suite = new ScriptedRoutes(ScriptedRoutes.A).ToSuite();
+        SuiteReport Sweep(Func<string, bool> shard) => suite.Explore(new() { InjectsFaults = true, Seeds = 0, RouteShard = shard });
+
+        Session(database, Sweep(static route => route == ScriptedRoutes.A));
+        SoakFailure failure = Session(database, Sweep(static route => route != ScriptedRoutes.A)).Failures().Single();
+
+        Assert.True(failure.CleanRuns >= failure.CleanRunsNeeded);
+        Assert.Equal(FailureStatus.Unseen, failure.Status);
+    }
+
+    [Fact]
     public void The_next_campaign_begins_after_the_seeds_of_all_tests()
     {
         using var database = SoakDatabase.OpenFile(":memory:");

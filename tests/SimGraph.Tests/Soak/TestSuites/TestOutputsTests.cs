@@ -137,6 +137,7 @@ public sealed class TestOutputsTests : IDisposable
         var outputs = new TestOutputs();
         var command = new Command("test");
         outputs.Options.ToList().ForEach(command.Add);
-        return outputs.Open(command.Parse(arguments), TextWriter.Null);
+        ParseResult parsed = command.Parse(arguments);
+        return outputs.Open(parsed, new FindingFiles(outputs.FolderOf(parsed)), TextWriter.Null);
     }
 }

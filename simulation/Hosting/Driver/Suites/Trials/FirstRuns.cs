@@ -12,34 +12,87 @@ internal sealed class FirstRuns
     private readonly HashSet<string?> _sharingGroups = [];
     private readonly HashSet<string> _sharingClasses = [];
     private readonly HashSet<SoloTrial> _alone = [];
+    private readonly List<SoloTrial> _begun = [];
+    private readonly Dictionary<SoloTrial, Action> _ended = [];
+    private readonly SoloTrial[] _order;
+    private readonly bool _isStable;
     private Queue<SoloTrial> _waiting;
 
     /// <param name="tests">The tests.</param>
     /// <param name="patience">A test that was set aside before, and took at least this long, is set aside from the start.</param>
-    public FirstRuns(SoloTrial[] tests, TimeSpan? patience)
+    /// <param name="isStable">
+    /// Whether the same tests must share a run, in the same order, whatever the jobs and the memory. Their requests depend on that.
+    /// </param>
+    public FirstRuns(SoloTrial[] tests, TimeSpan? patience, bool isStable)
     {
+        _isStable = isStable;
         Array.ForEach(tests, test => test.IsSlow = test.Memory.IsSlow && test.Memory.Cost >= patience);
         _aside = new(tests.Where(static test => test.IsSlow).OrderBy(static test => test.Memory.Cost));
 
         // Flaky tests come first, and then those that have waited longest, so that several short campaigns reach all of them.
-        _waiting = new(tests.Where(static test => !test.IsSlow)
-            .OrderBy(static test => (test.Memory.Yield < RecentYield, test.Memory.Campaign, test.Memory.Cost)));
+        IEnumerable<SoloTrial> ordered = isStable ? ByGroups(tests)
+            : tests.OrderBy(static test => (test.Memory.Yield < RecentYield, test.Memory.Campaign, test.Memory.Cost));
+        _order = [.. ordered.Where(static test => !test.IsSlow)];
+        _waiting = new(_order);
     }
 
-    public SoloTrial? Next() => _waiting.TryDequeue(out SoloTrial? test) ? test : null;
+    public SoloTrial? Next()
+    {
+        if (!_waiting.TryPeek(out SoloTrial? test) || AwaitsMembers(test))
+        {
+            return null;
+        }
+
+        if (_isStable && !Shares(test) && !_alone.Contains(test))
+        {
+            _begun.Add(test);
+        }
+
+        return _waiting.Dequeue();
+    }
+
+    /// <summary>
+    /// Counts a run as soon as those of the earlier tests of its group have been counted. If these show that one job would have put the
+    /// test into a shared run, its own run has only warmed up a process.
+    /// </summary>
+    /// <param name="test">The test whose quiet run has ended.</param>
+    /// <param name="count">Counts its result, or sets it aside.</param>
+    public void End(SoloTrial test, Action count)
+    {
+        if (!_begun.Contains(test))
+        {
+            count();
+            return;
+        }
+
+        _ended[test] = count;
+        while (_begun.Find(one => _ended.ContainsKey(one) && _begun.Find(other => AreRelated(one, other)) == one) is { } next)
+        {
+            _begun.Remove(next);
+            _ended.Remove(next, out Action? countNext);
+            if (Shares(next))
+            {
+                next.Withdraw(number: 0, TimeSpan.Zero);
+                _waiting = new(_order.Intersect(_waiting.Append(next)));
+            }
+            else
+            {
+                countNext!();
+            }
+        }
+    }
 
     /// <summary>Returns null unless the next test probably shares its servers with other waiting tests.</summary>
     public SharedTrial? NextShared()
     {
-        if (!_waiting.TryPeek(out SoloTrial? next) || _alone.Contains(next)
-            || !(_sharingClasses.Contains(next.Test.Class) || _sharingGroups.Contains(next.Test.ParallelGroup)))
+        if (!_waiting.TryPeek(out SoloTrial? next) || !Shares(next) || AwaitsMembers(next))
         {
             return null;
         }
 
         SoloTrial[] members =
         [
-            .. _waiting.Except(_alone).Where(one => one.Test.Class == next.Test.Class || one.Test.ParallelGroup == next.Test.ParallelGroup)
+            .. _waiting.Except(_alone).Where(one => AreRelated(one, next))
                 .GroupBy(static one => one.Test.Class).SelectMany(static same => same).Take(SharingMax),
         ];
         if (members is [_])
@@ -75,4 +128,17 @@ internal sealed class FirstRuns
         _aside.Enqueue(slow);
         _waiting = new(_waiting.OrderBy(test => test.Test.Class == slow.Test.Class));
     }
+
+    private static IEnumerable<SoloTrial> ByGroups(SoloTrial[] tests) => tests.GroupBy(static test => test.Test.Class)
+        .GroupBy(static same => same.First().Test.ParallelGroup, static (_, classes) => classes.SelectMany(static same => same))
+        .OrderBy(static related => related.Min(static test => test.Memory.Campaign))
+        .SelectMany(static related => related);
+
+    private static bool AreRelated(SoloTrial one, SoloTrial other) =>
+        one.Test.Class == other.Test.Class || one.Test.ParallelGroup == other.Test.ParallelGroup;
+
+    private bool Shares(SoloTrial test) =>
+        !_alone.Contains(test) && (_sharingClasses.Contains(test.Test.Class) || _sharingGroups.Contains(test.Test.ParallelGroup));
+
+    private bool AwaitsMembers(SoloTrial test) => Shares(test) && _begun.Exists(other => AreRelated(test, other));
 }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -12,43 +13,86 @@ namespace SimGraph.Hosting.Driver.Suites.Trials;
 internal sealed class RequestSweeps
 {
     private readonly RequestTargets _targets = new();
-    private readonly List<SweepTrial> _begun = [];
+    private readonly RequestSweep[] _ofAllShards;
     private readonly RequestSweep[] _sweeps;
     private readonly SuiteOptions _options;
     private readonly SoloTrial[] _tests;
     private readonly SimultaneousTrial _copies;
+    private readonly RouteHistory _history;
+    private readonly SweepSchedule _schedule;
+    private readonly string _path;
+    private int _confirmed;
 
-    public RequestSweeps(SoloTrial[] tests, SuiteOptions options)
+    public RequestSweeps(string path, SoloTrial[] tests, SuiteOptions options)
     {
-        _options = options;
-        _tests = tests;
+        (_path, _tests, _options) = (path, tests, options);
         Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
-        _sweeps = [.. RequestSweep.Select(_targets, options.AcceptedTables).Where(sweep => IsSelected(sweep.Log.Route))];
-        _copies = new SimultaneousTrial(_targets.Successful.Where(target => IsSelected(target.Request.Route)));
+        _ofAllShards = [.. RequestSweep.Select(_targets, options.AcceptedTables).Where(sweep => options.IsSelected(sweep.Log.Route))];
+        _sweeps = Array.FindAll(_ofAllShards, sweep => options.Owns(sweep.Log.Route));
+        _copies = new SimultaneousTrial(_targets.Successful.Where(target => IsSwept(target.Request.Route)));
+        _history = ReadHistory();
+        _schedule = new SweepSchedule(_ofAllShards, _copies, _history, options);
     }
 
-    public int Count => _sweeps.Length;
-
-    public int Finished => Logs.Count(static log => log.IsFinished);
+    /// <summary>Whether no shard has a request to sweep.</summary>
+    public bool IsEmpty => _ofAllShards is [];
 
     private IEnumerable<SweepLog> Logs => _sweeps.Select(static sweep => sweep.Log);
 
-    /// <summary>A sweep that has begun comes before a new one, so that a time limit leaves few errors unconfirmed.</summary>
-    public Trial? Next()
+    private IEnumerable<SweepRun> Confirmed => _ofAllShards.SelectMany(static sweep => sweep.Log.Confirmed);
+
+    public Trial? Next() => _schedule.Next();
+
+    /// <summary>Call it after each run. Returns whether that has confirmed a failure.</summary>
+    public bool Update()
     {
-        if (_begun.Find(static sweep => sweep.HasMore) is { } begun)
+        int before = _confirmed;
+        _confirmed = Confirmed.Count() + _copies.FailedRuns;
+
+        // A defect of the partner alone would explain that of a pair, so the partner is swept even if another shard reports it.
+        foreach (SweepRun run in Logs.SelectMany(static log => log.Confirmed))
         {
-            return begun;
+            if (run.Plan.Trial is { Kind: TrialKind.Overlap, Partner: { } partner })
+            {
+                _schedule.Add(run.Plan.Partners[partner].Route);
+            }
         }
 
-        // The first sweep has the background work that all share. The others wait for its list, so the number of jobs changes no run.
-        if (_begun.Count == Count || _begun is [{ Runs: 0, IsWaiting: true }])
+        return _confirmed > before;
+    }
+
+    public SweepProgress Progress()
+    {
+        ILookup<string, SweepLog> routes = Logs.ToLookup(static log => log.Route);
+        IEnumerable<SweepLog>[] open = [.. routes.Where(static logs => logs.Any(static log => !log.IsFinished))];
+        int begun = open.Count(static logs => logs.Any(static log => log.Tried.Count > 0));
+        int busyJobs = Math.Clamp(open.Length + _copies.UnfinishedRoutes.Count(), 1, _options.Jobs);
+        return new SweepProgress(routes.Count, routes.Count - open.Length, begun, _schedule.WorkLeft() / busyJobs);
+    }
+
+    /// <summary>Stores the routes with which the next campaign begins.</summary>
+    /// <param name="failing">The findings that fail the command.</param>
+    public void Remember(IEnumerable<TestFinding> failing)
+    {
+        if (_history.Routes.Count == 0)
         {
-            return _copies.HasMore ? _copies : null;
+            return;
         }
 
-        _begun.Add(new SweepTrial(_sweeps[_begun.Count].Screen(_sweeps[0].Background).GetEnumerator()));
-        return _begun[^1];
+        IEnumerable<string> unfinished = Logs.Where(static log => !log.IsFinished).Select(static log => log.Route)
+            .Concat(_copies.UnfinishedRoutes.Where(route => _history.UrgencyOf(route) == RouteUrgency.Raced));
+        foreach (string route in _targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSwept))
+        {
+            _history.Set(route, RouteUrgency.Usual);
+        }
+
+        foreach (TestFinding finding in failing)
+        {
+            RouteUrgency urgency = finding.Run.IsSimultaneous ? RouteUrgency.Raced : RouteUrgency.Failed;
+            finding.Routes.ToList().ForEach(route => _history.Set(route, urgency));
+        }
+
+        _options.Memory!.Write(_path, _history);
     }
 
     /// <summary>Whether a test also needs a <see cref="FaultTrial"/>, which reaches the calls between the services of a system.</summary>
@@ -66,7 +110,7 @@ internal sealed class RequestSweeps
         FindingsOfSweeps(assembly).Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
 
     private IEnumerable<TestFinding> FindingsOfSweeps(string assembly) =>
-        from found in RequestSweep.Explain(_sweeps)
+        from found in RequestSweep.Explain(_sweeps, [.. Confirmed])
         select new TestFinding(found.Shown.IsError ? FindingRank.Error : FindingRank.Warning, assembly, found.Shown.Run, found.Shown.Result)
         {
             Failures = found.Sweeps.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
@@ -87,15 +131,17 @@ internal sealed class RequestSweeps
     public SweepTotals Totals() => new()
     {
         Coverage = RouteCoverage.Merge(
-            _targets.Coverage().Where(one => IsSelected(one.Route)).Concat(Logs.Select(static log => log.Coverage))
+            _targets.Coverage().Where(one => IsSwept(one.Route)).Concat(Logs.Select(static log => log.Coverage))
                 .Concat(_copies.UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }))),
+        Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
+        OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
         SimultaneousRoutes = _copies.TriedRoutes,
         UsedAcceptedTables = [.. _options.AcceptedTables.Where(IsChanged)],
         Calls = Logs.SelectMany(static log => log.Tried, static (log, trial) => (log.Route, trial.Call, trial.Occurrence))
             .Distinct().Count(),
         Trials = Logs.Sum(static log => log.Tried.Count),
-        Runs = _begun.Sum(static sweep => sweep.Runs) + _copies.Runs,
-        Elapsed = new TimeSpan(_begun.Sum(static sweep => sweep.Elapsed.Ticks)) + _copies.Elapsed,
+        Runs = _schedule.Runs,
+        Elapsed = _schedule.Elapsed,
     };
 
     private static IEnumerable<string> OtherRulesOf(RequestFinding found) =>
@@ -110,7 +156,27 @@ internal sealed class RequestSweeps
     private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
         .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
 
-    private bool IsSelected(string route) => _options.Routes is [] || _options.Routes.Contains(route);
+    private RouteHistory ReadHistory()
+    {
+        if (_options.Memory is null || _targets.Successful is [])
+        {
+            return new RouteHistory([]);
+        }
+
+        RouteHistory history = _options.Memory.ReadRoutes(_path);
+        using var methods = OwnMethods.Beside(_path);
+        var code = new RouteCode(methods);
+        foreach (IGrouping<string, RequestTarget> route in _targets.Successful.GroupBy(static one => one.Request.Route))
+        {
+            history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)]));
+        }
+
+        return history;
+    }
+
+    private IEnumerable<string> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
+
+    private bool IsSwept(string route) => _options.IsSelected(route) && _options.Owns(route);
 
     private bool IsChanged(string name) => Logs.SelectMany(static log => log.Tables).Any(table => TableNames.Matches(name, table));
 }

@@ -33,6 +33,8 @@ internal sealed class SimultaneousTrial : Trial
 
     public IReadOnlyList<string> TriedRoutes => _tried;
 
+    public int FailedRuns => _failed.Count;
+
     public IEnumerable<string> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
     protected override double Promise => 1;

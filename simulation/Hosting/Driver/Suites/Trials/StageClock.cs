@@ -16,6 +16,9 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
 
     public bool IsOver => HasAtMost(0);
 
+    /// <summary>Null unless a time limits the stage.</summary>
+    public TimeSpan? TimeLeft => _end.Time - Elapsed;
+
     private TimeSpan Elapsed => clock.GetElapsedTime(_start);
 
     /// <summary>Whether the runs in progress have had their grace, which begins when this method first sees the end.</summary>

@@ -21,7 +21,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     private readonly StageClock _time = new(options, clock);
     private readonly RunPatience _patience = new(options, startUp);
-    private readonly FirstRuns _first = new(tests, options.OnlySweeps ? null : RunPatience.LeastOf(options));
+    private readonly FirstRuns _first = new(tests, options.OnlySweeps ? null : RunPatience.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloTrial> _solos = tests.ToLookup(static test => test.Test);
     private readonly TrialShare _seeds = new(SoloShare, []);
     private readonly TrialShare _margins = new(MarginShare, []);
@@ -49,6 +49,12 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     /// <summary>Is called for the first run in which a test fails in each way.</summary>
     public Action<TestRun, TestRunResult>? Failed { get; init; }
 
+    /// <summary>Is called after each run that has confirmed a failure of a request.</summary>
+    public Action<RequestSweeps>? Confirmed { get; init; }
+
+    /// <summary>The tests to explore and report. The others, which belong to other shards, only show their requests.</summary>
+    public SoloTrial[] OwnTests { get; } = Array.FindAll(tests, test => options.Selects(test.Test));
+
     /// <summary>A process that Ctrl-C has ended is not a failure of its test, so no run counts after this is cancelled.</summary>
     public CancellationToken Cancellation { get; init; }
 
@@ -58,10 +64,10 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     /// <summary>The trials of several tests, and those with faults.</summary>
     public Trial[] Further { get; private set; } = [];
 
-    public RequestSweeps Sweeps { get; private set; } = new([], options);
+    public RequestSweeps Sweeps { get; private set; } = new(assembly.Path, [], options);
 
     /// <summary>Whether the sweep has replaced the seeds of the passing tests.</summary>
-    public bool OmitsSeeds => options.OnlySweeps && Sweeps.Count > 0;
+    public bool OmitsSeeds => (options.OnlySweeps && !Sweeps.IsEmpty) || options.Routes is not [];
 
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
@@ -70,7 +76,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
     {
-        Requests = _stage == Stage.Sweeping ? (Sweeps.Finished, Sweeps.Count) : null,
+        Sweep = _stage == Stage.Sweeping ? Sweeps.Progress().Within(_time.TimeLeft) : null,
         Obstacle = _obstacle,
         Slow =
         [
@@ -124,12 +130,23 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
             ExceptionDispatchInfo.Throw(exception);
         }
 
+        End(tried, () => Count(tried, run));
+        Progressed?.Invoke(Progress);
+        return [];
+    }
+
+    private void Count(TrialRun tried, RunDigest run)
+    {
         TestRunResult result = TestResults.Of(run.Result)!;
-        End(tried);
         tried.Trial.Complete(tried.Number, tried.Tests, result, tried.Elapsed!.Value);
         if (tried is { Trial: SoloTrial test, Number: 0 })
         {
             Admit(test);
+        }
+
+        if (_stage == Stage.Sweeping && Sweeps.Update())
+        {
+            Confirmed?.Invoke(Sweeps);
         }
 
         if (tried.Trial is SharedTrial shared)
@@ -139,7 +156,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         else if (tried.Trial is SweepTrial ? result.Verdict == TestVerdict.Request : result.IsFailure)
         {
             _failing.Add(result.Test);
-            if (result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
+            if (_stage != Stage.Sweeping && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
             {
                 Failed?.Invoke(tried.Tests, result);
             }
@@ -150,21 +167,31 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         }
 
         _runs++;
-        Progressed?.Invoke(Progress);
-        return [];
     }
 
-    private void End(TrialRun run)
+    private void End(TrialRun run, Action count)
     {
         _running.Remove(run);
         run.Share?.Elapsed += run.Elapsed ?? run.Age;
         run.Dispose();
+        if (run is { Trial: SoloTrial test, Number: 0 })
+        {
+            _first.End(test, count);
+        }
+        else
+        {
+            count();
+        }
     }
 
     private void Withdraw(TrialRun run)
     {
-        End(run);
         _patience.OnStopped();
+        End(run, () => CountStopped(run));
+    }
+
+    private void CountStopped(TrialRun run)
+    {
         run.Trial.Withdraw(run.Number, run.Age);
         run.Trial.IsSlow |= run.WarmAge >= (run.Patience ?? RunPatience.Slow);
         if (_stage == Stage.Quiet && run.Trial is SoloTrial test)
@@ -180,7 +207,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     // A test that has passed has its own quiet run among the seeds, as time permits.
     private void Separate(SharedTrial shared)
     {
-        foreach (SoloTrial test in shared.Tests)
+        foreach (SoloTrial test in shared.Tests.Where(one => one.Quiet is null || options.Selects(one.Test)))
         {
             Action<SoloTrial> schedule = test.Quiet is null ? _first.RunAlone : _seeds.Add;
             schedule(test);
@@ -191,6 +218,11 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
     {
         test.IsSlow = false;
         _first.Observe(test);
+        if (!options.Selects(test.Test))
+        {
+            return;
+        }
+
         if (test.Quiet is { Verdict: TestVerdict.NotSimulated } refused && tests.Length > 1)
         {
             _obstacle ??= (test.Test.Name, refused.Message);
@@ -238,7 +270,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         bool isSweepTimed = options is { InjectsFaults: true, OnlySweeps: false };
         if (stage == Stage.Sweeping)
         {
-            Sweeps = new RequestSweeps(tests, options);
+            Sweeps = new RequestSweeps(assembly.Path, tests, options);
             if (isSweepTimed)
             {
                 _time.Begin(1);
@@ -258,12 +290,12 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
 
     private TrialShare[] PlanExploration()
     {
-        var combinations = new Combinations(tests, options);
+        var combinations = new Combinations(OwnTests, options);
         Trial[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
         Trial[] faults =
         [
-            .. tests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
-                .Where(test => Sweeps.LeavesOut(test.Test, assembly.Plan.System))
+            .. OwnTests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
+                .Where(test => options.Routes is [] && Sweeps.LeavesOut(test.Test, assembly.Plan.System))
                 .Select(test => new FaultTrial(test.Test, assembly, options)),
         ];
         (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
@@ -281,7 +313,7 @@ internal sealed class TrialSource(ITestAssembly assembly, SoloTrial[] tests, Sui
         var victims = Further.SelectMany(static trial => trial.Failures).Select(static failure => failure.Result.Test).ToHashSet();
         ReversalTrial[] reversals =
         [
-            .. tests.Where(test => !test.AlwaysFails && !OmitsSeeds).Concat<Trial>(Further.OfType<CombinedTrial>())
+            .. OwnTests.Where(test => !test.AlwaysFails && !OmitsSeeds).Concat<Trial>(Further.OfType<CombinedTrial>())
                 .Where(static trial => trial.RacingPairs.Count > 0 && !trial.Failures.Any(static failure => failure.IsError))
                 .Select(static trial => new ReversalTrial(trial)),
         ];

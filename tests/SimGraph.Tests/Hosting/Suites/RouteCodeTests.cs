@@ -1,0 +1,49 @@
+using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Simulation.Trace;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class RouteCodeTests
+{
+    private interface IPrices
+    {
+        int Read();
+    }
+
+    [Fact]
+    public void A_hash_depends_on_what_a_handler_reaches_and_not_on_its_position()
+    {
+        using var methods = new OwnMethods([typeof(RouteCodeTests).Assembly.Location]);
+        var code = new RouteCode(methods);
+        string[] frames = MapRoutes([new Prices()]);
+
+        ulong[] hashes = [.. frames.Select(frame => code.HashOf([new("SELECT", "SELECT") { Stack = frame }]))];
+
+        Assert.Equal(hashes[0], hashes[1]);
+        Assert.NotEqual(hashes[0], hashes[2]);
+        Assert.Contains(methods.At(frames[3]).SelectMany(methods.CalledBy), static callee => callee.DeclaringType.Name == nameof(Prices));
+    }
+
+    private static string[] MapRoutes(IPrices[] prices)
+    {
+        List<string> frames = [];
+        frames.Add(Map(static async () => await Task.Run(
+            static async () => await Task.FromResult(10))));
+        frames.Add(Map(static async () => await Task.Run(
+            static async () => await Task.FromResult(10))));
+        frames.Add(Map(static async () => await Task.Run(
+            static async () => await Task.FromResult(11))));
+        frames.Add(Map(() => prices[0].Read()));
+        return [.. frames];
+    }
+
+    private static string Map(Delegate handler, [CallerLineNumber] int line = 0) =>
+        StackCapture.FrameOf(handler.Method, "Shop.cs", line).ToString();
+
+    private sealed class Prices : IPrices
+    {
+        public int Read() => 1;
+    }
+}

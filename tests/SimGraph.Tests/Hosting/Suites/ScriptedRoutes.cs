@@ -1,0 +1,60 @@
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Faults;
+using static SimGraph.Tests.Hosting.Suites.RequestSweepTests;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+/// <summary>One test sends a transfer to each of three routes. Each has a trial of the same worker, and one with a new host.</summary>
+internal sealed record ScriptedRoutes(params string[] Faulty)
+{
+    public const string A = "POST /accounts";
+    public const string B = "POST /bills";
+    public const string C = "POST /cards";
+
+    private static readonly RequestTrial OfWorker = new(MachineFaultKind.RequestLost) { Call = "poll", IsBackground = true };
+
+    /// <summary>The route that has other statements.</summary>
+    public string? Edited { get; init; }
+
+    public static IEnumerable<string> ScreeningsOf(ScriptedSuite suite) =>
+        from run in suite.Runs
+        where run.Requests is { Target: not null, Trial: null }
+        select run.Requests!.Route;
+
+    public ScriptedSuite ToSuite() => new([ScriptedSuite.Test("Bank.Pays")], run => run.Requests switch
+    {
+        null => ScriptedSuite.Passed,
+        { Target: null } => ScriptedSuite.Passed with { Requests = Listing(Usual(run)) },
+        { Trial: null } plan => ScriptedSuite.Passed with { Requests = Screening(plan, Usual(run)) },
+        _ => RequestResults.Judge(run, ScriptedSuite.Passed with { Requests = Usual(run) }),
+    });
+
+    private static RequestReport Screening(RequestPlan plan, RequestReport usual)
+    {
+        TrialResult Sound(RequestTrial trial) => new(trial, usual.References[0].First) { HasStruck = true };
+
+        TrialResult[] all = [.. usual.Trials, Sound(OfWorker), Sound(RequestTrial.IdleRestart)];
+        ILookup<bool, TrialResult> isLeft = all.ExceptBy(plan.Skipped, static one => one.Trial)
+            .ToLookup(one => plan.OmitsTrials || (plan.DefersHosts && one.Trial.StartsHost));
+        return usual with { Trials = [.. isLeft[false]], Remaining = [.. isLeft[true].Select(static one => one.Trial)] };
+    }
+
+    private RequestReport Listing(RequestReport usual) => new()
+    {
+        Requests =
+        [
+            .. from route in new[] { A, B, C }
+               let transfer = usual.Requests[1] with { Route = route }
+               select route == Edited ? transfer with { Calls = [.. transfer.Calls.Skip(1)] } : transfer,
+        ],
+    };
+
+    private RequestReport Usual(TestRun run)
+    {
+        RequestOutcome outcome = Faulty.Contains(run.Requests!.Route) ? RequestSweepTests.Half : Nothing;
+        outcome = outcome with { Calls = [.. outcome.Calls.Select(static call => call with { OuterSource = "Api.cs:3" })] };
+        return Suite(outcome, outcome).Run(run with { Requests = run.Requests with { Route = "POST /transfers" } }, default).Requests!;
+    }
+}
