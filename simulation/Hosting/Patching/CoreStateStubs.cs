@@ -18,6 +18,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string ArrayPool = "ArrayPoolOf";
     public const string LockObject = "LockObjectOf";
     public const string UseType = "UseType";
+    public const string UseInstance = "UseInstance";
     public const string UseModule = "UseModule";
     public const string OpenMutex = "OpenMutex";
     public const string HidesFrame = "HidesFrame";
@@ -41,7 +42,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public static IEnumerable<string> Pointers =>
     [
         ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame, HideMembers, CollectorStubs.Pointer,
-        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table,
+        MemoryHook.Pointer, ReadDate, AllocatedBytes, SystemCallStubs.CountAllocations, PackageHook.Table, UseInstance,
     ];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
@@ -55,6 +56,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchLocks();
             PatchMutexes();
             PatchInitialization();
+            PatchFieldAccess();
             PatchStackTraces();
             PatchReflection();
             PatchAllocationCounters();
@@ -198,8 +200,24 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             ofModule,
             UseModule,
             [Instruction.Create(OpCodes.Ldarga, ofModule.Parameters[0]), .. Call(Find("System.ModuleHandle", "GetRuntimeModule"))]);
-        Notify(Find("System.Reflection.RtFieldInfo", "GetValue"), UseType, This());
-        Notify(Find("System.Reflection.RtFieldInfo", "SetValue"), UseType, This());
+        Notify(Find(RuntimeHelpers, "GetUninitializedObject", "Type"), UseInstance, This());
+    }
+
+    // Reflection and generated code reach a static field without the check that rewriting inserts.
+    private void PatchFieldAccess()
+    {
+        foreach (string access in (string[])["GetValue", "SetValue", "GetValueDirect", "SetValueDirect"])
+        {
+            Notify(Find("System.Reflection.RtFieldInfo", access), UseType, This());
+        }
+
+        const string Tokens = "System.Reflection.Emit.DynamicILInfo";
+        MethodDefinition token = Find(Tokens, "GetTokenFor", "RuntimeFieldHandle");
+        Notify(token, UseType, [.. Code(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Box, token.Parameters[0].ParameterType)]);
+
+        string[] handles = ["RuntimeFieldHandle", "RuntimeTypeHandle"];
+        MethodDefinition resolve = Find("System.Reflection.FieldInfo", "GetFieldFromHandle", handles);
+        Notify(Find(Tokens, "GetTokenFor", handles), UseType, [.. Code(OpCodes.Ldarg_1, OpCodes.Ldarg_2), .. Call(resolve)]);
         foreach (string generator in (string[])["DynamicILGenerator", "RuntimeILGenerator"])
         {
             MethodDefinition emit = Find($"System.Reflection.Emit.{generator}", "Emit", "OpCode", "FieldInfo");

@@ -33,6 +33,8 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         [
             "threads: 1 4 4", "task: 1", "worker: 5", "lookups: True True b",
             "class constructor", "reflection: Int32", "generated: Int64", "failing",
+            "accessors: 7 7 7", "named accessors: 7 7 7", "accessor of another assembly: True", "direct: 7 8", "by token: 7 7",
+            "uninitialized object: derived", "uninitialized object: base",
             "frames: PrintFrames", "allocated: alive 111111, finalized []", "collected: alive 000001, finalized [1 2 3 4]",
             "members: readonly Value", "module initializer 1", "registrations: 1", "rented: 131072 0 0",
             "locks: True True True",

@@ -20,6 +20,7 @@ internal static class Survivors
         PrintHashCodes();
         HashTables.Print();
         PrintInitializers();
+        IndirectStatics.Print();
         PrintFrames();
         Garbage.Print();
         Console.WriteLine("before the plugin");

@@ -27,6 +27,7 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.LockObject, (delegate*<object?, object?>)&LockObjectOf);
         Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&NamedMutexes.Answer);
         Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
+        Set(CoreStateStubs.UseInstance, (delegate*<object?, bool>)&UsedStatics.UseInstance);
         Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
         Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
         Set(CoreStateStubs.HideMembers, (delegate*<object, object>)&AddedMembers.Hide);

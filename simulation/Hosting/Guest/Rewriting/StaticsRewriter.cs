@@ -46,7 +46,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     {
         TypeDefinition[] types = [.. module.GetTypes()];
         List<TypeDefinition> stateful = [.. types[1..].Where(HasState)];
-        bool hasChanged = false;
+        bool hasChanged = new FieldAccessors(module, hook).Wrap();
 
         // The runtime supplies the code of a method with UnsafeAccessorAttribute.
         foreach (MethodDefinition method in types.SelectMany(static type => type.Methods)
@@ -88,7 +88,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 
     private static bool IsInitializedByCalls(TypeDefinition type) => !type.IsBeforeFieldInit && type.GetStaticConstructor() is not null;
 
-    private static TypeReference SelfOf(TypeDefinition type) =>
+    public static TypeReference SelfOf(TypeDefinition type) =>
         type.HasGenericParameters ? type.MakeGenericInstanceType([.. type.GenericParameters]) : type;
 
     private static FieldReference ReferenceTo(FieldDefinition field) => new(field.Name, field.FieldType, SelfOf(field.DeclaringType));
