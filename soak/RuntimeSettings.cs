@@ -3,6 +3,7 @@
 // - Campaigns: the size of generation 0 determines how often the live objects of a simulated world are copied.
 // - A single run: most of its time goes into compiling methods that are called a few times. It uses quick JIT, optimizes only very hot
 //   methods, and needs no garbage collection.
+// - Tests: they run in other processes, so this one also spends most of its time on compiling.
 // - Precompiled code starts fast, but is slower than optimized code, so only short commands use it: 300 seeds take a quarter longer.
 // - Long campaigns: profile-guided optimization, which pays off after a few minutes, applies only to code that starts with quick JIT.
 //
@@ -51,7 +52,7 @@ internal static class RuntimeSettings
         {
             ["repro" or "demo", ..] =>
                 [QuickCode, NoProfiling, OnlyHotMethods, WritableCode, LargeYoungestGeneration, .. ShowsFrames(args) ? [] : precompiled],
-            ["test", ..] => [QuickCode],
+            ["test", ..] => [QuickCode, NoProfiling, OnlyHotMethods, WritableCode],
             ["run" or "explore" or "guide", ..] => ForCampaign(ExpectedTime(args), precompiled: []),
             ["shrink" or "cause", ..] => ForCampaign(TimeSpan.Zero, precompiled),
             ["mutants", ..] => [LargeYoungestGeneration],

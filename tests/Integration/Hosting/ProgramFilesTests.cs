@@ -50,6 +50,26 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
     }
 
     [Fact]
+    public void A_build_runs_source_generators_and_leaves_analyzers_to_the_next_build_that_asks_for_them()
+    {
+        Write("Checked.csproj", Project);
+        Write(".editorconfig", "[*.cs]\ndotnet_diagnostic.CA2200.severity = error");
+        Write(
+            "Program.cs",
+            """
+            using System.Text.RegularExpressions;
+            try { Digit(); } catch (System.Exception e) { throw e; }
+            partial class Program { [GeneratedRegex("[0-9]")] private static partial Regex Digit(); }
+            """);
+        string project = Path.Join(_folder, "Checked.csproj");
+        Assert.True(File.Exists(ProjectBuild.Run(project, Cancellation)));
+
+        var analyzing = new BuildOptions { Properties = ["RunAnalyzers=true"], SkipsRestore = true };
+        FormatException failure = Assert.Throws<FormatException>(() => ProjectBuild.Run(project, analyzing, Cancellation));
+        Assert.Contains("error CA2200", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_program_starts_with_stale_files_the_settings_of_native_AOT_and_its_own_trusted_certificates()
     {
         foreach (string file in Directory.GetFiles(Path.GetDirectoryName(BuiltPrograms.Hosted)!))

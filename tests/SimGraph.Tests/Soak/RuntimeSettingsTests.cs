@@ -33,6 +33,7 @@ public sealed class RuntimeSettingsTests
     [InlineData("run --seeds 10000", true)]
     [InlineData("run --seeds 300", false)]
     [InlineData("run --time", false)]
+    [InlineData("test --faults", false)]
     public void Only_long_campaigns_profile_their_code(string command, bool profiles) =>
         Assert.Equal(!profiles, RuntimeSettings.For(command.Split(' '), null).Contains("DOTNET_TieredPGO=0"));
 

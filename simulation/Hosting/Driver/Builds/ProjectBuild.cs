@@ -8,6 +8,21 @@ namespace SimGraph.Hosting.Driver.Builds;
 /// <summary>Evaluates or builds a project file or a single C# file with the .NET SDK.</summary>
 internal static partial class ProjectBuild
 {
+    // Source generators and suppressors still run. The SDK notes such a build, so the user's next one compiles again, with its warnings.
+    private const string NoAnalyzers = "-property:RunAnalyzers=false";
+
+    // No build server may outlive the command, so MSBuild and the compiler spend much of their short lives on compiling themselves.
+    // The numbers are hexadecimal.
+    private static readonly (string Name, string Value)[] ShortLivedSettings =
+    [
+        ("DOTNET_TieredPGO", "0"),
+        ("DOTNET_TC_CallCountThreshold", "400"),
+        ("DOTNET_EnableWriteXorExecute", "0"),
+        ("DOTNET_gcServer", "0"),
+        ("DOTNET_gcConcurrent", "0"),
+        ("DOTNET_GCgen0size", "4000000"),
+    ];
+
     public static bool IsProject(string path) => Path.GetExtension(path) is ".csproj" or ".fsproj" or ".vbproj";
 
     public static bool IsSourceFile(string path) => Path.GetExtension(path) == ".cs";
@@ -50,14 +65,19 @@ internal static partial class ProjectBuild
         List<string> arguments = options.SkipsBuild ? ["msbuild", project, "-nodeReuse:false"]
             : ["build", project, "--disable-build-servers", "-target:Build", .. options.SkipsRestore ? ["--no-restore"] : (string[])[]];
         arguments.AddRange([$"-property:Configuration={options.Configuration ?? BuildOptions.Release}", .. ProjectFacts.Query]);
+
+        // The user's properties come later, and so take precedence.
+        arguments.Add(NoAnalyzers);
         arguments.AddRange(options.Properties.Select(static property => $"-property:{property}"));
         if (options.Framework is { } framework)
         {
             arguments.Add(options.SkipsBuild ? $"-property:TargetFramework={framework}" : $"--framework={framework}");
         }
 
+        Dictionary<string, string> settings =
+            ShortLivedSettings.Where(static setting => Environment.GetEnvironmentVariable(setting.Name) is null).ToDictionary();
         (int code, string output, string error) =
-            ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
+            ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation, settings);
         return JsonIn(output) is { } result ? (new ProjectFacts(result), code == 0 ? null : ReasonIn(error))
             : (null, ReasonIn($"{error}\n{output}"));
     }
