@@ -6,7 +6,9 @@ namespace SimGraph.Hosting.Native.Files;
 internal static class MemoryMaps
 {
     public static IEnumerable<Mapping> Of(NativeProcess process) =>
-        process is { IsAlive: true, Leader: { } real } ? File.ReadAllLines($"/proc/{real.Id}/maps").Select(Parse) : [];
+        process is { IsAlive: true, Leader: { } real } ? Of(real.Id) : [];
+
+    public static Mapping[] Of(int realId) => Array.ConvertAll(File.ReadAllLines($"/proc/{realId}/maps"), Parse);
 
     /// <summary>The simulated /proc/self/maps. The C library needs it to find the stack of the first thread.</summary>
     public static string DescribeStack(NativeProcess process) => string.Concat(Of(process)
@@ -14,17 +16,33 @@ internal static class MemoryMaps
 
     private static Mapping Parse(string line)
     {
-        const int Inode = 5, Name = 6;
-        string[] fields =
-            [.. line.Split(' ', 2)[0].Split('-'), .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..], string.Empty];
-        bool isSharedMemory = fields[2].EndsWith('s') && fields[Name].StartsWith("/memfd:", StringComparison.Ordinal);
-        long memory = isSharedMemory ? long.Parse(fields[Inode], CultureInfo.InvariantCulture) : 0;
-        return new Mapping(Convert.ToInt64(fields[0], 16), Convert.ToInt64(fields[1], 16), memory, fields[Name]);
+        const int Access = 1, Offset = 2, Inode = 4, Name = 5;
+        string[] fields = line.Split(' ', StringSplitOptions.RemoveEmptyEntries), range = fields[0].Split('-');
+        return new Mapping(Convert.ToInt64(range[0], 16), Convert.ToInt64(range[1], 16), fields.ElementAtOrDefault(Name) ?? string.Empty)
+        {
+            IsWritable = fields[Access][1] == 'w',
+            IsShared = fields[Access].EndsWith('s'),
+            Offset = Convert.ToInt64(fields[Offset], 16),
+            Inode = (long)ulong.Parse(fields[Inode], CultureInfo.InvariantCulture),
+        };
     }
 
     /// <param name="Start">The first address.</param>
     /// <param name="End">The address after the last one.</param>
-    /// <param name="Memory">For a shared view of the simulator's memory, its real inode number; otherwise 0.</param>
     /// <param name="Name">The real name.</param>
-    internal sealed record Mapping(long Start, long End, long Memory, string Name);
+    internal sealed record Mapping(long Start, long End, string Name)
+    {
+        public bool IsWritable { get; init; }
+
+        public bool IsShared { get; init; }
+
+        public long Offset { get; init; }
+
+        public long Inode { get; init; }
+
+        public bool IsMemoryFile => Name.StartsWith("/memfd:", StringComparison.Ordinal);
+
+        /// <summary>For a shared view of the simulator's memory, its real inode number; otherwise 0.</summary>
+        public long Memory => IsShared && IsMemoryFile ? Inode : 0;
+    }
 }

@@ -21,6 +21,7 @@ internal sealed unsafe class Tracer : IDisposable
     private SynchronizationContext? _context;
     private ExceptionDispatchInfo? _failure;
     private bool _isDisposed;
+    private int _owners = 1;
 
     /// <param name="scheduler">The scheduler of the run.</param>
     /// <param name="hasOwnThread">False if the scheduler never leaves the current thread, which then traces without any switch.</param>
@@ -49,7 +50,7 @@ internal sealed unsafe class Tracer : IDisposable
             return;
         }
 
-        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        ObjectDisposedException.ThrowIf(_owners == 0, this);
         bool wasLent = _scheduler.IsLent;
         (_work, _context, _scheduler.IsLent) = (work, SynchronizationContext.Current, true);
         Pass(Asked);
@@ -65,11 +66,21 @@ internal sealed unsafe class Tracer : IDisposable
         return result;
     }
 
+    /// <summary>Keeps the thread until <see cref="Release"/>, also after <see cref="Dispose"/>.</summary>
+    public Tracer Retain()
+    {
+        _owners++;
+        return this;
+    }
+
+    public void Release() => Run(() => { _owners--; });
+
     public void Dispose()
     {
         if (!_isDisposed)
         {
-            Run(() => { _isDisposed = true; });
+            _isDisposed = true;
+            Release();
             Spins.Dispose();
             Pages.Dispose();
         }
@@ -90,7 +101,7 @@ internal sealed unsafe class Tracer : IDisposable
 
     private void Serve()
     {
-        while (!_isDisposed)
+        while (_owners > 0)
         {
             Wait(Asked);
             SynchronizationContext.SetSynchronizationContext(_context);

@@ -8,12 +8,13 @@ internal sealed class IdleProcesses
     private readonly Lock _gate = new();
     private readonly List<(RunProcess Process, string Settings)> _processes = [];
 
-    /// <summary>Returns the most recently used process with these settings, or null.</summary>
-    public RunProcess? Take(string settings)
+    /// <summary>Returns a process with these settings: that with the same beginning, or the most recently used; or null.</summary>
+    public RunProcess? Take(string settings, string? beginning = null)
     {
         lock (_gate)
         {
-            int index = _processes.FindLastIndex(idle => idle.Settings == settings);
+            int index = _processes.FindLastIndex(idle => idle.Settings == settings && idle.Process.Beginning == beginning);
+            index = index >= 0 && beginning is not null ? index : _processes.FindLastIndex(idle => idle.Settings == settings);
             return index < 0 ? null : RemoveAt(index);
         }
     }

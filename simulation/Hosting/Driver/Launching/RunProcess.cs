@@ -42,6 +42,12 @@ internal sealed class RunProcess : IDisposable
 
     public bool AcceptsMore { get; private set; }
 
+    /// <summary>Of the latest run: empty if it comes from a copy of a snapshot, why that copy has failed, or null without one.</summary>
+    public string? Copy { get; private set; }
+
+    /// <summary>The <see cref="HostedRequest.Beginning"/> of which the process may have a snapshot.</summary>
+    public string? Beginning { get; set; }
+
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
     /// <param name="caller">
@@ -52,7 +58,7 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(
         HostedRequest request, ScenarioRequest caller, Action<string> print, Func<ContainerRequest, PreparedContainer>? prepare = null)
     {
-        AcceptsMore = false;
+        (AcceptsMore, Copy) = (false, null);
 
         // The result of the tests; until that arrives, the name of the test that began last.
         object? tests = null;
@@ -90,23 +96,16 @@ internal sealed class RunProcess : IDisposable
                 case [ChannelMarks.Mark, ChannelMarks.Loading or ChannelMarks.Loaded, ChannelMarks.Mark]:
                     caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
                     break;
+                case [ChannelMarks.Mark, ChannelMarks.Copy, .. var content, ChannelMarks.Mark]:
+                    Copy = content;
+                    break;
                 case not [ChannelMarks.Mark, ..]:
                     print(Secrets.Hide(line));
                     break;
             }
         }
 
-        // Also waits for the end of standard error, where the runtime reports a crash.
-        _process.WaitForExit();
-        if (_process.ExitCode is EndedByInterrupt or EndedByTerminate)
-        {
-            // A signal to the process group can end the child before this process has handled its own copy.
-            caller.Abort.WaitHandle.WaitOne(SignalDelayMax);
-        }
-
-        string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
-        Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
-        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : Secrets.Hide(failure)) with { Workload = tests };
+        return ResultOfExit(request.Seed, stuck, caller.Abort) with { Workload = tests };
     }
 
     public void Dispose()
@@ -117,6 +116,21 @@ internal sealed class RunProcess : IDisposable
         _process.StandardInput.BaseStream.Dispose();
         _process.StandardOutput.Dispose();
         _process.Dispose();
+    }
+
+    private RunResult ResultOfExit(ulong seed, Violation? stuck, CancellationToken abort)
+    {
+        // Also waits for the end of standard error, where the runtime reports a crash.
+        _process.WaitForExit();
+        if (_process.ExitCode is EndedByInterrupt or EndedByTerminate)
+        {
+            // A signal to the process group can end the child before this process has handled its own copy.
+            abort.WaitHandle.WaitOne(SignalDelayMax);
+        }
+
+        string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
+        Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
+        return ResultOf(seed, abort.IsCancellationRequested ? null : Secrets.Hide(failure));
     }
 
     private void Kill(object? sender, EventArgs e) => _process.Kill();

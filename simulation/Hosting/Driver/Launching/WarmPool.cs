@@ -31,7 +31,14 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     /// <summary>False if no run is compared, because the caller confirms its findings in new processes.</summary>
     public bool IsChecked { get; private init; } = true;
 
-    public static WarmPool Unchecked() => new(static _ => { }) { IsChecked = false };
+    private SnapshotPolicy? Snapshots { get; init; }
+
+    /// <exception cref="FormatException">The variable of <see cref="SnapshotPolicy"/> is invalid.</exception>
+    public static WarmPool Unchecked() => new(static _ => { })
+    {
+        IsChecked = false,
+        Snapshots = new SnapshotPolicy(Environment.GetEnvironmentVariable(SnapshotPolicy.Variable), Console.Error.WriteLine),
+    };
 
     /// <summary>
     /// The pool of a campaign by default, or null if the campaign is too short to gain from one. Its first runs get new processes, so
@@ -45,7 +52,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     {
         if (!IsChecked)
         {
-            return RunWarm(request, launcher, run);
+            return Snapshots!.Run(request, chosen => Execute(chosen, launcher, run));
         }
 
         var context = new Context(launcher, run, abort);
@@ -125,13 +132,18 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
         && (!_firstFailures.TryGetValue(violation.Name, out ulong known) || run.Seed < known)
         && _firstFailures.AddOrUpdate(violation.Name, run.Seed, (_, first) => Math.Min(first, run.Seed)) == run.Seed;
 
-    private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
+    private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run) =>
+        Execute(request, launcher, run).Result;
+
+    private (RunResult Result, string? Copy) Execute(
+        HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
     {
-        string settings = launcher.SettingsOf(request);
-        RunProcess process = _idle.Take(settings) ?? launcher.Start(request);
+        (string settings, string? beginning) = (launcher.SettingsOf(request), request.Beginning());
+        RunProcess process = _idle.Take(settings, beginning) ?? launcher.Start(request);
+        process.Beginning = beginning ?? process.Beginning;
         try
         {
-            return run(process, request with { IsWarm = true });
+            return (run(process, request with { IsWarm = true }), process.Copy);
         }
         finally
         {

@@ -27,9 +27,20 @@ internal sealed class TestPaths
         HostedPlan plan, bool isWatched, Func<HostedPlan, ScenarioOutcome> execute, Func<HostedPlan, ScenarioOutcome> probe)
     {
         TestRun run = TestPlan.RunOf(plan);
-        if (run.IsShared || !_namesItsFolder.GetOrAdd(TestPlan.AssemblyOf(plan)!, NamesItsFolder))
+        if (!_namesItsFolder.GetOrAdd(TestPlan.AssemblyOf(plan)!, NamesItsFolder))
         {
             return execute(plan);
+        }
+
+        if (run.IsShared)
+        {
+            ScenarioOutcome shared = execute(plan);
+            foreach (string passed in TestResults.Of(shared.Result)?.PassedOnSharedServers ?? [])
+            {
+                _needsRealPaths.TryAdd(passed, false);
+            }
+
+            return shared;
         }
 
         // The first pass of a campaign is its own probe.

@@ -13,6 +13,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
     {
+        run.Session.Branch();
         if (run.Plan.Trial is { Kind: TrialKind.Simultaneous })
         {
             new SimultaneousCopies(run, owner => copies.SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();

@@ -13,6 +13,7 @@ internal sealed class DirectTrial
 
     public DirectTrial(RequestRun run)
     {
+        run.Session.Branch();
         (_run, _trial) = (run, run.Plan.Trial ?? new RequestTrial(TrialKind.Once));
         run.Rows.Mark();
         run.Calls.Begin();

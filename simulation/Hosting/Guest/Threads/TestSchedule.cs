@@ -20,7 +20,6 @@ internal sealed class TestSchedule
     private readonly TestRun _run;
     private readonly TestSession _session;
     private readonly TestChoices _choices;
-    private readonly InterruptionDraw? _draw;
     private readonly Dictionary<long, TimeSpan>? _given;
     private readonly InterruptionLog? _log;
     private readonly List<Interruption> _occurred = [];
@@ -28,6 +27,7 @@ internal sealed class TestSchedule
     private readonly Strand _root = new(0);
     private readonly PauseLimit? _steered;
     private readonly TimedPoints? _timed;
+    private InterruptionDraw? _draw;
     private Strand? _delayed;
     private Strand? _lastAccessor;
     private bool _usesThreads;
@@ -39,7 +39,6 @@ internal sealed class TestSchedule
         (_process, _threads, _run, _session) = (process, threads, run, session);
         _choices = (TestChoices)World.Options.Choices!;
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
-        _draw = _given is null && run.Seed != TestRun.QuietSeed ? new InterruptionDraw(run.Seed) : null;
         _steered = _given is null && run.Steering is { } steering ? new(steering.Stalls ? SteeredStallsMax : SteeredSwitchesMax) : null;
         _timed = run is { Seed: TestRun.QuietSeed, Tests: [_], NeedsRecording: false } ? new TimedPoints() : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
@@ -195,6 +194,8 @@ internal sealed class TestSchedule
 
     private void BeginTest(TestMethod test)
     {
+        ulong seed = _session.Run.Seed;
+        _draw ??= _given is null && seed != TestRun.QuietSeed ? new InterruptionDraw(seed) : null;
         _draw?.BeginTest();
         _beginnings.Add((test.Name, World.Scheduler.Steps));
         if (_beginnings.Count > 1)
@@ -202,7 +203,7 @@ internal sealed class TestSchedule
             return;
         }
 
-        _choices.Explore();
+        _choices.Explore(seed);
 
         // The run has started a second before the boundary. Fixtures have seen the wall clock, so it never moves back.
         Machine machine = _process.Machine;

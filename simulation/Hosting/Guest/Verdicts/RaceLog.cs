@@ -22,7 +22,9 @@ internal sealed class RaceLog(HostedPlan plan)
         {
             detector.Reaching = process.Races.Reach;
             detector.Watched = _watched;
-            detector.NeedsGuide = plan.Test is { IsSimultaneous: true };
+
+            // Any trial may become the snapshot for simultaneous copies, and no other trial reports data races.
+            detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
             detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
         }
     }

@@ -30,6 +30,12 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>Whether the process keeps its assemblies for more runs.</summary>
     public bool IsWarm { get; init; }
 
+    /// <summary>The CPU time from which a set-up is worth a snapshot; null if the run takes none.</summary>
+    public TimeSpan? SnapshotAfter { get; init; }
+
+    /// <summary>Whether the run may continue from a snapshot with the same <see cref="Beginning"/>.</summary>
+    public bool AllowsCopy { get; init; }
+
     /// <summary>The files to keep after the run, if any.</summary>
     public DiskExport? Export { get; init; }
 
@@ -43,4 +49,16 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     public string DotnetFolder { get; init; } = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     public bool IsDebugged => BreakAtStep != long.MaxValue;
+
+    /// <summary>Describes all that influences the run until the moment of its snapshot; null if it has no such moment.</summary>
+    public string? Beginning()
+    {
+        if (SendsEvents || AsksForChoices || IsDebugged || Variation is not null || Plan.Test?.Beginning() is not { } test)
+        {
+            return null;
+        }
+
+        HostedPlan plan = Plan with { Test = test, RunTimeout = Timeout.InfiniteTimeSpan };
+        return RecordCodec.Encode(this with { Seed = test.Seed, Plan = plan, SnapshotAfter = null, AllowsCopy = false });
+    }
 }

@@ -78,4 +78,7 @@ internal sealed record RequestPlan
         Settling = screening.Settling,
         References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
     };
+
+    /// <summary>Returns the parts that a run may read before its target arrives.</summary>
+    public RequestPlan Beginning() => new() { Target = Target, IsDirect = IsDirect, IsHandler = IsHandler, SeesHandlers = SeesHandlers };
 }

@@ -14,12 +14,16 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
     private const int YieldWeight = 8;
     private const int BehaviorsMax = 4096;
 
+    // These vary the zone, the culture and the date most quickly. Later seeds share a snapshot of their fixtures.
+    private const int SeedsWithOwnSetup = 32;
+
     private readonly HashSet<ulong> _behaviors = [];
 
     /// <summary>A moving average of the share of runs with a new behavior.</summary>
     private double _novelty = 1;
 
     private bool _hasFailed;
+    private bool _isInGroup;
 
     public TestMethod Test => test;
 
@@ -48,8 +52,9 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
 
     // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
     // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
-    protected override double Promise =>
-        !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
+    // The seeds of a group run in a row, because a process keeps only one snapshot.
+    protected override double Promise => _isInGroup ? double.PositiveInfinity
+        : !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
 
     public void PassAfter(IReadOnlyList<TestMethod> others, TestRunResult result) => (Predecessors, Quiet) = (others, result);
 
@@ -65,8 +70,14 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
         return new TestMemory { Cost = Cost, IsSlow = isStillSlow, Yield = isFlaky ? 1 : memory.Yield / 2, Campaign = campaign };
     }
 
-    protected override TestRun RunAt(long number) =>
-        number == 0 ? QuietRun : new([test], unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
+    protected override TestRun RunAt(long number)
+    {
+        ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1);
+        bool sharesSetup = number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true } && seed < TestRun.FirstGroupedSeed;
+        TestRun run = number == 0 ? QuietRun : new([test], sharesSetup ? TestRun.FirstGroupedSeed + seed : seed);
+        _isInGroup = run.IsGrouped && (run.Seed + 1) % TestRun.SeedsPerGroup != 0;
+        return run;
+    }
 
     protected override void Count(TestRun run, TestRunResult result)
     {

@@ -1,0 +1,101 @@
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Driver.Launching;
+
+/// <summary>
+/// Lets runs continue from snapshots, and compares a sample of those copies with ordinary runs, which are the reference. A single
+/// difference ends the use of snapshots. Thread-safe.
+/// </summary>
+internal sealed class SnapshotPolicy
+{
+    public const string Variable = "SIMGRAPH_SNAPSHOTS";
+
+    private const int ComparisonInterval = 64;
+
+    // A snapshot and one copy cost about as much.
+    private static readonly TimeSpan SetupMin = TimeSpan.FromMilliseconds(250);
+
+    private readonly Action<string> _report;
+    private readonly bool _comparesAll;
+    private bool _isOff;
+    private long _copies;
+
+    /// <param name="mode">The value of <see cref="Variable"/>.</param>
+    /// <param name="report">Receives notes for the user.</param>
+    /// <exception cref="FormatException">The mode is unknown.</exception>
+    public SnapshotPolicy(string? mode, Action<string> report)
+    {
+        if (mode is not (null or "" or "off" or "compare"))
+        {
+            throw new FormatException($"{Variable} must be off or compare, not '{mode}'");
+        }
+
+        (_report, _comparesAll) = (report, mode == "compare");
+        _isOff = mode == "off" || RuntimeInformation.ProcessArchitecture != Architecture.X64;
+    }
+
+    /// <param name="request">The run.</param>
+    /// <param name="execute">Executes a request, and also returns <see cref="RunProcess.Copy"/>.</param>
+    public RunResult Run(HostedRequest request, Func<HostedRequest, (RunResult Result, string? Copy)> execute)
+    {
+        if (Volatile.Read(ref _isOff) || request.Beginning() is null)
+        {
+            return execute(request).Result;
+        }
+
+        request = request with { SnapshotAfter = _comparesAll ? TimeSpan.Zero : SetupMin };
+        (RunResult result, string? copy) = execute(request with { AllowsCopy = true });
+        if (copy is null || result.Stopped)
+        {
+            return result;
+        }
+
+        if (copy is not [])
+        {
+            TurnOff($"failed ({copy})");
+            return result;
+        }
+
+        return NeedsComparison(result) ? Compare(result, execute(request).Result) : result;
+    }
+
+    private static string OutlineOf(RunResult run) =>
+        $"hash {run.Hash:x16}, {run.Steps} steps, {run.Violation?.Name ?? (run.Workload as TestRunResult)?.Verdict.ToString()}";
+
+    // A damaged copy would most likely show as a crash or a hang of a server.
+    private bool NeedsComparison(RunResult copy)
+    {
+        long number = Interlocked.Increment(ref _copies);
+        return _comparesAll || number is 1 or 16 || number % ComparisonInterval == 0 || copy.Violation is not null;
+    }
+
+    private RunResult Compare(RunResult copy, RunResult ordinary)
+    {
+        if (ordinary.Stopped)
+        {
+            return ordinary;
+        }
+
+        if (OutlineOf(copy) != OutlineOf(ordinary))
+        {
+            TurnOff($"({OutlineOf(copy)}) differs from the ordinary run ({OutlineOf(ordinary)})");
+        }
+        else if (_comparesAll)
+        {
+            _report($"A run from a snapshot equals the ordinary run ({OutlineOf(copy)}).");
+        }
+
+        return ordinary;
+    }
+
+    private void TurnOff(string what)
+    {
+        if (!Interlocked.Exchange(ref _isOff, true))
+        {
+            _report($"A run from a snapshot {what}, so each run now repeats its set-up. {Variable}=off does that from the start.");
+        }
+    }
+}

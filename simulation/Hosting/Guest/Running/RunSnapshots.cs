@@ -1,0 +1,124 @@
+using SimGraph.Hosting.Guest.Channel;
+using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Native;
+using SimGraph.Hosting.Native.Snapshots;
+using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Running;
+
+/// <summary>
+/// Keeps the snapshot of the latest set-up, and executes runs that begin in the same way in its copies. The run that takes a snapshot
+/// continues in this process, which therefore keeps the code that it compiles.
+/// </summary>
+internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
+{
+    private ForkHandler? _handler;
+    private Snapshot? _snapshot;
+    private string? _beginning;
+    private (ContainerRequest Request, string Answer)[] _containers = [];
+    private TimeSpan _start;
+    private ulong _seedOfCopy;
+    private bool _isWarm;
+    private bool _isOfThisRun;
+
+    private static TimeSpan CpuTime => RealKernel.CpuTimeOf(0)!.Value;
+
+    /// <summary>Returns false if the caller must execute the run.</summary>
+    public bool TryAnswer(HostedRequest request)
+    {
+        _start = request.SnapshotAfter is null ? default : CpuTime;
+
+        // The parent notes the servers of each run, and may now answer differently.
+        if (_snapshot is null || !request.AllowsCopy || request.Beginning() != _beginning
+            || !Array.TrueForAll(_containers, known => parent.AskFor(known.Request) == known.Answer))
+        {
+            return false;
+        }
+
+        try
+        {
+            RunWatchdog.Restart(Timeout.InfiniteTimeSpan);
+            if (_snapshot.Ask(RecordCodec.Encode(request)) is { } messages)
+            {
+                ParentChannel.SendCopy(failure: string.Empty, messages);
+                return true;
+            }
+        }
+        catch (TracingException exception)
+        {
+            ParentChannel.SendCopy(exception.Message, messages: string.Empty);
+        }
+
+        Dispose();
+        return false;
+    }
+
+    /// <summary>Returns null. With a snapshot, it returns again in each copy, with the run of that copy.</summary>
+    public TestRun? Take(HostedRequest request, IEnumerable<NativeProgram> programs)
+    {
+        // Each copy of the first run would compile the code of trials again.
+        (bool wasWarm, _isWarm) = (_isWarm || request.SnapshotAfter == TimeSpan.Zero, true);
+        if (!wasWarm || CpuTime - _start < request.SnapshotAfter || parent.Transcript is not { IsComplete: true } transcript)
+        {
+            return null;
+        }
+
+        Dispose();
+        (_beginning, _containers, _isOfThisRun) = (request.Beginning(), [.. transcript.Containers], true);
+        if (Fork(programs) is not { } encoded)
+        {
+            return null;
+        }
+
+        HostedRequest own = RecordCodec.Decode<HostedRequest>(encoded);
+        (transcript.IsOfCopy, _seedOfCopy) = (true, own.Seed);
+        RunWatchdog.Restart(own.Plan.RunTimeout);
+        return own.Plan.Test;
+    }
+
+    /// <summary>In a copy, this sends the result and does not return.</summary>
+    public void EndRun(RunResult result)
+    {
+        if (_snapshot is { IsCopy: true })
+        {
+            parent.SendResult(result with { Seed = _seedOfCopy }, isLast: false);
+            _snapshot.Answer(parent.Transcript!.Text);
+        }
+
+        // Each copy would be abandoned.
+        if (_isOfThisRun && (!parent.Transcript!.IsComplete || parent.Transcript.Containers.Count > _containers.Length))
+        {
+            Dispose();
+        }
+
+        _isOfThisRun = false;
+    }
+
+    public void Dispose()
+    {
+        _snapshot?.Dispose();
+        _snapshot = null;
+    }
+
+    private string? Fork(IEnumerable<NativeProgram> programs)
+    {
+        try
+        {
+            _snapshot = new Snapshot();
+            return _snapshot.Take(_handler ??= new ForkHandler(), programs);
+        }
+        catch (Exception exception) when (exception is TracingException or IOException or UnauthorizedAccessException)
+        {
+            if (_snapshot is { IsCopy: true })
+            {
+                RunTranscript.AbandonCopy();
+            }
+
+            Dispose();
+            return null;
+        }
+    }
+}
