@@ -16,6 +16,8 @@ internal sealed class SimultaneousTrial : Trial
     private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
     private readonly List<string> _tried = [];
     private readonly Dictionary<string, List<string>> _routesOfRaces = new(StringComparer.Ordinal);
+    private readonly HashSet<int> _begun = [];
+    private int? _preferred;
 
     public SimultaneousTrial(IEnumerable<RequestTarget> requests)
         : base(0)
@@ -53,6 +55,22 @@ internal sealed class SimultaneousTrial : Trial
             Runs = Runs,
             Routes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
         };
+
+    /// <summary>Makes the run of a route the next. Returns false if it has begun, or if there is none.</summary>
+    public bool Prefer(string route)
+    {
+        int number = Array.FindIndex(_targets, target => target.Request.Route == route);
+        _preferred = number < 0 || _begun.Contains(number) ? null : number;
+        return _preferred is not null;
+    }
+
+    protected override long NextNumber()
+    {
+        int number = _preferred ?? Enumerable.Range(0, _runs.Count).First(one => !_begun.Contains(one));
+        _preferred = null;
+        _begun.Add(number);
+        return number;
+    }
 
     protected override TestRun RunAt(long number) => _runs[(int)number];
 

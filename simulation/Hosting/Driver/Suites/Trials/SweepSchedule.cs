@@ -68,6 +68,12 @@ internal sealed class SweepSchedule
             return CanRun(_leader) ? TrialOf(_leader) : copies;
         }
 
+        // The snapshot of a sweep also serves the copies. But their results count in order, so a time limit could discard them.
+        if (!_isTimed && copies is not null && _open.Exists(one => one.Sweep.Log.IsFinished && _copies.Prefer(one.Sweep.Log.Route)))
+        {
+            return copies;
+        }
+
         _open.RemoveAll(static one => one.Sweep.Log.IsFinished);
         (RequestSweep Sweep, int Depth)[] ready = [.. _open.Where(one => CanRun(one.Sweep))];
         if (ready is [])

@@ -64,7 +64,7 @@ internal abstract class Trial(long runsMax)
 
     public (long Number, TestRun Run) Start()
     {
-        long number = _stopped.TryDequeue(out long again) ? again : _started;
+        long number = _stopped.TryDequeue(out long again) ? again : NextNumber();
         _started++;
         return (number, RunAt(number));
     }
@@ -101,6 +101,9 @@ internal abstract class Trial(long runsMax)
     }
 
     protected abstract TestRun RunAt(long number);
+
+    /// <summary>Returns a number that has not been started.</summary>
+    protected virtual long NextNumber() => _started;
 
     protected virtual void Count(TestRun run, TestRunResult result)
     {
