@@ -105,11 +105,12 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
     private static string Describe(SweepProgress sweep)
     {
         string? begun = sweep.Begun > 0 ? $", {Quantity.Count(sweep.Begun)} begun" : null;
+        string bound = sweep.IsLimit ? "at most" : "about";
         string? left = sweep.Left switch
         {
             null => null,
-            { TotalMinutes: < 1 } time => $", about {Math.Max(1, (int)time.TotalSeconds)} s left",
-            { } time => $", about {Quantity.Time(time)} left",
+            { TotalMinutes: < 1 } time => $", {bound} {Math.Max(1, (int)time.TotalSeconds)} s left",
+            { } time => $", {bound} {Quantity.Time(time)} left",
         };
         return $"{Quantity.Count(sweep.Done)} of {Quantity.Count(sweep.Routes, "route")} done{begun}{left}";
     }

@@ -7,5 +7,8 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <param name="Left">An estimate of the remaining time; null if there is none yet.</param>
 internal sealed record SweepProgress(int Routes, int Done, int Begun, TimeSpan? Left)
 {
-    public SweepProgress Within(TimeSpan? limit) => Left is null || limit < Left ? this with { Left = limit } : this;
+    /// <summary>Whether <see cref="Left"/> is the rest of a time limit.</summary>
+    public bool IsLimit { get; private init; }
+
+    public SweepProgress Within(TimeSpan? limit) => Left is null || limit < Left ? this with { Left = limit, IsLimit = true } : this;
 }
