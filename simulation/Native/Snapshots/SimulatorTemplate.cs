@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Native.Snapshots;
 internal sealed unsafe class SimulatorTemplate : IDisposable
 {
     private const int NotForked = -1;
-    private const int LooksMax = 300, LookMilliseconds = 10, WatchMilliseconds = 5000;
+    private const int LookMilliseconds = 10, GatherMilliseconds = 1000, WatchMilliseconds = 5000;
 
     // The threads that only watch a blocked copy use less than this between two checks.
     private static readonly TimeSpan IdleCpuMax = TimeSpan.FromMilliseconds(100);
@@ -19,7 +19,7 @@ internal sealed unsafe class SimulatorTemplate : IDisposable
 
     /// <summary>Returns once in this process, and again in each copy.</summary>
     /// <exception cref="TracingException">The process cannot be forked now.</exception>
-    public SimulatorTemplate(ForkHandler handler)
+    public SimulatorTemplate(ForkHandler handler, TimeSpan patience)
     {
         const int Local = 1, StreamThatClosesOnExec = 0x80001;
         int idOffset = OffsetOfThreadId();
@@ -28,16 +28,14 @@ internal sealed unsafe class SimulatorTemplate : IDisposable
         _socket = sockets[0];
 
         // A running thread may hold a recursive mutex, which names its owner by an id that is different in a copy.
-        for (int look = 0; look < LooksMax && _id == NotForked; look++)
+        for (long waited = 0; waited < patience.TotalMilliseconds && _id == NotForked; waited += LookMilliseconds)
         {
             int[] threads = ListThreads();
             if (threads.Length <= ForkHandler.ThreadsMax && Array.TrueForAll(threads[..^1], IsAsleep))
             {
                 handler.State = new() { IdOffset = idOffset, Socket = sockets[1], OtherSocket = _socket };
-                if (!TryFork(ref handler.State, threads))
-                {
-                    break;
-                }
+                Fork(ref handler.State, threads);
+                waited += handler.State.Missing == 0 ? 0 : GatherMilliseconds;
             }
 
             _ = RealKernel.Call("poll", 0, 0, _id == NotForked ? LookMilliseconds : 0);
@@ -114,8 +112,7 @@ internal sealed unsafe class SimulatorTemplate : IDisposable
             ? throw new TracingException("its process is blocked") : tree.CpuTime;
     }
 
-    /// <summary>Returns false if a thread has not answered, so that no further attempt is safe.</summary>
-    private bool TryFork(ref ForkHandler.Variables state, int[] threads)
+    private void Fork(ref ForkHandler.Variables state, int[] threads)
     {
         (state.Frozen, state.Missing, state.Main) = (1, threads.Length, threads[0]);
         (state.Template, state.PauseNanoseconds) = (NotForked, 500_000);
@@ -131,7 +128,5 @@ internal sealed unsafe class SimulatorTemplate : IDisposable
             RealKernel.EndChild(_id);
             _id = NotForked;
         }
-
-        return Volatile.Read(ref state.Missing) == 0;
     }
 }

@@ -25,7 +25,7 @@ internal sealed class Snapshot : IDisposable
 
     /// <summary>Returns null in the original. Returns again in each copy, with the argument of <see cref="Ask"/>.</summary>
     /// <exception cref="TracingException">No snapshot can be taken now. The run is unaffected.</exception>
-    public string? Take(ForkHandler handler, IEnumerable<NativeProgram> programs)
+    public string? Take(ForkHandler handler, IEnumerable<NativeProgram> programs, TimeSpan patience)
     {
         var memory = new SavedMemory();
         foreach (NativeProcess process in programs.SelectMany(static program => program.Processes).Where(static one => one.IsAlive))
@@ -34,7 +34,7 @@ internal sealed class Snapshot : IDisposable
             _processes[^1].Take(memory);
         }
 
-        _simulator = new SimulatorTemplate(handler);
+        _simulator = new SimulatorTemplate(handler, patience);
         if (!IsCopy)
         {
             return null;

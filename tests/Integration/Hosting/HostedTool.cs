@@ -14,13 +14,15 @@ internal sealed class HostedTool : IDisposable
 
     public string Folder => _folder.Path;
 
+    public Dictionary<string, string?> Variables { get; } = [];
+
     /// <summary>Runs a command, checks its exit code, and returns its output.</summary>
     public async Task<string> RunAsync(int exitCode, params string[] words)
     {
         string[] arguments = ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. words];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, Folder, RealTime.NoTimeout)
         {
-            Environment = new Dictionary<string, string?> { ["XDG_CACHE_HOME"] = Folder },
+            Environment = new Dictionary<string, string?>(Variables) { ["XDG_CACHE_HOME"] = Folder },
         };
         ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         string output = string.Join('\n', result.Out.Concat(result.Error));

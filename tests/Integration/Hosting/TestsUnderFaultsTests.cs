@@ -52,5 +52,23 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         Assert.Contains(found.Hash.ToString("x16", CultureInfo.InvariantCulture), replay, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(2, "--faults")]
+    [InlineData(0, "--from", "1000000000000", "--seeds", "4")]
+    public async Task Copies_of_a_snapshot_equal_ordinary_runs(int exitCode, params string[] options)
+    {
+        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
+        string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
+        _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";
+
+        string report = await _tool.RunAsync(
+            exitCode, ["test", tests, "--compose", compose, "--jobs", "1", "--filter", "TransferTests", .. options]);
+
+        // Copies that ignored their trial or their seed would have one hash.
+        Assert.Matches(@"(?s)equals the ordinary run \(hash (\w+),.*equals the ordinary run \(hash (?!\1)", report);
+        Assert.DoesNotContain("repeats its set-up", report, StringComparison.Ordinal);
+    }
+
     private static HostedPlan PlanOf(RunArtifact recording) => (HostedPlan)PlanText.Read(recording.Plan!, typeof(HostedPlan));
 }

@@ -15,6 +15,10 @@ namespace SimGraph.Hosting.Guest.Running;
 /// </summary>
 internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
 {
+    // The compiler's thread may have a backlog.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PatienceOnDemand = TimeSpan.FromMinutes(1);
+
     private ForkHandler? _handler;
     private Snapshot? _snapshot;
     private string? _beginning;
@@ -59,8 +63,10 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
     /// <summary>Returns null. With a snapshot, it returns again in each copy, with the run of that copy.</summary>
     public TestRun? Take(HostedRequest request, IEnumerable<NativeProgram> programs)
     {
+        bool isDemanded = request.SnapshotAfter == TimeSpan.Zero;
+
         // Each copy of the first run would compile the code of trials again.
-        (bool wasWarm, _isWarm) = (_isWarm || request.SnapshotAfter == TimeSpan.Zero, true);
+        (bool wasWarm, _isWarm) = (_isWarm || isDemanded, true);
         if (!wasWarm || CpuTime - _start < request.SnapshotAfter || parent.Transcript is not { IsComplete: true } transcript)
         {
             return null;
@@ -68,7 +74,7 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
 
         Dispose();
         (_beginning, _containers, _isOfThisRun) = (request.Beginning(), [.. transcript.Containers], true);
-        if (Fork(programs) is not { } encoded)
+        if (Fork(programs, isDemanded ? PatienceOnDemand : Patience) is not { } encoded)
         {
             return null;
         }
@@ -103,12 +109,12 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
         _snapshot = null;
     }
 
-    private string? Fork(IEnumerable<NativeProgram> programs)
+    private string? Fork(IEnumerable<NativeProgram> programs, TimeSpan patience)
     {
         try
         {
             _snapshot = new Snapshot();
-            return _snapshot.Take(_handler ??= new ForkHandler(), programs);
+            return _snapshot.Take(_handler ??= new ForkHandler(), programs, patience);
         }
         catch (Exception exception) when (exception is TracingException or IOException or UnauthorizedAccessException)
         {

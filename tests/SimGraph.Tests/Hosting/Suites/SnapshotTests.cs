@@ -1,0 +1,80 @@
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class SnapshotTests
+{
+    private const ulong OrdinaryHash = 7;
+
+    private static readonly TestRun Screening = new([ScriptedSuite.Test("A.B")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
+    private static readonly TestRun Grouped = new(Screening.Tests, TestRun.FirstGroupedSeed);
+
+    [Fact]
+    public void Only_trials_of_one_request_and_seeds_of_one_group_begin_alike()
+    {
+        TestRun[] runs =
+        [
+            Screening, Screening with { Requests = new() { Target = 0, Trial = new(TrialKind.Overlap) } },
+            Screening with { Requests = new() { Target = 1 } },
+            Screening with { Tests = [ScriptedSuite.Test("A.C")] },
+            Screening with { SeesRealPaths = true },
+            Grouped, Grouped with { Seed = Grouped.Seed + 15 },
+            Grouped with { Seed = Grouped.Seed + 16 },
+        ];
+
+        Assert.Equal([2, 1, 1, 1, 2, 1], runs.GroupBy(static run => RequestOf(run).Beginning()).Select(static same => same.Count()));
+        Assert.Null(RequestOf(Grouped with { Seed = 1 }).Beginning());
+        Assert.Null((RequestOf(Screening) with { SendsEvents = true }).Beginning());
+    }
+
+    [Theory]
+    [InlineData(null, OrdinaryHash, "", 64, 3, "^$")]
+    [InlineData(null, 8, "", 1, 64, "^[^\n]*differs from the ordinary run[^\n]*$")]
+    [InlineData(null, OrdinaryHash, "it is blocked", 1, 63, "^[^\n]*failed .it is blocked[^\n]*$")]
+    [InlineData("off", 8, "", 0, 64, "^$")]
+    [InlineData("compare", OrdinaryHash, "", 64, 64, "equals")]
+    public void The_ordinary_run_is_the_reference(string? mode, ulong hash, string failure, int copies, int ordinary, string note)
+    {
+        List<string> notes = [];
+        List<bool> areCopies = [];
+        var policy = new SnapshotPolicy(mode, notes.Add);
+        RunResult usual = ScriptedScenario.WorldOf(Screening, ScriptedSuite.Passed) with { Hash = OrdinaryHash };
+
+        for (int run = 0; run < 64; run++)
+        {
+            Assert.Equal(OrdinaryHash, policy.Run(RequestOf(Screening), Execute).Hash);
+        }
+
+        Assert.Equal((copies, ordinary), (areCopies.Count(static isCopy => isCopy), areCopies.Count(static isCopy => !isCopy)));
+        Assert.Matches(note, string.Join('\n', notes));
+
+        (RunResult, string?) Execute(HostedRequest request)
+        {
+            areCopies.Add(request.AllowsCopy);
+            return request.AllowsCopy ? (usual with { Hash = hash }, failure) : (usual, null);
+        }
+    }
+
+    [Theory]
+    [InlineData(true, 32)]
+    [InlineData(false, 0)]
+    public void Later_seeds_of_tests_with_servers_run_in_groups(bool hasServers, int grouped)
+    {
+        var suite = new ScriptedSuite(
+            [ScriptedSuite.Test("A.B"), ScriptedSuite.Test("C.D")], _ => ScriptedSuite.Passed with { BeginsWithServers = hasServers });
+
+        suite.Explore(new() { Seeds = 47 });
+
+        TestMethod[] tests = [.. suite.Runs.Where(static run => run.IsGrouped).Select(static run => run.Tests[0])];
+        Assert.Equal(grouped, tests.Length);
+        Assert.All(tests.Chunk(16), static group => Assert.Single(group.Distinct()));
+    }
+
+    private static HostedRequest RequestOf(TestRun run) => new(run.Seed, (HostedPlan)TestPlan.CaseOf(new HostedPlan(), run).Plan);
+}
