@@ -22,7 +22,7 @@ internal sealed class FleetArguments
         HelpName = "NAME",
     };
 
-    private readonly Option<long?> _seeds = CampaignArguments.Seeds("With --postgres: how many seeds of each scenario and profile.");
+    private readonly Option<long?> _seeds = CampaignArguments.Seeds("With --postgres: how many seeds of each test, or scenario and profile.");
 
     private readonly Option<TimeSpan?> _lease = Parsing.DurationOption(
         "--lease", "With --postgres: after this time, the work of a machine that has died goes to another one. Default 1m.");

@@ -167,7 +167,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
 
         string? assembly = parsed.GetValue(_assembly);
         string[] compose = ComposeFilesOf(parsed);
-        string[] tests = TestsOf(parsed, isFleet);
+        string[] tests = TestsOf(parsed);
         bool buildsItself = NeedsHosting(parsed)
             && !_hosted.MachinesOf(parsed).Any(static machine => machine.Contains(".dll", StringComparison.Ordinal));
         bool isOwn = assembly is null && !NeedsHosting(parsed);
@@ -223,7 +223,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             : throw new UsageException(error);
     }
 
-    private string[] TestsOf(ParseResult parsed, bool isFleet)
+    private string[] TestsOf(ParseResult parsed)
     {
         string[] paths = parsed.GetRequiredValue(_tests);
         if (paths is [] && parsed.GetValue(_faults))
@@ -239,7 +239,6 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         Option[] others = [_assembly, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];
         string? error = paths is [] ? null
             : paths.FirstOrDefault(static path => !Path.Exists(path)) is { } missing ? $"--tests: there is no file or folder '{missing}'"
-            : isFleet ? "--postgres does not support --tests; use --shard"
             : others.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } other
                 ? $"--tests cannot be combined with {other.Name}"
             : null;

@@ -101,6 +101,7 @@ internal static class SoakCommand
         IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
         IEnumerable<string> hostOptions = options.HostOptions.Select(word => Secrets.Hide(secrets?.Hide(word) ?? word));
         string work = $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. hostOptions, .. options.Tests])}";
+        work += fleet is not null && options.InjectsFaults ? " --faults" : string.Empty;
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
         if (options.IsChange)
@@ -114,18 +115,23 @@ internal static class SoakCommand
         try
         {
             state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
-            if (options.Tests is not [])
+            if (fleet is not null)
+            {
+                string id = FleetSchedule.IdOf(fleet, work);
+                (ulong, long)[] seeds = [.. FleetSchedule.RangesOf(id, fleet.Seeds)];
+                IFleetWork blocks = options.Tests is [] ? new ScenarioBlocks(session, seeds)
+                    : new TestBlocks(new(session, state, options, terminal), options.InjectsFaults, seeds);
+                using var worker = new FleetSchedule(id, session, state, fleet, blocks);
+                isComplete = await worker.RunAsync(database, options, terminal.Interrupted);
+                tests = (blocks as TestBlocks)?.Swept ?? tests;
+            }
+            else if (options.Tests is not [])
             {
                 tests = await new TestAssemblySchedule(session, state, options, terminal).RunAsync();
             }
-            else if (fleet is null)
-            {
-                await LocalSchedule.RunAsync(session, state, options, terminal);
-            }
             else
             {
-                using var worker = new FleetSchedule(FleetSchedule.IdOf(fleet, work), session, state, fleet);
-                isComplete = await worker.RunAsync(database, options, terminal.Interrupted);
+                await LocalSchedule.RunAsync(session, state, options, terminal);
             }
         }
         catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)

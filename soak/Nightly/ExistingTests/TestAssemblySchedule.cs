@@ -39,14 +39,17 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         return BuiltSuites.Checked(() => RepetitionOf(failure, assembly, options).Repeat(turn, cancellation), cancellation);
     }
 
+    /// <exception cref="UsageException">The tests do not build.</exception>
+    public BuiltSuites Build() => BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
+
     /// <summary>Returns the reports of the first campaign of each assembly, which have the sweeps.</summary>
     /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
     public async Task<SuiteReport> RunAsync()
     {
-        var suites = BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
+        BuiltSuites suites = Build();
         TimeSpan before = state.Elapsed;
         var clock = Stopwatch.StartNew();
-        RepeatKnown(suites);
+        RepeatKnown(suites, isShared: false);
         var first = new SuiteReport([], [], TimeSpan.Zero);
         var waiting = new Queue<BuiltSuites>(suites.Split());
         for (int unexplored = waiting.Count; waiting.Count > 0 && (unexplored > 0 || before + clock.Elapsed < options.Time); unexplored--)
@@ -80,7 +83,7 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     private static TestRepetition RepetitionOf(SoakFailure failure, TestAssembly assembly, SoakOptions options) =>
         new(failure, StoredTestRun.Of(failure)!, assembly) { Baseline = options.Baseline, Jobs = options.Jobs };
 
-    private void RepeatKnown(BuiltSuites suites)
+    public void RepeatKnown(BuiltSuites suites, bool isShared)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(terminal.Interrupted);
         limit.CancelAfter(new TimeSpan(Math.Min(options.Time.Ticks / 2, ChecksMax.Ticks)));
@@ -91,12 +94,12 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
             using TestAssembly assembly = suites.Open(path, terminal.Interrupted);
             foreach (SoakFailure failure in known[path])
             {
-                Repeat(failure, assembly, suites, limit.Token);
+                Repeat(failure, assembly, suites, isShared ? SoakState.NumberOf($"{failure.Signature}") : state.Turns, limit.Token);
             }
         }
     }
 
-    private void Repeat(SoakFailure failure, TestAssembly assembly, BuiltSuites suites, CancellationToken limit)
+    private void Repeat(SoakFailure failure, TestAssembly assembly, BuiltSuites suites, long number, CancellationToken limit)
     {
         Turn turn = failure.ToTurn() with { Seeds = 1, IsRepetition = true };
         TestRepetition repetition = RepetitionOf(failure, assembly, options);
@@ -114,7 +117,7 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
             // Without an answer, the clean runs of the sessions add up.
         }
 
-        session.Store(state.Turns, turn, result);
+        session.Store(number, turn, result);
         if (!failure.IsFixed && repetition.Answer is { NeedsMoreRuns: false } answer)
         {
             state.Add(failure, new StoredAnswer(answer.State == FixState.Fixed, SafeText.Of(answer.ToString())));
@@ -125,19 +128,30 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
         ulong seed = state.History.NextSeed(scenario, profile: null, options.FirstSeed, options.LastSeed);
+        var part = new SuiteOptions { FromSeed = seed, Time = time, InjectsFaults = sweeps, RouteShard = options.Shard.Includes };
+        return Explore(suite, part, block: null, terminal.Interrupted);
+    }
+
+    /// <summary>Runs a campaign of one assembly, and stores its results, in a fleet as a block.</summary>
+    public SuiteReport Explore(BuiltSuites suite, SuiteOptions part, int? block, CancellationToken cancellation)
+    {
+        string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
+        (ulong seed, bool sweeps) = (part.FromSeed, part.InjectsFaults);
         var early = new EarlyRecordings(options.Folder);
-        var campaign = new SuiteOptions { FromSeed = seed, Time = time, Jobs = options.Jobs, Confirmations = 0, Found = early.Save };
-        campaign = sweeps ? campaign with { InjectsFaults = true, Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
-        campaign = campaign with { RouteShard = options.Shard.Includes, Confirmed = early.Save };
-        SuiteReport report =
-            suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, terminal.Interrupted);
+        SuiteOptions campaign = part with { Jobs = options.Jobs, Confirmations = 0, Found = early.Save, Confirmed = early.Save };
+        campaign = sweeps ? campaign with { Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, terminal.Interrupted);
+        SuiteReport report = suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, either.Token);
 
         // The findings of an interrupted campaign may lack their final rank.
-        terminal.Interrupted.ThrowIfCancellationRequested();
-        report = SuiteBaseline.Apply(options.Baseline, report with { IsShard = report.Sweep is { OfOtherShards: not [] } });
+        either.Token.ThrowIfCancellationRequested();
+
+        // The blocks of a fleet meet their premises together.
+        report = report with { IsShard = block is null && report.Sweep is { OfOtherShards: not [] } };
+        report = SuiteBaseline.Apply(options.Baseline, report);
         report = sweeps ? TestPages.Write(report, new FindingFiles(options.Folder), terminal.Out) : report;
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
-        state.Add(turns);
+        state.Add(turns, block);
         early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
             + $"errors: {report.Findings.Count(static one => one.FailsCommand)}");

@@ -1,4 +1,4 @@
-// All workers of a campaign share one session. Its seeds are cut into numbered blocks, which Hangfire leases to workers at least once. A
+// All workers of a campaign share one session. Its work is cut into numbered blocks, which Hangfire leases to workers at least once. A
 // block is stored as the turn with its number, which is a primary key: so it counts exactly once.
 
 using System.Diagnostics;
@@ -12,8 +12,9 @@ using SimGraph.Soak.Nightly.State;
 
 namespace SimGraph.Soak.Nightly.Fleet;
 
-/// <summary>One worker of a campaign. It takes blocks of seeds from the queue until all are stored, or its time is up.</summary>
-internal sealed class FleetSchedule(string id, SoakSession session, SoakState state, FleetOptions fleet) : JobActivator, IDisposable
+/// <summary>One worker of a campaign. It takes blocks from the queue until all are stored, or its time is up.</summary>
+internal sealed class FleetSchedule(string id, SoakSession session, SoakState state, FleetOptions fleet, IFleetWork work)
+    : JobActivator, IDisposable
 {
     private const long BlocksPerSubjectMax = 64;
     private const long BlockSeedsMin = 25;
@@ -21,11 +22,22 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
 
     // Session and state are used by the job, and by the loop that waits for the end.
     private readonly SemaphoreSlim _gate = new(1);
-    private readonly Turn[] _blocks = [.. BlocksOf(id, session, fleet.Seeds)];
     private ExceptionDispatchInfo? _failure;
 
     /// <summary>The id of the session and its queue. Workers with another commit or other scenarios must not share blocks.</summary>
     public static string IdOf(FleetOptions fleet, string work) => $"{StableHash.Of($"{fleet.Campaign}\n{fleet.Seeds}\n{work}"):x16}";
+
+    /// <summary>Divides the seeds of a campaign.</summary>
+    public static IEnumerable<(ulong First, long Count)> RangesOf(string id, long seeds)
+    {
+        // Between the seeds of shards and those of changes.
+        ulong first = (1UL << 61) | (StableHash.Of(id) >> 4);
+        long size = Math.Max(BlockSeedsMin, (seeds + BlocksPerSubjectMax - 1) / BlocksPerSubjectMax);
+        for (long done = 0; done < seeds; done += size)
+        {
+            yield return (first + (ulong)done, Math.Min(size, seeds - done));
+        }
+    }
 
     /// <summary>Returns whether the campaign is complete.</summary>
     public async Task<bool> RunAsync(SoakDatabase database, SoakOptions options, CancellationToken cancellation)
@@ -36,13 +48,13 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
         using (new BackgroundJobServer(settings, Join(database, options.Revision)))
         {
             using var poll = new PeriodicTimer(PollInterval);
-            while (stored < _blocks.Length && clock.Elapsed < options.Time && await poll.WaitForNextTickAsync(cancellation))
+            while (stored < work.Blocks && clock.Elapsed < options.Time && await poll.WaitForNextTickAsync(cancellation))
             {
                 await _gate.WaitAsync(cancellation);
                 try
                 {
                     _failure?.Throw();
-                    stored += Enumerable.Range(stored, _blocks.Length - stored).TakeWhile(block => state.HasTurn(block)).Count();
+                    stored += Enumerable.Range(stored, work.Blocks - stored).TakeWhile(block => state.HasTurn(block)).Count();
                 }
                 finally
                 {
@@ -53,7 +65,7 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
 
         // What a killed worker had found and not announced.
         await session.DiagnoseAsync(cancellation);
-        return stored == _blocks.Length;
+        return stored == work.Blocks;
     }
 
     /// <summary>The job. When its token is cancelled, Hangfire puts it back into the queue.</summary>
@@ -65,7 +77,7 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
             await ExploreAsync(number, cancellation);
             return;
         }
-        catch (Exception exception) when (exception is not OperationCanceledException)
+        catch (Exception exception) when (exception is not OperationCanceledException || !cancellation.IsCancellationRequested)
         {
             _failure = ExceptionDispatchInfo.Capture(exception);
         }
@@ -89,18 +101,7 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
             return;
         }
 
-        // What a session does once is part of its first block, and so is leased too.
-        if (number == 0)
-        {
-            foreach (Turn repetition in session.Repetitions())
-            {
-                await session.RunTurnAsync((long)StableHash.Of(repetition.ToString()) | long.MinValue, repetition, cancellation);
-            }
-
-            await session.RunCanaryAsync(cancellation);
-        }
-
-        await session.RunTurnAsync(number, _blocks[number], cancellation);
+        await work.RunAsync(number, cancellation);
         await session.DiagnoseAsync(cancellation);
     }
 
@@ -121,7 +122,7 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
         if (!state.HasBegun)
         {
             var client = new BackgroundJobClient(storage);
-            foreach (int number in Enumerable.Range(0, _blocks.Length))
+            foreach (int number in Enumerable.Range(0, work.Blocks))
             {
                 client.Create<FleetSchedule>(worker => worker.RunBlockAsync(number, CancellationToken.None), new EnqueuedState(id));
             }
@@ -131,20 +132,6 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
         }
 
         return storage;
-    }
-
-    private static IEnumerable<Turn> BlocksOf(string id, SoakSession session, long seeds)
-    {
-        // Between the seeds of shards and those of changes.
-        ulong first = (1UL << 61) | (StableHash.Of(id) >> 4);
-        long size = Math.Max(BlockSeedsMin, (seeds + BlocksPerSubjectMax - 1) / BlocksPerSubjectMax);
-        for (long done = 0; done < seeds; done += size)
-        {
-            foreach ((string scenario, string profile, _) in session.Subjects)
-            {
-                yield return new Turn(scenario, profile, first + (ulong)done) { Seeds = Math.Min(size, seeds - done) };
-            }
-        }
     }
 
     // The default scope disposes the worker after each job.

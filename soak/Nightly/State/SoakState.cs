@@ -2,6 +2,7 @@
 
 using System.Data.Common;
 using System.Globalization;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Variants;
@@ -59,6 +60,9 @@ internal sealed class SoakState(SoakDatabase database, string session)
         return sessions;
     }
 
+    /// <summary>Returns a negative number for a turn of a fleet that is not a block. Each machine computes the same.</summary>
+    public static long NumberOf(string turn) => (long)StableHash.Of(turn) | long.MinValue;
+
     public void Begin(string revision) =>
         database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
 
@@ -81,14 +85,14 @@ internal sealed class SoakState(SoakDatabase database, string session)
         transaction.Commit();
     }
 
-    /// <summary>Adds turns after the stored ones, all or none.</summary>
-    public void Add(IEnumerable<(Turn Turn, TurnResult Result)> turns)
+    /// <summary>Adds turns after the stored ones, or as a block of a fleet; all or none.</summary>
+    public void Add(IEnumerable<(Turn Turn, TurnResult Result)> turns, int? block = null)
     {
         using DbTransaction transaction = database.BeginTransaction();
-        long number = Turns;
-        foreach ((Turn turn, TurnResult result) in turns)
+        long first = block ?? Turns;
+        foreach ((int index, (Turn turn, TurnResult result)) in turns.Index())
         {
-            Insert(number++, turn, result);
+            Insert(block is null || index == 0 ? first + index : NumberOf($"{block} {index}"), turn, result);
         }
 
         transaction.Commit();

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Tests.Soak.Nightly;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -24,6 +25,27 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
         string before = await _tool.RunAsync(2, "repro", recording, "--no-build", "--no-events");
         Assert.Matches("POST /fees' came back, and every step is as recorded", before);
         Assert.Contains("Fixed: POST /fees", await _tool.RunAsync(0, "repro", recording), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_fleet_sweeps_each_route_once_and_all_its_machines_report_the_finding()
+    {
+        await using var server = new PostgresServer();
+        await server.StartAsync();
+        WriteProject("""Sql($"update accounts set balance = {Sql("select balance from accounts")} - 1")""");
+        await _tool.RunAsync(0, "test", "Bank.csproj", "--seed", "0", "--filter", "Books");
+        string[] command =
+        [
+            "soak", "--tests", Directory.GetFiles(Path.Join(_tool.Folder, "bin"), "Bank.dll", SearchOption.AllDirectories)[0], "--faults",
+            "--postgres", server.ConnectionString, "--campaign", "night", "--seeds", "1", "--time", "50m", "--jobs", "1",
+        ];
+
+        string[] outputs = await Task.WhenAll(_tool.RunAsync(2, command), _tool.RunAsync(2, command));
+
+        Assert.All(outputs, static output => Assert.Contains("repro ", output, StringComparison.Ordinal));
+        string[] lines = string.Join('\n', outputs).Split('\n');
+        Assert.Single(lines, static line => line.EndsWith("errors: 1", StringComparison.Ordinal));
+        Assert.Equal(8, lines.Count(static line => line.EndsWith("errors: 0", StringComparison.Ordinal)));
     }
 
     // The libraries are those of DatabaseTests, so the build needs no package source.

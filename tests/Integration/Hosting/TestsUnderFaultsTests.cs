@@ -54,7 +54,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
 
     [Theory]
     [InlineData(2, "--faults")]
-    [InlineData(0, "--from", "1000000000000", "--seeds", "4")]
+    [InlineData(0, "--from", "10000000000000000000", "--seeds", "4")]
     public async Task Copies_of_a_snapshot_equal_ordinary_runs(int exitCode, params string[] options)
     {
         InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");

@@ -73,7 +73,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
     protected override TestRun RunAt(long number)
     {
         ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1);
-        bool sharesSetup = number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true } && seed < TestRun.FirstGroupedSeed;
+        bool sharesSetup = number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true }
+            && seed <= ulong.MaxValue - TestRun.FirstGroupedSeed;
         TestRun run = number == 0 ? QuietRun : new([test], sharesSetup ? TestRun.FirstGroupedSeed + seed : seed);
         _isInGroup = run.IsGrouped && (run.Seed + 1) % TestRun.SeedsPerGroup != 0;
         return run;

@@ -1,0 +1,62 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Soak.Nightly.ExistingTests;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Nightly.Fleet;
+
+/// <summary>The routes of each test assembly, and then its seeds.</summary>
+internal sealed class TestBlocks : IFleetWork
+{
+    // Each block repeats the first runs of all tests.
+    private const int RouteBlocks = 8;
+
+    private readonly TestAssemblySchedule _tests;
+    private readonly BuiltSuites _suites;
+    private readonly (BuiltSuites Suite, SuiteOptions Part)[] _blocks;
+
+    public TestBlocks(TestAssemblySchedule tests, bool injectsFaults, IReadOnlyList<(ulong First, long Count)> seeds)
+    {
+        (_tests, _suites) = (tests, tests.Build());
+
+        // The numbers of the blocks would differ between machines.
+        if (_suites.Skipped is [var skipped, ..])
+        {
+            throw new UsageException($"--postgres needs all projects of --tests, but {skipped.Name} is skipped: {skipped.Reason}");
+        }
+
+        var sweep = new SuiteOptions { InjectsFaults = true, FromSeed = seeds[0].First };
+        SuiteOptions[] parts =
+        [
+            .. Enumerable.Range(1, injectsFaults ? RouteBlocks : 0)
+                .Select(number => sweep with { RouteShard = new Shard(number, RouteBlocks).Includes }),
+            .. seeds.Select(static range => new SuiteOptions { FromSeed = range.First, Seeds = range.Count }),
+        ];
+        BuiltSuites[] assemblies = [.. _suites.Split().OrderBy(static one => one.Assemblies.Single(), StringComparer.Ordinal)];
+        _blocks = [.. parts.SelectMany(_ => assemblies, static (part, suite) => (suite, part))];
+    }
+
+    public int Blocks => _blocks.Length;
+
+    /// <summary>The sweeps of this machine.</summary>
+    public SuiteReport Swept
+    {
+        get => field.Sweep is not { } sweep ? field : field with
+        {
+            Sweep = sweep with { OfOtherShards = [.. sweep.OfOtherShards.Except(sweep.Coverage.Select(static one => one.Route))] },
+        };
+        private set;
+    } = new([], [], TimeSpan.Zero);
+
+    public Task RunAsync(int block, CancellationToken cancellation)
+    {
+        if (block == 0)
+        {
+            _tests.RepeatKnown(_suites, isShared: true);
+        }
+
+        SuiteReport report = _tests.Explore(_blocks[block].Suite, _blocks[block].Part, block, cancellation);
+        Swept = report.Sweep is null ? Swept : Swept.Plus(report);
+        return Task.CompletedTask;
+    }
+}
