@@ -5,6 +5,11 @@ namespace SimGraph.DatabaseTests;
 /// <summary>Changes rows that are hard to compare and to restore: with triggers, cascades, computed columns, and without a key.</summary>
 public sealed class RowTests
 {
+    /// <summary>In a schema with many tables, only those are compared whose rows are recent or fewer.</summary>
+    internal const string FurtherTables = """
+        DO 'BEGIN FOR i IN 1..20 LOOP EXECUTE format(''CREATE TABLE further%s AS SELECT 1 AS id LIMIT %s'', i, i % 2); END LOOP; END';
+        """;
+
     private const string Rows = """
         CREATE TABLE notes (body text);
         INSERT INTO notes VALUES ('same');
@@ -41,7 +46,7 @@ public sealed class RowTests
         """;
 
     [Fact]
-    public Task PostgreSql() => SqlRoute.PostAsync(SqlRoute.Postgres, PostgresSchema, Change);
+    public Task PostgreSql() => SqlRoute.PostAsync(SqlRoute.Postgres, FurtherTables + PostgresSchema, Change);
 
     [Fact]
     public Task SqliteFile() => SqlRoute.PostAsync(SqlRoute.SqliteFile, SqliteSchema, Change);

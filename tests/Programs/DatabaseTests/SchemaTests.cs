@@ -21,7 +21,7 @@ public sealed class SchemaTests
     public Task PostgreSql() => SqlRoute.PostAsync(
         SqlRoute.Postgres,
         $"""
-        {Tables} CREATE SCHEMA other; CREATE TABLE other.truncated AS SELECT 7 AS id;
+        {RowTests.FurtherTables} {Tables} CREATE SCHEMA other; CREATE TABLE other.truncated AS SELECT 7 AS id;
         CREATE TABLE parted (id int) PARTITION BY HASH (id); CREATE TABLE part PARTITION OF parted FOR VALUES WITH (MODULUS 1, REMAINDER 0)
         """,
         $"{Change} TRUNCATE other.truncated; INSERT INTO parted VALUES (3)",
@@ -57,7 +57,7 @@ public sealed class SchemaTests
     [Fact]
     public async Task Maintenance()
     {
-        await SqlRoute.ExecuteAsync(SqlRoute.Postgres, """
+        await SqlRoute.ExecuteAsync(SqlRoute.Postgres, RowTests.FurtherTables + """
             CREATE TABLE stock AS SELECT 1 AS id; CREATE TABLE moves (id int) PARTITION BY LIST (id);
             CREATE TABLE accepted PARTITION OF moves DEFAULT; CREATE TABLE wide AS SELECT generate_series(1, 8000) AS id;
             CREATE MATERIALIZED VIEW idle AS TABLE stock; CREATE MATERIALIZED VIEW fresh AS TABLE stock; CREATE UNIQUE INDEX ON fresh (id);

@@ -20,12 +20,15 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
 
     private readonly MarkedTables<PostgresTable> _tables = new(gaps);
     private PostgresSession? _past, _present;
+    private PostgresCounts? _counts;
     private string? _markAge, _comparedSnapshot, _catalogVersion;
     private bool _isInUse;
 
     public string Name => login.Database;
 
     private PostgresSession Present => _present ??= new PostgresLogin(server, login).Open();
+
+    private IEnumerable<PostgresTable> Candidates => _tables.Compared.Where(static table => table is not { Before: [], After: [] });
 
     [GeneratedRegex(@"^(?:CREATE|REINDEX|ALTER TABLE)\b.* CONCURRENTLY\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex AwaitsSnapshots { get; }
@@ -74,7 +77,7 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
         }
 
         Close();
-        (_past, _present, _comparedSnapshot) = (null, null, null);
+        (_past, _present, _counts, _comparedSnapshot) = (null, null, null, null);
         _tables.OmitAll(static table => table.Copy is null, "it has no copy, and a request waits for the end of all snapshots");
         _tables.Compared.ForEach(static table => table.IsInSnapshot = false);
     }
@@ -82,7 +85,7 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
     public List<RowChange> ReadChanges()
     {
         CompareAnd(static () => string.Empty);
-        return server.Compute(() => _tables.Compared
+        return server.Compute(() => Candidates
             .GroupBy(static table => (table.Layout.Name, table.Layout.ColumnList)).SelectMany(PostgresTable.Compare).ToList());
     }
 
@@ -158,7 +161,7 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
 
     private string Undo()
     {
-        string statements = server.Compute(() => string.Concat(_tables.Compared.Select(static table => table.Undo())));
+        string statements = server.Compute(() => string.Concat(Candidates.Select(static table => table.Undo())));
         if (statements is [])
         {
             return statements;
@@ -205,6 +208,7 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
         {
             _tables.Follow(PostgresCatalog.Read(Present, gaps, server.IsAccepted));
             _catalogVersion = state[0];
+            _counts = null;
 
             // Each refresh updates the view's entry in the catalog.
             Present.Query($"select relname from pg_class where relkind = 'm' and age(xmin) <= {_markAge} order by oid")
@@ -219,14 +223,16 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
 
     private void Compare()
     {
-        List<PostgresTable> tables = _tables.Compared;
+        string isRecent = $"age(xmin) <= {_markAge}";
+        _counts ??= new PostgresCounts(Present, _tables.Compared, isRecent);
+        List<PostgresTable> tables = _counts.FindChanged();
+        _tables.Compared.ForEach(static table => (table.Before, table.After) = ([], []));
         foreach (PostgresTable table in tables.Where(static table => table.Pages is not null))
         {
             table.Pages = PostgresPages.ConditionOf(Present, table.Id);
         }
 
         // The column xmax may also name a lock, an aborted transaction or a group of transactions. Such a version is in both snapshots.
-        string isRecent = $"age(xmin) <= {_markAge}";
         string mayHaveEnded = $"xmax <> '0' and (age(xmax) <= {_markAge} or mxid_age(xmax) > 0)";
         string selectPast = string.Concat(
             tables.Where(static table => table.IsInSnapshot).Select(table => table.Select($"{isRecent} or {mayHaveEnded}")));
