@@ -45,7 +45,7 @@ internal static class MessageText
 
     private static string Clean(string text, int lengthMax, bool keepsLines)
     {
-        var clean = new StringBuilder();
+        var clean = new StringBuilder(Math.Min(text.Length, lengthMax));
         foreach (Rune rune in Secrets.Hide(text[..Math.Min(text.Length, ExaminedMax)]).AsSpan().Trim().EnumerateRunes())
         {
             if (clean.Length >= lengthMax)
@@ -54,7 +54,11 @@ internal static class MessageText
                 return clean.Append("...").ToString();
             }
 
-            if (keepsLines && rune.Value is '\n' or '\r')
+            if (rune.Value is > ' ' and <= '~')
+            {
+                clean.Append((char)rune.Value);
+            }
+            else if (keepsLines && rune.Value is '\n' or '\r')
             {
                 clean.Append('\n', rune.Value == '\n' ? 1 : 0);
             }

@@ -50,6 +50,11 @@ internal static partial class Secrets
         ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ"],
         StringComparison.OrdinalIgnoreCase);
 
+    // Each match of Mention has one of these, and searching for them is much faster.
+    private static readonly SearchValues<string> MentionHints = SearchValues.Create(
+        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "bearer", "log", "crypt"],
+        StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Returns the text with <see cref="Mask"/> in place of each secret. Call it before the text is shortened.</summary>
     public static string Hide(string text) => text.AsSpan().ContainsAny(Hints) ? Secret().Replace(text, Masked) : text;
 
@@ -58,7 +63,7 @@ internal static partial class Secrets
         Secret().Matches(text).Select(static match => match.Groups["secret"].Value.Trim('"', '\''));
 
     /// <summary>Whether a name, path or statement suggests that the values which belong to it are secret.</summary>
-    public static bool AreMentionedIn(ReadOnlySpan<char> text) => Mention().IsMatch(text);
+    public static bool AreMentionedIn(ReadOnlySpan<char> text) => text.ContainsAny(MentionHints) && Mention().IsMatch(text);
 
     /// <summary>Whether a variable or an option with this name has a secret as its value.</summary>
     public static bool IsNameOfSecret(string name) => SecretName().IsMatch(name);

@@ -15,6 +15,7 @@ internal sealed class PostgresConversation : Conversation
     private const int PreparedMax = 4096;
 
     private readonly Dictionary<string, PostgresRequests.Statement> _prepared = new(StringComparer.Ordinal);
+    private readonly PostgresTexts _texts = new(Shorten);
     private Transaction _transaction;
     private bool _isInTransaction;
 
@@ -75,7 +76,7 @@ internal sealed class PostgresConversation : Conversation
         return own is [] ? null : Combine(own.Select(static one => one.Name), messages, [.. own.Select(static one => one.Position)]) with
         {
             Statements = shapes,
-            Writes = Array.Exists(shapes, SqlText.MayWrite),
+            Writes = Array.Exists(own, static one => one.Sql.MayWrite),
             IsInTransaction = _isInTransaction,
             HasImplicitCommit = !IsEncrypted && !_isInTransaction && request.EndsWith(ImplicitCommit) && SqlText.ReadsAndWrites(shapes),
             Faults = CallFault.OfRoundTrip(hasVictim),
@@ -172,7 +173,7 @@ internal sealed class PostgresConversation : Conversation
 
     private Statement[] Decode(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages)
     {
-        var requests = new PostgresRequests(messages = []) { Statements = _prepared, Shorten = Shorten };
+        var requests = new PostgresRequests(messages = []) { Statements = _prepared, Texts = _texts };
         var reader = new ByteReader(HasStatements(request) ? request : []);
         requests.Read(ref reader);
         List<PostgresRequests.Batch> batches = requests.Batches[1..];
@@ -184,7 +185,7 @@ internal sealed class PostgresConversation : Conversation
         foreach (PostgresRequests.Request next in batches.SelectMany(static batch => batch.Requests))
         {
             int end = messages[next.Position].End;
-            statements.Add(new(next.Position, executions.Find(frame => frame.Start >= start && frame.End <= end), next.Statement));
+            statements.Add(new(next.Position, executions.Find(frame => frame.Start >= start && frame.End <= end), next.Statement.Sql));
             start = end;
         }
 
@@ -223,14 +224,13 @@ internal sealed class PostgresConversation : Conversation
         return null;
     }
 
-    private sealed record Statement(int Position, (char Type, int Start, int End) Execution, PostgresRequests.Statement Parsed)
+    private sealed record Statement(int Position, (char Type, int Start, int End) Execution, PostgresSql Sql)
     {
-        public string Name => SqlText.ShapeOf(Parsed.Sql);
+        public string Name => Sql.Name;
 
-        /// <summary>A simple query may have several statements.</summary>
-        public string[] Parts { get; } = SqlText.WholeShapesOf(Parsed.WholeSql);
+        public string[] Parts => Sql.Parts;
 
-        public string Shape => string.Join("; ", Parts);
+        public string Shape => Sql.Shape;
     }
 
     private readonly record struct Transaction(bool IsSerializable, bool IsRepeatable, bool HoldsLocks, bool HasFailed)

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -11,7 +10,7 @@ namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
 {
     private const int ParametersMax = 100;
-    private static readonly Statement Unknown = new("(unknown statement)", []);
+    private static readonly Statement Unknown = new(new PostgresSql("(unknown statement)"));
     private readonly Dictionary<string, (string Text, Request Request)> _portals = new(StringComparer.Ordinal);
     private (string Text, Request Request)? _unexecuted;
 
@@ -21,8 +20,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     /// <summary>The prepared statements of the connection, by their names.</summary>
     public Dictionary<string, Statement> Statements { get; init; } = new(StringComparer.Ordinal);
 
-    /// <summary>Rewrites the whole text of a statement before it is cut off.</summary>
-    public Func<string, string> Shorten { get; init; } = static sql => sql;
+    public PostgresTexts Texts { get => field ??= new(static sql => sql); init; }
 
     public void Read(ref ByteReader reader)
     {
@@ -80,11 +78,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         }
     }
 
-    private Statement ReadStatement(ref ByteReader body)
-    {
-        string sql = Shorten(Encoding.UTF8.GetString(body.Until(0)));
-        return new Statement(sql[..Math.Min(sql.Length, MessageText.ExaminedMax)], []) { WholeSql = sql };
-    }
+    private Statement ReadStatement(ref ByteReader body) => new(Texts.Statements.Get(Encoding.UTF8.GetString(body.Until(0))));
 
     private void Parse(ref ByteReader body)
     {
@@ -98,7 +92,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         Prepare(Statements[name] = statement);
     }
 
-    private void Prepare(Statement statement) => _unexecuted = (statement.Sql, new Request(-1, statement, []));
+    private void Prepare(Statement statement) => _unexecuted = (statement.Sql.Text, new Request(-1, statement, []));
 
     private void Bind(ref ByteReader body)
     {
@@ -113,15 +107,15 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
             values.Add(PostgresValue.Read(ref body, type, isBinary, statement.HasSecrets || values.Count >= ParametersMax));
         }
 
-        string text = ParameterOrQuoted().Replace(statement.Sql, match => match.Groups["number"] is { Success: true } number
+        string text = ParameterOrQuoted().Replace(statement.Sql.Text, match => match.Groups["number"] is { Success: true } number
             ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
-        text = statement.HasSecrets ? text : SqlText.HideSecrets(text);
+        text = statement.HasSecrets ? text : Texts.WithoutSecrets.Get(text);
         _unexecuted = _portals[portal] = (text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)));
     }
 
     private Statement Execute(int end, (string Text, Request Request) portal)
     {
-        Add(end, portal.Text, portal.Request, Housekeeping().IsMatch(portal.Request.Statement.Sql));
+        Add(end, portal.Text, portal.Request, portal.Request.Statement.Sql.IsRoutine);
         return portal.Request.Statement;
     }
 
@@ -145,7 +139,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     {
         _unexecuted = null;
         Batches[^1].Requests.Add(request with { Position = messages.Count });
-        (string line, string detail) = (MessageText.Line(text), MessageText.Lines(text));
+        (string line, string detail) = Texts.Lines.Get(text);
         messages.Add(new ProtocolMessage(true, end, line) { IsRoutine = isRoutine, Detail = detail == line ? string.Empty : detail });
     }
 
@@ -156,36 +150,15 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         RegexOptions.Singleline)]
     private static partial Regex ParameterOrQuoted();
 
-    [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
-    private static partial Regex Literal();
-
-    // What drivers send by themselves: to load types, to reset or check a pooled connection, and the savepoints of Entity Framework.
-    [GeneratedRegex(
-        @"^(?>[\s;]*)(?:$|(?:DISCARD|RESET|DEALLOCATE|UNLISTEN|CLOSE ALL|SET SESSION AUTHORIZATION DEFAULT)\b|SELECT 1;?$"
-            + @"|SELECT (?:version|pg_advisory_unlock_all)\(\))|\b(?:FROM|JOIN) (?:pg_catalog\.)?pg_(?:type|enum)\b|__EFSavePoint",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Housekeeping();
-
-    /// <summary>A statement as it was parsed. If it mentions a secret, none of its text values are shown.</summary>
-    internal sealed class Statement
+    /// <summary>A statement as it was parsed.</summary>
+    internal sealed class Statement(PostgresSql sql)
     {
-        public Statement(string sql, List<long> types)
-        {
-            HasSecrets = Secrets.AreMentionedIn(sql);
-            Sql = HasSecrets ? Literal().Replace(sql, $"'{Secrets.Mask}'") : sql;
-            WholeSql = sql;
-            Types = types;
-        }
+        public PostgresSql Sql => sql;
 
-        public string Sql { get; }
-
-        /// <summary>Neither cut off nor masked, so it is not for output.</summary>
-        public string WholeSql { get; init; }
-
-        public bool HasSecrets { get; }
+        public bool HasSecrets => sql.HasSecrets;
 
         /// <summary>The types of its parameters.</summary>
-        public List<long> Types { get; }
+        public List<long> Types { get; } = [];
 
         /// <summary>The columns of its result. The server describes those of a prepared statement only once.</summary>
         public List<(string Name, long Type)> Columns { get; set; } = [];
