@@ -60,6 +60,27 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
     }
 
     [Theory]
+    [InlineData("separate", 1)]
+    [InlineData("resolved", 2)]
+    [InlineData("default", 2)]
+    public void Generated_code_prevents_reuse_only_if_the_default_context_knows_it(string way, int copies)
+    {
+        var lines = new List<string>();
+        using WarmPool pool = WarmPool.Unchecked();
+        var scenario = new HostedScenario(PlanOf($"m={Programs} generated-code {way}"))
+        {
+            Runtime = fixture.Runtime,
+            Warm = pool,
+            Print = line => lines.Add(line.Split("| ", 2)[1]),
+        };
+
+        Run(scenario, seed: 1);
+        Run(scenario, seed: 2);
+
+        Assert.Equal(copies, lines.Distinct().Count(static line => line.StartsWith("copy ", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData(null, 8, true)]
     [InlineData(20L, 2, true)]
     [InlineData(5L, 1, false)]

@@ -13,6 +13,7 @@ return args[0] switch
     "print" => Printing.WriteInParts(),
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),
+    "generated-code" => GeneratedCode.Load(args[1]),
     "interned" => Statics.Intern(),
     "survivors" when args is [_, "interned"] => Survivors.PrintInterned(),
     "survivors" => await Survivors.PrintAsync(),

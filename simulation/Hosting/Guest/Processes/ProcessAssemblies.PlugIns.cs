@@ -19,6 +19,9 @@ internal sealed partial class ProcessAssemblies
     // Threads of the runtime also load assemblies. These collections have no locks, which would make a hosted thread wait for them.
     private static readonly ConcurrentStack<(AssemblyLoadContext Context, ProcessAssemblies Owner)> PlugInContexts = [];
     private readonly ConcurrentStack<(Assembly Assembly, string Location)> _loaded = [];
+    private readonly ConcurrentStack<string?> _plugInNames = [];
+    private readonly ConcurrentStack<string?> _missingNames = [];
+    private bool _containsPlugIn;
 
     [ThreadStatic]
     private static bool t_isLoading;
@@ -26,8 +29,11 @@ internal sealed partial class ProcessAssemblies
     /// <summary>Whether the simulator is loading an assembly on this thread.</summary>
     public static bool IsLoading => t_isLoading;
 
-    /// <summary>If so, no other process can use these assemblies: the runtime remembers how names were resolved.</summary>
-    public bool HasPlugIns { get; private set; }
+    /// <summary>
+    /// Whether this context may have resolved a name to a plug-in. The runtime remembers that, so no other process can use it. Generated
+    /// code usually has a context of its own, and nothing asks for its name.
+    /// </summary>
+    public bool IsBoundToPlugIn => _containsPlugIn || _plugInNames.Any(IsMissing);
 
     /// <summary>Returns null for the simulator's context, and for a program's context that has no assembly yet.</summary>
     public static ProcessAssemblies? Of(AssemblyLoadContext? context) =>
@@ -74,7 +80,12 @@ internal sealed partial class ProcessAssemblies
             return own;
         }
 
-        HasPlugIns |= string.IsNullOrEmpty(name.CultureName);
+        if (string.IsNullOrEmpty(name.CultureName))
+        {
+            _containsPlugIn |= context == this;
+            _plugInNames.Push(name.Name);
+        }
+
         if (Of(context) is null)
         {
             PlugInContexts.Push((context, this));
@@ -106,6 +117,23 @@ internal sealed partial class ProcessAssemblies
 
     private static Assembly? RaiseResolving(AssemblyLoadContext context, AssemblyName name) =>
         (Assembly?)ResolveUsingEvent.Invoke(context, BindingFlags.DoNotWrapExceptions, null, [name], null);
+
+    private bool IsMissing(string? name) => _missingNames.Contains(name, StringComparer.OrdinalIgnoreCase);
+
+    private Assembly? LoadOrNoteMissing(AssemblyName name)
+    {
+        if (PathOf(name) is { } path)
+        {
+            return LoadProgram(path);
+        }
+
+        if (!IsMissing(name.Name))
+        {
+            _missingNames.Push(name.Name);
+        }
+
+        return null;
+    }
 
     private Assembly? FindPlugIn(AssemblyName name) => _loaded.Select(static known => known.Assembly).FirstOrDefault(
         loaded => GetLoadContext(loaded) == this && AssemblyName.ReferenceMatchesDefinition(name, loaded.GetName()));

@@ -88,7 +88,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         }
 
         // The runtime may load an assembly between a system call and the read of its errno.
-        return Caller.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
+        return Caller.Unsimulated(() => LoadOrNoteMissing(assemblyName));
     }
 
     // The runtime would look for a full path among the real files. The patched TryLoad translates it.

@@ -64,6 +64,6 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
     {
         public Incarnation? User { get; set; }
 
-        public bool IsFree => User is not { IsAlive: true } && !Assemblies.HasPlugIns;
+        public bool IsFree => User is not { IsAlive: true } && !Assemblies.IsBoundToPlugIn;
     }
 }

@@ -1,11 +1,16 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Reuse;
 
 /// <summary>A private runtime runs no finalizers, so objects awaiting finalization would keep all earlier runs in memory.</summary>
 internal static unsafe class FinalizerQueue
 {
+    // A program that compiles code reads each referenced assembly into such a block, and never disposes of it.
+    private const string MetadataBlock = "System.Reflection.Internal.NativeHeapMemoryBlock+DisposableData";
+
     private static readonly nint TakeNext =
         typeof(GC).GetMethod("GetNextFinalizeableObject", BindingFlags.Static | BindingFlags.NonPublic)!.MethodHandle.GetFunctionPointer();
 
@@ -18,6 +23,11 @@ internal static unsafe class FinalizerQueue
                 || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
         {
             ((delegate*<object, void>)finalizer)(target);
+        }
+        else if (type.FullName == MetadataBlock && Members.Read(target, "_pointer") is nint block)
+        {
+            // Its finalizer is hosted code, which must not run between runs.
+            Marshal.FreeHGlobal(block);
         }
     });
 
