@@ -30,14 +30,15 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
     }
 
     /// <summary>Returns one frame on each line, innermost first; null if there is none.</summary>
-    public string? Capture() => Join(Frames(out _));
+    public string? Capture() => Join(Frames(new StackTrace(), out _));
 
     /// <summary>
     /// Returns the frames down to the async method that has resumed. The frames below it belong to the code that has completed its await.
     /// </summary>
+    /// <param name="stack">The stack of the calling thread, without source lines.</param>
     /// <param name="resumed">The <c>MoveNext</c> of that method, or the runtime's dispatcher; null if none has resumed.</param>
-    public List<SourceFrame> Frames(out MethodBase? resumed) =>
-        Frames(new StackTrace(fNeedFileInfo: false), hasLines: false, out resumed)
+    public List<SourceFrame> Frames(StackTrace stack, out MethodBase? resumed) =>
+        Frames(stack, hasLines: false, out resumed)
         ?? Frames(new StackTrace(fNeedFileInfo: true), hasLines: true, out resumed)!;
 
     public string? Join(List<SourceFrame> frames)

@@ -11,6 +11,7 @@ internal sealed unsafe class AddressOwners
 {
     private const int Capacity = 16;
     private const int StaticBytesMax = 256;
+    private const ushort HasElements = 0x8000;
 
     // The most recent first.
     private readonly object?[] _objects = new object?[Capacity];
@@ -43,7 +44,7 @@ internal sealed unsafe class AddressOwners
     {
         for (int i = 0; i < Capacity && (owner = _objects[i]) is not null; i++)
         {
-            nint bytes = owner is Array array ? OffsetOf(array, array.Length) : TableOf(owner)->BaseBytes - (2 * sizeof(nint));
+            nint bytes = AsArray(owner) is { } array ? OffsetOf(array, array.Length) : TableOf(owner)->BaseBytes - (2 * sizeof(nint));
             if ((nuint)OffsetOf(owner, ref address) < (nuint)bytes)
             {
                 return true;
@@ -81,8 +82,11 @@ internal sealed unsafe class AddressOwners
         Array.Clear(_statics);
     }
 
+    // A failing cast visits all base classes.
+    private static Array? AsArray(object owner) => (TableOf(owner)->Flags & HasElements) == 0 ? null : owner as Array;
+
     private static ref byte DataOf(object owner) =>
-        ref owner is Array array ? ref MemoryMarshal.GetArrayDataReference(array) : ref Unsafe.As<StrongBox<byte>>(owner).Value;
+        ref AsArray(owner) is { } array ? ref MemoryMarshal.GetArrayDataReference(array) : ref Unsafe.As<StrongBox<byte>>(owner).Value;
 
     private static MethodTable* TableOf(object owner) =>
         (MethodTable*)Unsafe.Add(ref Unsafe.As<byte, nint>(ref Unsafe.As<StrongBox<byte>>(owner).Value), -1);

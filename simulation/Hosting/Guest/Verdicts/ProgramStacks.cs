@@ -18,15 +18,8 @@ internal sealed class ProgramStacks : IDisposable
     /// <summary>Returns null outside the threads of .NET programs, and if no frame belongs to the program's own code.</summary>
     public string? Capture() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Capture(process)) : null;
 
-    /// <summary>Returns the same frames as data.</summary>
-    public List<SourceFrame> Frames() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Frames(process)) : [];
-
-    /// <summary>Returns the methods of those frames, however many they are.</summary>
-    public List<MethodBase> Methods() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Methods(process)) : [];
-
-    /// <summary>Examines all methods of the logical stack, also those of libraries, innermost first.</summary>
-    public T? Examine<T>(Func<List<MethodBase>, T> examine) =>
-        Caller.Process is { } process ? Caller.Unsimulated(() => examine(CodeOf(process).AllMethods(process))) : default;
+    /// <summary>Walks the stack of the calling thread. It is empty outside the threads of .NET programs.</summary>
+    public LogicalStack Walk() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Walk(process)) : new([], []);
 
     public void Dispose() => _programs.ForEach(static code => code.Dispose());
 
@@ -58,25 +51,17 @@ internal sealed class ProgramStacks : IDisposable
 
         public string Program { get; }
 
-        public string? Capture(HostedProcess process) => _stacks.Join(Frames(process));
+        public string? Capture(HostedProcess process) => _stacks.Join(Walk(process).Frames);
 
-        public List<SourceFrame> Frames(HostedProcess process)
+        public LogicalStack Walk(HostedProcess process)
         {
-            List<SourceFrame> frames = _stacks.Frames(out MethodBase? resumed);
-            frames.AddRange(Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(FrameOf).OfType<SourceFrame>());
-            return frames;
-        }
-
-        public List<MethodBase> Methods(HostedProcess process) =>
-            AllMethods(process).FindAll(method => _own.Contains(method.DeclaringType));
-
-        public List<MethodBase> AllMethods(HostedProcess process)
-        {
-            _stacks.Frames(out MethodBase? resumed);
-            IEnumerable<MethodBase?> running = new StackTrace().GetFrames().Select(static frame => frame.GetMethod())
+            var stack = new StackTrace();
+            List<SourceFrame> frames = _stacks.Frames(stack, out MethodBase? resumed);
+            AsyncFrame[] waiting = [.. Waiting(process, resumed).SelectMany(AsyncFrame.In)];
+            frames.AddRange(waiting.Select(FrameOf).OfType<SourceFrame>());
+            IEnumerable<MethodBase?> running = stack.GetFrames().Select(static frame => frame.GetMethod())
                 .TakeWhile(static method => !Resumes(method?.DeclaringType));
-            IEnumerable<MethodBase> waiting = Waiting(process, resumed).SelectMany(AsyncFrame.In).Select(static frame => frame.Method);
-            return [.. running.Concat(waiting).OfType<MethodBase>()];
+            return new LogicalStack(frames, running.Concat(waiting.Select(static frame => frame.Method)).OfType<MethodBase>());
         }
 
         public void Dispose() => _lines.Dispose();

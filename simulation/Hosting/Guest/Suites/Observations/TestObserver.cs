@@ -67,7 +67,7 @@ internal sealed class TestObserver
         session.Contribute(Complete);
     }
 
-    /// <summary>Raised for each call of <see cref="OnCall"/>, with its subject.</summary>
+    /// <summary>Raised for the calls before <see cref="ThreadCall.NameMethod"/>, except plain switch points.</summary>
     public event Action<ThreadCall, object?>? Called;
 
     /// <summary>Answers the calls from <see cref="ThreadCall.AskService"/> on. It may block and throw.</summary>
@@ -100,7 +100,9 @@ internal sealed class TestObserver
         }
 
         Stops?.OnCall(self, call, subject, milliseconds);
-        if (call >= ThreadCall.NameMethod)
+
+        // Nearly all calls are switch points.
+        if (call is ThreadCall.SwitchInPackage or ThreadCall.Switch or >= ThreadCall.NameMethod)
         {
             return;
         }
