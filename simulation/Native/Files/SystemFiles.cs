@@ -74,6 +74,9 @@ internal static class SystemFiles
         .. Texts.Keys, .. Links.Keys.Except(["proc/1"]), .. DeviceFile.Places, $"{MemoryFiles.Folder}/", "run/lock/", "run/postgresql/",
     ];
 
+    // An idle Redis opens a file of /proc ten times in each second.
+    private static readonly FrozenSet<string> Folders = Places.SelectMany(ParentsOf).ToFrozenSet();
+
     /// <summary>Whether the real file system is hidden at this place.</summary>
     public static bool Covers(string place) =>
         IsKernels(place) || place == "run" || Hidden.Contains(place) || Texts.ContainsKey(place) || Links.ContainsKey(place)
@@ -111,8 +114,7 @@ internal static class SystemFiles
             return new LowerNode(DeviceFile.StatusOf(place), Open: () => new DeviceFile(place, self.Program));
         }
 
-        bool isFolder = Array.Exists(Places, known => known.StartsWith($"{place}/", StringComparison.Ordinal));
-        return isFolder ? new LowerNode(folder) : ProcessFiles.Find(self.Program, place);
+        return Folders.Contains(place) ? new LowerNode(folder) : ProcessFiles.Find(self.Program, place);
     }
 
     public static IEnumerable<string> Names(NativeProgram program, string place)
@@ -121,6 +123,9 @@ internal static class SystemFiles
         return Places.Where(known => known.Length > prefix.Length && known.StartsWith(prefix, StringComparison.Ordinal))
             .Select(known => known[prefix.Length..].Split('/')[0]).Concat(ProcessFiles.Names(program, place));
     }
+
+    private static IEnumerable<string> ParentsOf(string place) =>
+        Enumerable.Range(0, place.Length).Where(end => place[end] == '/').Select(end => place[..end]);
 
     // Only the flags that scripts require and that nearly all processors have, so that runs agree between machines.
     private static string ProcessorFlags()
