@@ -26,16 +26,20 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         Assert.Equal([(TrialKind.Overlap, 0, "lost-update"), (TrialKind.Cancellation, null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
-        RequestReport deposit = Screen(1);
+        RequestReport deposit = Screen(1, fee.Survey);
+        Assert.Null(deposit.Survey);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
         Assert.Equal([(TrialKind.Failure, null, "host-stops")], Judge(deposit));
 
-        RequestReport uncommitted = Screen(2);
+        // A host with a further timer gets a survey of its own.
+        RequestReport uncommitted = Screen(2, fee.Survey! with { Waits = [] });
+        Assert.NotNull(uncommitted.Survey);
         Assert.Empty(uncommitted.Trials);
         Assert.Contains("transaction of the test", uncommitted.Obstacle?.Reason, StringComparison.Ordinal);
 
-        RequestReport Screen(int target) => assembly.Run(run with { Requests = Plan with { Target = target } }, cancellation).Requests!;
+        RequestReport Screen(int target, HostSurvey? survey = null) =>
+            assembly.Run(run with { Requests = Plan with { Target = target, Survey = survey } }, cancellation).Requests!;
     }
 
     private static IEnumerable<(TrialKind Kind, int? Partner, string Rule)> Judge(RequestReport report) =>

@@ -30,6 +30,9 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
     /// <summary>The trials of background work that its first screening has planned; null until that is known.</summary>
     public IReadOnlyList<RequestTrial>? Background { get; private set; }
 
+    /// <summary>The survey of its first screening. It is known together with <see cref="Background"/>.</summary>
+    public HostSurvey? Survey { get; private set; }
+
     /// <summary>0 while its next run is one of the most promising: the first screening, and the confirmations of its errors.</summary>
     public int Depth { get; private set; }
 
@@ -46,9 +49,10 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
 
     /// <summary>Screens again after each trial that has damaged the process, and confirms the suspects in between.</summary>
     /// <param name="skipped">The trials that another sweep has.</param>
-    public IEnumerable<SweepRun> Screen(IReadOnlyList<RequestTrial> skipped)
+    /// <param name="survey">The survey of that sweep.</param>
+    public IEnumerable<SweepRun> Screen(IReadOnlyList<RequestTrial> skipped, HostSurvey? survey = null)
     {
-        RequestPlan? plan = FirstPlan() with { Skipped = skipped };
+        RequestPlan? plan = FirstPlan() with { Skipped = skipped, Survey = survey };
         for (int round = 1; plan is not null; round++)
         {
             Depth = 2 * (round - 1);
@@ -74,6 +78,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
             }
 
             RequestReport report = screening.Result.Requests!;
+            Survey ??= report.Survey;
             Background ??= SharedTrialsOf(report);
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
             Suspect[] suspects = [.. Judge(plan, report), .. unscreened.Select(trial => new Suspect(plan.Confirming(trial, report)))];

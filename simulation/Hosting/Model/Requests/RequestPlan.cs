@@ -33,6 +33,10 @@ internal sealed record RequestPlan
     /// <summary>See <see cref="RequestReport.Settling"/>. With zero, the run measures it.</summary>
     public TimeSpan Settling { get; init; }
 
+    /// <summary>The survey of another screening, which may have had the same host.</summary>
+    [JsonIgnore]
+    public HostSurvey? Survey { get; init; }
+
     /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>
     [JsonIgnore] // They contain whole rows with their secrets, so a replay executes them again.
     public IReadOnlyList<TrialResult> References { get; init; } = [];
@@ -76,6 +80,7 @@ internal sealed record RequestPlan
         Earlier = [],
         Partners = trial.Partner is null ? [] : Partners,
         Settling = screening.Settling,
+        Survey = null,
         References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
     };
 

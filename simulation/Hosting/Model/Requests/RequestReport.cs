@@ -31,6 +31,9 @@ internal sealed record RequestReport
     /// <summary>How long the background work of the host needs to react to a request.</summary>
     public TimeSpan Settling { get; init; }
 
+    /// <summary>Null unless the run has watched its idle host for the whole time.</summary>
+    public HostSurvey? Survey { get; init; }
+
     /// <summary>Whether the test has received the successful answer of the trial, so that the verdict of the run is the test's.</summary>
     public bool HasTestContinued { get; init; }
 

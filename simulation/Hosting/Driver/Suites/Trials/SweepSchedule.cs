@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Driver.Suites.Trials;
 
@@ -121,8 +120,8 @@ internal sealed class SweepSchedule
     {
         if (!_begun.TryGetValue(sweep, out SweepTrial? trial))
         {
-            IReadOnlyList<RequestTrial> skipped = sweep == _leader || sweep == _all[0] ? [] : _leader!.Background!;
-            _begun[sweep] = trial = new SweepTrial(sweep.Screen(skipped).GetEnumerator());
+            RequestSweep? leader = sweep == _leader || sweep == _all[0] ? null : _leader;
+            _begun[sweep] = trial = new SweepTrial(sweep.Screen(leader?.Background ?? [], leader?.Survey).GetEnumerator());
         }
 
         return trial;
