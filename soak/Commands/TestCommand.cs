@@ -110,6 +110,7 @@ internal static class TestCommand
 
             // A number of seeds promises the same findings whatever ran before.
             Memory = options.Seeds is null ? SuiteMemory.OfUser() : null,
+            AddsGroupedSeeds = options.Seeds is null,
         };
         SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted));
         if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
@@ -128,6 +129,22 @@ internal static class TestCommand
         recordings.Remove();
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
         SuiteView.Write(report, terminal);
-        return SweepText.Unmatched(options.Routes, report) is { } mistake ? throw new UsageException(mistake) : ExitCodeOf(report);
+        return Conclude(report, SweepText.Unmatched(options.Routes, report), terminal);
+    }
+
+    // A mistake in one pattern must not hide the errors of the other routes.
+    private static int Conclude(SuiteReport report, string? mistake, Terminal terminal)
+    {
+        if (mistake is not null)
+        {
+            if (!report.Findings.Any(static one => one.FailsCommand))
+            {
+                throw new UsageException(mistake);
+            }
+
+            terminal.Out.WriteLine(mistake);
+        }
+
+        return ExitCodeOf(report);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Calls;
@@ -8,9 +9,12 @@ using SimGraph.Soak.Rendering;
 namespace SimGraph.Soak.TestSuites;
 
 /// <summary>Announces the findings of a sweep before its report. No line begins like one of the report, which scripts count.</summary>
-internal sealed class EarlyFindings(FindingFiles files)
+internal sealed partial class EarlyFindings(FindingFiles files)
 {
     private readonly List<TestFinding> _announced = [];
+
+    [GeneratedRegex(@"[\w.-]+\.(cs|fs|vb):(line )?\d+", RegexOptions.CultureInvariant)]
+    private static partial Regex SourceLine { get; }
 
     /// <summary>Saves the recording of a finding, and returns the lines to print.</summary>
     public string[] Announce(TestFinding finding)
@@ -37,7 +41,7 @@ internal sealed class EarlyFindings(FindingFiles files)
     {
         if (finding.Result is not { RequestVerdict: not null, Requests.Trials: [var trial, ..] })
         {
-            return finding.Result.Signature;
+            return SourceLine.Match(finding.Result.Message) is { Success: true } line ? line.Value : finding.Test;
         }
 
         ObservedCall? call = trial.First.Calls.Where(static one => one.Source is not null)

@@ -61,6 +61,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchReflection();
             PatchAllocationCounters();
             PatchDate();
+            PatchDynamicMethods();
             new CollectorStubs(core, hook).PatchCore();
             new OrderPoints(core, new MemoryHook(core, hook)).PatchCore();
             new PackageHook(core, hook).Define();
@@ -222,6 +223,16 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         {
             MethodDefinition emit = Find($"System.Reflection.Emit.{generator}", "Emit", "OpCode", "FieldInfo");
             Notify(emit, UseType, [Instruction.Create(OpCodes.Ldarg_2)]);
+        }
+    }
+
+    // Each start of a host generates code for all routes and entities, of which a run calls few. The runtime compiles it on its first call.
+    private void PatchDynamicMethods()
+    {
+        MethodDefinition create = Find("System.Reflection.Emit.DynamicMethod", "CreateDelegate", "Type", "Object");
+        foreach (Instruction call in Callees(create).Where(static call => call.Operand is MethodReference { Name: "CompileMethod" }))
+        {
+            (call.OpCode, call.Operand) = (OpCodes.Pop, null);
         }
     }
 

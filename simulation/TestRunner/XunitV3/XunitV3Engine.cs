@@ -14,6 +14,7 @@ internal sealed class XunitV3Engine : ITestEngine
     private readonly EngineOptions _options = new();
     private readonly ITestPipelineStartup? _startup;
     private readonly ITestFramework _framework;
+    private readonly Func<string>? _selectMethod;
 
     public XunitV3Engine(Assembly assembly, Session session)
     {
@@ -34,6 +35,8 @@ internal sealed class XunitV3Engine : ITestEngine
             _framework.SetTestPipelineStartup(_startup);
         }
 
+        // A custom framework may ignore orderers.
+        _selectMethod = _framework.GetType() == typeof(XunitTestFramework) ? session.SelectMethod : null;
         _options.SetValue<bool?>("xunit.discovery.PreEnumerateTheories", false);
         _options.SetValue<bool?>("xunit.execution.SynchronousMessageReporting", true);
     }
@@ -64,14 +67,15 @@ internal sealed class XunitV3Engine : ITestEngine
         ILookup<string, ITestCase> found = tests.GroupBy(static test => test.Class, static test => test.Method)
             .SelectMany(methods => Find(discoverer, _assembly.GetType(methods.Key), [.. methods]))
             .ToLookup(static one => MessageSink.MethodOf(one).Name);
-        List<ITestCase> cases = [.. tests.SelectMany(test => found[test.Name])];
+        List<ITestCase> cases =
+            [.. _selectMethod is null ? tests.SelectMany(test => found[test.Name]) : found.SelectMany(static rows => rows)];
         _sink.Expect(cases);
 
         ITestFrameworkExecutor executor = _framework.GetExecutor(_assembly);
-        if (tests.Count > 1)
+        if (tests.Count > 1 || _selectMethod is not null)
         {
-            GivenOrder.Install(discoverer.TestAssembly);
-            GivenOrder.Install(Members.Get(executor, "TestAssembly"));
+            GivenOrder.Install(discoverer.TestAssembly, _selectMethod);
+            GivenOrder.Install(Members.Get(executor, "TestAssembly"), _selectMethod);
         }
 
         _options.SetValue<bool?>("xunit.execution.DisableParallelization", !isParallel);
@@ -98,7 +102,8 @@ internal sealed class XunitV3Engine : ITestEngine
         List<ITestCase> cases = [];
         var creation = (ValueTask<IXunitTestClass>)Members.Call(Members.Method(discoverer, "CreateTestClass"), discoverer, type)!;
         IXunitTestClass testClass = Blocking.Result(creation.AsTask());
-        Members.Replace<IReadOnlyCollection<MethodInfo>>(testClass, all => [.. all.Where(method => methods.Contains(method.Name))]);
+        Members.Replace<IReadOnlyCollection<MethodInfo>>(
+            testClass, all => [.. all.Where(method => _selectMethod is not null || methods.Contains(method.Name))]);
         Blocking.Wait(Members.CallAsync(Members.Method(discoverer, "FindTestsForType"), discoverer, testClass, _options, AddTo(cases)));
         return cases;
     }

@@ -70,5 +70,17 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         Assert.DoesNotContain("repeats its set-up", report, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_tests_of_a_class_share_a_snapshot_of_their_fixtures()
+    {
+        string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
+        _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";
+
+        string report = await _tool.RunAsync(7, ["test", tests, "--jobs", "1", "--filter", "GreetingTests", "--faults", "--route", "*"]);
+
+        Assert.Contains("equals the ordinary run", report, StringComparison.Ordinal);
+        Assert.Contains("Simultaneous copies of 2 routes", report, StringComparison.Ordinal);
+    }
+
     private static HostedPlan PlanOf(RunArtifact recording) => (HostedPlan)PlanText.Read(recording.Plan!, typeof(HostedPlan));
 }

@@ -8,14 +8,17 @@ internal sealed class IdleProcesses
     private readonly Lock _gate = new();
     private readonly List<(RunProcess Process, string Settings)> _processes = [];
 
-    /// <summary>Returns a process with these settings: that with the same beginning, or the most recently used; or null.</summary>
-    public RunProcess? Take(string settings, string? beginning = null)
+    /// <summary>Returns a process with these settings: that with most of the beginnings, and the most recently used; or null.</summary>
+    public RunProcess? Take(string settings, params string[] beginnings)
     {
         lock (_gate)
         {
-            int index = _processes.FindLastIndex(idle => idle.Settings == settings && idle.Process.Beginning == beginning);
-            index = index >= 0 && beginning is not null ? index : _processes.FindLastIndex(idle => idle.Settings == settings);
-            return index < 0 ? null : RemoveAt(index);
+            IEnumerable<int?> best =
+                from idle in _processes.Index()
+                where idle.Item.Settings == settings
+                orderby idle.Item.Process.Beginnings.Count(beginnings.Contains) descending, idle.Index descending
+                select (int?)idle.Index;
+            return best.FirstOrDefault() is { } index ? RemoveAt(index) : null;
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed class RunProcess : IDisposable
     private const int EndedByTerminate = 128 + 15;
 
     private static readonly TimeSpan SignalDelayMax = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ExitTimeMax = TimeSpan.FromSeconds(2);
 
     private readonly Process _process;
     private readonly List<string> _errors = [];
@@ -42,11 +43,11 @@ internal sealed class RunProcess : IDisposable
 
     public bool AcceptsMore { get; private set; }
 
-    /// <summary>Of the latest run: empty if it comes from a copy of a snapshot, why that copy has failed, or null without one.</summary>
-    public string? Copy { get; private set; }
+    /// <summary>Null unless the latest run has tried a copy of a snapshot.</summary>
+    public CopyAttempt? Copy { get; private set; }
 
-    /// <summary>The <see cref="HostedRequest.Beginning"/> of which the process may have a snapshot.</summary>
-    public string? Beginning { get; set; }
+    /// <summary>Each is a <see cref="HostedRequest.Beginning"/> of which the process may have a snapshot.</summary>
+    public string[] Beginnings { get; set; } = [];
 
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
@@ -97,7 +98,7 @@ internal sealed class RunProcess : IDisposable
                     caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Copy, .. var content, ChannelMarks.Mark]:
-                    Copy = content;
+                    Copy = new CopyAttempt(Failure: content is [] ? null : content);
                     break;
                 case not [ChannelMarks.Mark, ..]:
                     print(Secrets.Hide(line));
@@ -111,6 +112,13 @@ internal sealed class RunProcess : IDisposable
     public void Dispose()
     {
         AppDomain.CurrentDomain.ProcessExit -= Kill;
+        if (AcceptsMore && Beginnings is not [])
+        {
+            // At the end of its input, the child collects the processes of its snapshot, which would otherwise be orphans.
+            _process.StandardInput.BaseStream.Dispose();
+            _process.WaitForExit(ExitTimeMax);
+        }
+
         _process.Kill();
         _process.WaitForExit();
         _process.StandardInput.BaseStream.Dispose();

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
@@ -39,7 +40,7 @@ internal sealed class SnapshotPolicy
 
     /// <param name="request">The run.</param>
     /// <param name="execute">Executes a request, and also returns <see cref="RunProcess.Copy"/>.</param>
-    public RunResult Run(HostedRequest request, Func<HostedRequest, (RunResult Result, string? Copy)> execute)
+    public RunResult Run(HostedRequest request, Func<HostedRequest, (RunResult Result, CopyAttempt? Copy)> execute)
     {
         if (Volatile.Read(ref _isOff) || request.Beginning() is null)
         {
@@ -47,15 +48,15 @@ internal sealed class SnapshotPolicy
         }
 
         request = request with { SnapshotAfter = _comparesAll ? TimeSpan.Zero : SetupMin };
-        (RunResult result, string? copy) = execute(request with { AllowsCopy = true });
+        (RunResult result, CopyAttempt? copy) = execute(request with { AllowsCopy = true });
         if (copy is null || result.Stopped)
         {
             return result;
         }
 
-        if (copy is not [])
+        if (copy.Failure is { } failure)
         {
-            TurnOff($"failed ({copy})");
+            TurnOff($"failed ({failure})");
             return result;
         }
 
@@ -64,6 +65,17 @@ internal sealed class SnapshotPolicy
 
     private static string OutlineOf(RunResult run) =>
         $"hash {run.Hash:x16}, {run.Steps} steps, {run.Violation?.Name ?? (run.Workload as TestRunResult)?.Verdict.ToString()}";
+
+    // The hash does not cover a server in memory. Stacks are left out, because they depend on the tier of the compiled code.
+    private static string OutcomesOf(RunResult run)
+    {
+        RequestReport report = (run.Workload as TestRunResult)?.Requests ?? new RequestReport();
+        IEnumerable<string> outcomes =
+            from result in report.References.Concat(report.Trials)
+            from outcome in new[] { result.First, result.Second }.OfType<RequestOutcome>()
+            select $"{result.HasStruck} {outcome.Status} {outcome.Calls.Count} {string.Concat(outcome.Rows.Select(RecordCodec.Encode))}";
+        return string.Join('\n', outcomes);
+    }
 
     // A damaged copy would most likely show as a crash or a hang of a server.
     private bool NeedsComparison(RunResult copy)
@@ -82,6 +94,10 @@ internal sealed class SnapshotPolicy
         if (OutlineOf(copy) != OutlineOf(ordinary))
         {
             TurnOff($"({OutlineOf(copy)}) differs from the ordinary run ({OutlineOf(ordinary)})");
+        }
+        else if (OutcomesOf(copy) != OutcomesOf(ordinary))
+        {
+            TurnOff("has other answers or rows than the ordinary run");
         }
         else if (_comparesAll)
         {

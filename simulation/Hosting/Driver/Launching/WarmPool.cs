@@ -4,6 +4,7 @@
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Launching;
@@ -135,12 +136,13 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run) =>
         Execute(request, launcher, run).Result;
 
-    private (RunResult Result, string? Copy) Execute(
+    private (RunResult Result, CopyAttempt? Copy) Execute(
         HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
     {
-        (string settings, string? beginning) = (launcher.SettingsOf(request), request.Beginning());
-        RunProcess process = _idle.Take(settings, beginning) ?? launcher.Start(request);
-        process.Beginning = beginning ?? process.Beginning;
+        string settings = launcher.SettingsOf(request);
+        string[] beginnings = [.. Enum.GetValues<BranchPoint>().Select(request.Beginning).OfType<string>()];
+        RunProcess process = _idle.Take(settings, beginnings) ?? launcher.Start(request);
+        process.Beginnings = beginnings is [] ? process.Beginnings : beginnings;
         try
         {
             return (run(process, request with { IsWarm = true }), process.Copy);

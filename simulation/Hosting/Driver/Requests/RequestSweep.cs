@@ -55,7 +55,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         RequestPlan? plan = FirstPlan() with { Skipped = skipped, Survey = survey };
         for (int round = 1; plan is not null; round++)
         {
-            Depth = 2 * (round - 1);
+            Depth = DepthOf(round, isPromising: true);
             var screening = new SweepRun(_tests, plan);
             yield return screening;
             if (round == 1 && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
@@ -86,7 +86,7 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
             {
                 // A direct request has had no trial so far.
                 bool isPromising = suspect.Expected is { IsError: true } || (report.Trials is [] && index < FirstTrialsMin);
-                Depth = (2 * (round - 1)) + (isPromising ? 0 : 1);
+                Depth = DepthOf(round, isPromising);
                 foreach (SweepRun run in Confirm(suspect))
                 {
                     yield return run;
@@ -99,6 +99,8 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         Background ??= [];
         Log.IsFinished = true;
     }
+
+    private static int DepthOf(int round, bool isPromising) => (2 * (round - 1)) + (isPromising ? 0 : 1);
 
     // Another request may send another kind of message through the same queue.
     private static RequestTrial[] SharedTrialsOf(RequestReport report) =>

@@ -20,7 +20,11 @@ internal sealed class CallClient(MachineProgram program, CallInjector injector, 
     public CallWatch? Watch => watch;
 
     /// <summary>Watches the connections that the program opens from now on, unless they are watched already.</summary>
-    public void TapConnections() => program.CreateTap ??= (server, port) => new WatchedConnection(this, server, port);
+    public void TapConnections() => program.CreateTap ??= (server, port) =>
+    {
+        watch?.Contacting?.Invoke(server);
+        return new WatchedConnection(this, server, port);
+    };
 
     /// <summary>Logs a call that the current thread is about to send, and chooses its fault. It may block.</summary>
     /// <param name="call">The call.</param>

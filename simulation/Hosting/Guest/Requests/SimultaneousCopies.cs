@@ -135,8 +135,10 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private void MeetBackgroundWork(Func<bool> isOver, TimeSpan limit)
     {
         TimeSpan end = run.World.Now + limit;
+        var servers = new IdleServers(run);
         while ((_isHolding || !isOver()) && run.World.Now < end && run.Session.IsInTest)
         {
+            servers.Pause();
             run.Wait(() => _isHolding || isOver(), BackgroundSlice);
             if (_isHolding)
             {
@@ -147,5 +149,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
                 run.Wait(() => _isHolding, MeetingTime);
             }
         }
+
+        servers.End();
     }
 }

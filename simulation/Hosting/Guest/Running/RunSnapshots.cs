@@ -15,17 +15,21 @@ namespace SimGraph.Hosting.Guest.Running;
 /// </summary>
 internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
 {
+    private const int RunsPerRequest = 3;
+
     // The compiler's thread may have a backlog.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan PatienceOnDemand = TimeSpan.FromMinutes(1);
 
     private ForkHandler? _handler;
     private Snapshot? _snapshot;
+    private BranchPoint _point;
     private string? _beginning;
+    private TimeSpan _cost;
     private (ContainerRequest Request, string Answer)[] _containers = [];
     private TimeSpan _start;
     private ulong _seedOfCopy;
-    private bool _isWarm;
+    private int _targets;
     private bool _isOfThisRun;
 
     private static TimeSpan CpuTime => RealKernel.CpuTimeOf(0)!.Value;
@@ -36,7 +40,7 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
         _start = request.SnapshotAfter is null ? default : CpuTime;
 
         // The parent notes the servers of each run, and may now answer differently.
-        if (_snapshot is null || !request.AllowsCopy || request.Beginning() != _beginning
+        if (_snapshot is null || !request.AllowsCopy || request.Beginning(_point) != _beginning
             || !Array.TrueForAll(_containers, known => parent.AskFor(known.Request) == known.Answer))
         {
             return false;
@@ -61,21 +65,20 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
     }
 
     /// <summary>Returns null. With a snapshot, it returns again in each copy, with the run of that copy.</summary>
-    public TestRun? Take(HostedRequest request, IEnumerable<NativeProgram> programs)
+    public TestRun? Take(HostedRequest request, BranchPoint point, IEnumerable<NativeProgram> programs)
     {
         bool isDemanded = request.SnapshotAfter == TimeSpan.Zero;
-
-        // Each copy of the first run would compile the code of trials again.
-        (bool wasWarm, _isWarm) = (_isWarm || isDemanded, true);
-        if (!wasWarm || CpuTime - _start < request.SnapshotAfter || parent.Transcript is not { IsComplete: true } transcript)
+        if (!IsWorthTaking(point, request.SnapshotAfter!.Value) || parent.Transcript is not { IsComplete: true } transcript)
         {
             return null;
         }
 
+        (_point, _cost) = (point, CpuTime - _start);
         Dispose();
-        (_beginning, _containers, _isOfThisRun) = (request.Beginning(), [.. transcript.Containers], true);
+        (_beginning, _containers, _isOfThisRun) = (request.Beginning(point), [.. transcript.Containers], true);
         if (Fork(programs, isDemanded ? PatienceOnDemand : Patience) is not { } encoded)
         {
+            _start = CpuTime - _cost;
             return null;
         }
 
@@ -107,6 +110,27 @@ internal sealed class RunSnapshots(ParentChannel parent) : IDisposable
     {
         _snapshot?.Dispose();
         _snapshot = null;
+    }
+
+    private bool IsWorthTaking(BranchPoint point, TimeSpan costMin)
+    {
+        int earlierRuns = point == BranchPoint.Target ? _targets++ : _targets;
+        bool wouldReplace = _isOfThisRun && _snapshot is not null;
+        if (costMin == TimeSpan.Zero)
+        {
+            // On demand, both points get their turn, whatever the speed of the machine.
+            return !wouldReplace || earlierRuns % 2 == 1;
+        }
+
+        // Each copy of the first run would compile the code of trials again.
+        if (earlierRuns == 0)
+        {
+            return false;
+        }
+
+        // The snapshot of the fixtures serves all requests of their class, but each copy repeats the beginning of its test.
+        TimeSpan cost = CpuTime - _start;
+        return wouldReplace ? (cost - _cost) * RunsPerRequest > _cost : cost >= costMin;
     }
 
     private string? Fork(IEnumerable<NativeProgram> programs, TimeSpan patience)

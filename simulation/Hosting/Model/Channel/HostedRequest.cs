@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Channel;
@@ -50,10 +51,10 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     public bool IsDebugged => BreakAtStep != long.MaxValue;
 
-    /// <summary>Describes all that influences the run until the moment of its snapshot; null if it has no such moment.</summary>
-    public string? Beginning()
+    /// <summary>Describes all that influences the run until a point; null if it takes no snapshot there.</summary>
+    public string? Beginning(BranchPoint point = BranchPoint.Target)
     {
-        if (SendsEvents || AsksForChoices || IsDebugged || Variation is not null || Plan.Test?.Beginning() is not { } test)
+        if (SendsEvents || AsksForChoices || IsDebugged || Variation is not null || Plan.Test?.Beginning(point) is not { } test)
         {
             return null;
         }

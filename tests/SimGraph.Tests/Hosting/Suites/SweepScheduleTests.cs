@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Driver.Suites.Trials;
 using SimGraph.Hosting.Model.Coverage;
@@ -77,6 +78,15 @@ public sealed class SweepScheduleTests
         Assert.Matches("Routes: 1 checked, .* 2 not selected", RequestSweepTests.TextOf(report));
         Assert.Matches($"no route matches '/card'; the nearest are {C}, ", SweepText.Unmatched([pattern, "/card"], report));
     }
+
+    [Theory]
+    [InlineData("/add/1", true)]
+    [InlineData("post /ADD/{id}", true)]
+    [InlineData("GET /add/1", false)]
+    [InlineData("/add", false)]
+    [InlineData("/add/1/more", false)]
+    public void A_pattern_may_fill_in_the_parameters_of_a_route(string pattern, bool matches) =>
+        Assert.Equal(matches, RoutePattern.Matches(pattern, "POST /add/{id:int}"));
 
     [Theory]
     [InlineData(true)]

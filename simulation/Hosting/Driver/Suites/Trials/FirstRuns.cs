@@ -66,7 +66,7 @@ internal sealed class FirstRuns
         }
 
         _ended[test] = count;
-        while (_begun.Find(one => _ended.ContainsKey(one) && _begun.Find(other => AreRelated(one, other)) == one) is { } next)
+        while (_begun.Find(one => _ended.ContainsKey(one) && IsFirstOfGroup(one)) is { } next)
         {
             _begun.Remove(next);
             _ended.Remove(next, out Action? countNext);
@@ -136,6 +136,8 @@ internal sealed class FirstRuns
 
     private static bool AreRelated(SoloTrial one, SoloTrial other) =>
         one.Test.Class == other.Test.Class || one.Test.ParallelGroup == other.Test.ParallelGroup;
+
+    private bool IsFirstOfGroup(SoloTrial test) => _begun.Find(other => AreRelated(test, other)) == test;
 
     private bool Shares(SoloTrial test) =>
         !_alone.Contains(test) && (_sharingClasses.Contains(test.Test.Class) || _sharingGroups.Contains(test.Test.ParallelGroup));

@@ -56,11 +56,15 @@ internal sealed class SimultaneousTrial : Trial
             Routes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
         };
 
-    /// <summary>Makes the run of a route the next. Returns false if it has begun, or if there is none.</summary>
-    public bool Prefer(string route)
+    /// <summary>Makes the run of one of these routes the next. Returns false if none is waiting.</summary>
+    public bool Prefer(IEnumerable<string> routes)
     {
-        int number = Array.FindIndex(_targets, target => target.Request.Route == route);
-        _preferred = number < 0 || _begun.Contains(number) ? null : number;
+        IEnumerable<int?> waiting =
+            from route in routes
+            let number = Array.FindIndex(_targets, target => target.Request.Route == route)
+            where number >= 0 && !_begun.Contains(number)
+            select (int?)number;
+        _preferred = waiting.FirstOrDefault();
         return _preferred is not null;
     }
 

@@ -14,7 +14,7 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
     private const int YieldWeight = 8;
     private const int BehaviorsMax = 4096;
 
-    // These vary the zone, the culture and the date most quickly. Later seeds share a snapshot of their fixtures.
+    // These vary the zone, the culture and the date most quickly. Afterwards, groups that share a snapshot alternate with them.
     private const int SeedsWithOwnSetup = 32;
 
     private readonly HashSet<ulong> _behaviors = [];
@@ -73,8 +73,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options, TestMemor
     protected override TestRun RunAt(long number)
     {
         ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1);
-        bool sharesSetup = number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true }
-            && seed <= ulong.MaxValue - TestRun.FirstGroupedSeed;
+        bool sharesSetup = options.AddsGroupedSeeds && number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true }
+            && seed / TestRun.SeedsPerGroup % 2 == 0 && seed <= ulong.MaxValue - TestRun.FirstGroupedSeed;
         TestRun run = number == 0 ? QuietRun : new([test], sharesSetup ? TestRun.FirstGroupedSeed + seed : seed);
         _isInGroup = run.IsGrouped && (run.Seed + 1) % TestRun.SeedsPerGroup != 0;
         return run;

@@ -68,7 +68,7 @@ internal sealed class SweepSchedule
         }
 
         // The snapshot of a sweep also serves the copies. But their results count in order, so a time limit could discard them.
-        if (!_isTimed && copies is not null && _open.Exists(one => one.Sweep.Log.IsFinished && _copies.Prefer(one.Sweep.Log.Route)))
+        if (!_isTimed && copies is not null && _copies.Prefer(FinishedRoutes()))
         {
             return copies;
         }
@@ -87,16 +87,17 @@ internal sealed class SweepSchedule
     /// <summary>Estimates the time of the remaining runs from the sweeps that have ended; null until one has.</summary>
     public TimeSpan? WorkLeft()
     {
-        SweepTrial[] ended = [.. _begun.Where(static one => one.Key.Log.IsFinished).Select(static one => one.Value)];
-        if (ended is [])
+        int ended = _begun.Keys.Count(static sweep => sweep.Log.IsFinished);
+        if (ended == 0)
         {
             return null;
         }
 
-        double runsPerSweep = ended.Average(static sweep => sweep.Runs);
-        double runs = _open.Where(static one => !one.Sweep.Log.IsFinished)
-            .Sum(one => Math.Max(1, runsPerSweep - (_begun.GetValueOrDefault(one.Sweep)?.Runs ?? 0)));
-        return Elapsed / Runs * (runs + _copies.UnfinishedRoutes.Count());
+        // Short sweeps end first, so the time of the begun ones counts too.
+        int open = _open.Count(static one => !one.Sweep.Log.IsFinished);
+        double begun = (_begun.Count - ended) / 2.0;
+        TimeSpan perSweep = (Elapsed - _copies.Elapsed) / (ended + begun);
+        return (perSweep * Math.Max(0, open - begun)) + (Elapsed / Runs * _copies.UnfinishedRoutes.Count());
     }
 
     // Without a limit, one route is finished after the other, which keeps few results in memory.
@@ -113,6 +114,8 @@ internal sealed class SweepSchedule
 
         return (_isTimed ? DepthOfCopies : 0, RouteUrgency.Usual);
     }
+
+    private IEnumerable<string> FinishedRoutes() => from one in _open where one.Sweep.Log.IsFinished select one.Sweep.Log.Route;
 
     private bool CanRun(RequestSweep sweep) => !_begun.TryGetValue(sweep, out SweepTrial? trial) || trial.HasMore;
 

@@ -17,9 +17,10 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
     private const string SocketFolder = "/run/postgresql";
 
     // The settings change the cost of a run, but not the answers to clients. At each start, the server opens as many files as it may use.
+    // With fewer files than tables, each comparison of rows opens them all again.
     private static readonly (int Since, string Line)[] Defaults =
     [
-        (0, "listen_addresses = '*'"), (0, "max_files_per_process = 150"), (0, "huge_pages = off"), (11, "jit = off"),
+        (0, "listen_addresses = '*'"), (0, "max_files_per_process = 500"), (0, "huge_pages = off"), (11, "jit = off"),
         (12, "wal_init_zero = off"), (14, "recovery_init_sync_method = syncfs"), (18, "io_method = sync"),
     ];
 
