@@ -91,6 +91,10 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Equal((TestVerdict.Passed, 2), Outcome("Ordered.Adds_a_user", "Ordered.Sees_the_user"));
         Assert.Equal((TestVerdict.Failed, 2), Outcome("Ordered.Sees_the_user", "Ordered.Adds_a_user"));
 
+        // For a trial, an engine may start with the whole class.
+        var trial = new TestRun([Find("Sound.Squares")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
+        Assert.Equal(3, assembly.Run(trial, Cancellation).Rows);
+
         TestRunResult? race = FirstFailure(assembly, Find("Flaky.Lost_update"));
         Assert.NotNull(race);
         Assert.StartsWith("System.InvalidOperationException: Expected 4, but found ", race.Message, StringComparison.Ordinal);

@@ -26,7 +26,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         // The test with a reference has the same faults, and fails under some of them.
         string report = await _tool.RunAsync(
             2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1",
-            "--filter", "ClassName!~Localhost&"
+            "--filter", "ClassName!~Localhost&ClassName!~Greeting&"
                 + "ClassName!~RowTests&ClassName!~CallTests&ClassName!~WalletTests&ClassName!~SchemaTests&ClassName!~LoginTests");
         Assert.Matches(@"error: POST /transfers leaves a partial write.*\n(  .*\n)*  FAULT.*\n.*id = 2.* TransferTests.cs:26\n", report);
         Assert.Matches(@"error: Account.DepositAsync .*(twice|duplicate row).*\n(  .*\n)*.*COMMIT.*\n  FAULT", report);

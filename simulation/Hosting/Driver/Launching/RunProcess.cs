@@ -114,8 +114,8 @@ internal sealed class RunProcess : IDisposable
         AppDomain.CurrentDomain.ProcessExit -= Kill;
         if (AcceptsMore && Beginnings is not [])
         {
-            // At the end of its input, the child collects the processes of its snapshot, which would otherwise be orphans.
-            _process.StandardInput.BaseStream.Dispose();
+            // An empty request lets the child collect the processes of its snapshot, which would otherwise be orphans.
+            Send(string.Empty);
             _process.WaitForExit(ExitTimeMax);
         }
 
