@@ -71,6 +71,11 @@ part_applications() {
     step "Aspire" .ci/check-aspire
 }
 
+part_kernel() {
+    step "install QEMU" install_packages qemu-system-x86 debian-archive-keyring
+    step "Linux 5.10" .ci/check-kernel
+}
+
 part_flaky() {
     step "flaky tests" .ci/check-flaky
 }

@@ -80,7 +80,11 @@ internal sealed record CallSupport(SupportLevel Level, string Names, string Note
             "fcntl ioctl",
             "Unknown requests fail, and nothing is a terminal. Deadlocks of locks are not detected. Asking for `SIGIO` ends the "
                 + "run, but `FIOASYNC` on a Unix socket is ignored."),
-        new(Partial, "mmap mincore", "A read-only shared mapping cannot become writable. All pages are resident."),
+        new(
+            Partial,
+            "mmap mremap mincore",
+            "The simulator chooses the addresses. A read-only shared mapping cannot become writable. All pages are resident, and none "
+                + "is huge."),
         new(Partial, "shmget shmat shmdt shmctl", "Commands other than `IPC_STAT` and `IPC_RMID` end the run."),
         new(Partial, "bind", "A Unix socket that is not a stream can get only an automatic name."),
         new(
@@ -102,7 +106,7 @@ internal sealed record CallSupport(SupportLevel Level, string Names, string Note
         new(Partial, "chroot", "Only to `/`, for the root user of an image. Other folders fail with `EPERM`."),
         new(
             Real,
-            "rt_sigprocmask rt_sigreturn sigaltstack brk mprotect munmap madvise mremap arch_prctl",
+            "rt_sigprocmask rt_sigreturn sigaltstack brk mprotect munmap madvise arch_prctl",
             "They affect only the calling process."),
         new(
             Ignored,

@@ -37,6 +37,7 @@ internal sealed class NativeProcess
         StartedAt = program.Now;
         Signals = new ProcessSignals(this, parent?.Signals);
         Limits = parent is null ? [] : new(parent.Limits);
+        Addresses = parent?.Addresses.Fork() ?? new AddressSpace();
     }
 
     public NativeProgram Program { get; }
@@ -71,6 +72,8 @@ internal sealed class NativeProcess
     public string Executable { get; set; }
 
     public Credentials Credentials { get; set; }
+
+    public AddressSpace Addresses { get; set; }
 
     public int Umask { get; set; }
 

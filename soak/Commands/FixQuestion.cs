@@ -47,6 +47,12 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     /// <param name="replay">Null if the recording has not been replayed.</param>
     public int Answer(ReplayReport? replay)
     {
+        if (replay is { HashCameBack: false } && !HasCodeChanged && _changes.Modules.Contains("SimGraph.Hosting.Native"))
+        {
+            terminal.Out.WriteLine("Another version of SimGraph made this recording. Its addresses and system calls may differ, so the "
+                + "steps cannot repeat. The same faults were tried.");
+        }
+
         FixAnswer answer = _changes.Qualify(Judge(replay) ?? BuiltSuites.Checked(Search, terminal.Interrupted));
         terminal.Out.WriteLine(SafeText.Of(answer.ToString()));
         return answer.ExitCode;

@@ -16,7 +16,7 @@ internal sealed class PackageDownload(string package, string version)
     /// <summary>The user's package folder.</summary>
     public static string Folder => Path.GetFullPath(
         Environment.GetEnvironmentVariable("NUGET_PACKAGES") is [_, ..] configured ? configured
-        : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages"));
+        : UserFolders.Packages);
 
     /// <summary>Names the download in messages, and in the file that records its failure.</summary>
     public required string Title { get; init; }

@@ -56,7 +56,8 @@ internal sealed class PrivateRuntime
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new PrivateRuntimeException($"A private runtime cannot be created in {cache}: {e.Message}", e);
+            throw new PrivateRuntimeException(
+                $"A private runtime cannot be created in {cache}: {e.Message} Set XDG_CACHE_HOME to a writable folder.", e);
         }
 
         return new PrivateRuntime(folder, installed.Version, compiler);

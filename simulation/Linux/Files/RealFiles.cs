@@ -100,6 +100,7 @@ internal static unsafe partial class RealFiles
     /// <summary>Parts of a <c>statx</c> structure.</summary>
     [StructLayout(LayoutKind.Explicit, Size = 256)]
     internal readonly record struct Status(
+        [field: FieldOffset(20)] uint User,
         [field: FieldOffset(28)] ushort Mode,
         [field: FieldOffset(32)] long Inode,
         [field: FieldOffset(40)] long Length,

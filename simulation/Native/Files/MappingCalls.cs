@@ -12,6 +12,8 @@ internal static class MappingCalls
     {
         table.Add("mmap", static call => Map(
             call, new Request(Start: call.A, Length: call.B, Protection: call.C, Flags: call.D, Offset: call.F), descriptor: (int)call.E));
+        table.Add("mremap", static call =>
+            call.Process.Addresses.Remap(call.Thread, start: call.A, oldLength: call.B, newLength: call.C, flags: (int)call.D));
         table.AddBlocking("msync", SynchronizeAsync);
         table.Add("mincore", static call => ReportResident(call.Thread, start: call.A, length: call.B, vector: call.C));
     }
@@ -25,7 +27,7 @@ internal static class MappingCalls
             return call.Program.Refuse(call, $"of a file that the process cannot open (errno {-descriptor})");
         }
 
-        long address = call.Thread.Inject("mmap", view.Start, view.Length, view.Protection, view.Flags, descriptor, view.Offset);
+        long address = call.Process.Addresses.Map(call.Thread, view, descriptor);
         call.Thread.Inject("close", descriptor);
         return address;
     }
@@ -34,7 +36,7 @@ internal static class MappingCalls
     {
         if ((view.Flags & Anonymous) != 0 || call.Process.Descriptors.Get<OpenFile>(descriptor) is not { } open)
         {
-            return SystemCall.Real;
+            return call.Process.Addresses.Map(call.Thread, view, descriptor);
         }
 
         bool isShared = (view.Flags & Shared) != 0, writes = isShared && (view.Protection & SharedMemory.Writable) != 0;
@@ -49,7 +51,7 @@ internal static class MappingCalls
             case MemoryFile file:
                 return Map(call, view, file.Node.Memory.Path, file.IsWritable);
             case DeviceFile { Place: DeviceFile.Zero }:
-                return call.Thread.Substitute("mmap", view.Start, view.Length, view.Protection, view.Flags | Anonymous, -1, 0);
+                return call.Process.Addresses.Map(call.Thread, view with { Flags = view.Flags | Anonymous, Offset = 0 }, descriptor: -1);
             case HostedFile { Inode: not null } file:
                 // Finding stores costs a comparison of the whole file, so a read-only shared view stays so: mprotect fails with EACCES.
                 MappedFile mapped = NativeFiles.Of(call.Program).Views.Add(file);

@@ -21,6 +21,7 @@ internal static class MemoryMaps
         return new Mapping(Convert.ToInt64(range[0], 16), Convert.ToInt64(range[1], 16), fields.ElementAtOrDefault(Name) ?? string.Empty)
         {
             IsWritable = fields[Access][1] == 'w',
+            IsExecutable = fields[Access][2] == 'x',
             IsShared = fields[Access].EndsWith('s'),
             Offset = Convert.ToInt64(fields[Offset], 16),
             Inode = (long)ulong.Parse(fields[Inode], CultureInfo.InvariantCulture),
@@ -33,6 +34,8 @@ internal static class MemoryMaps
     internal sealed record Mapping(long Start, long End, string Name)
     {
         public bool IsWritable { get; init; }
+
+        public bool IsExecutable { get; init; }
 
         public bool IsShared { get; init; }
 

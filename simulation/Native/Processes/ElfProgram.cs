@@ -13,10 +13,6 @@ internal sealed class ElfProgram
     private const int Loadable = 1, Interpreter = 3, PathBytesMax = 4096, Page = SharedPages.PageBytes;
     private const int Readable = 1, Writable = 2, Executable = 4, PrivateAndFixed = 0x12, Anonymous = 0x20;
 
-    // Below the heap, which Linux may start at 0x5555_5555_4000 for a loader.
-    private const long MovableStart = 0x5500_0000_0000;
-    private const long NameAddress = MovableStart - (2 * PathBytesMax);
-
     private readonly Header _header;
     private readonly Segment[] _segments;
 
@@ -45,22 +41,13 @@ internal sealed class ElfProgram
     public bool TryMap(NativeThread thread, long descriptor, ElfProgram loader, AuxiliaryVector vector)
     {
         const int Movable = 3;
-        long shift = _header.Type == Movable ? MovableStart : 0;
+        long shift = _header.Type == Movable ? ProgramLayout.Program : 0;
         Segment withTable = Array.FindLast(_segments, segment => (ulong)(_header.TableAt - segment.Offset) < (ulong)segment.FileBytes);
         vector[AuxiliaryVector.LoaderBase] = vector[AuxiliaryVector.Entry] - loader._header.Entry;
         vector[AuxiliaryVector.Entry] = shift + _header.Entry;
         vector[AuxiliaryVector.SegmentTable] = shift + withTable.Address + _header.TableAt - withTable.Offset;
         vector[AuxiliaryVector.SegmentCount] = _header.SegmentCount;
         return Array.TrueForAll(_segments, segment => TryMap(thread, descriptor, segment with { Address = segment.Address + shift }));
-    }
-
-    /// <summary>Replaces the name by which the real kernel knows the program, because some programs find their files through it.</summary>
-    public static void SetName(NativeThread thread, string path, AuxiliaryVector vector)
-    {
-        byte[] name = Encoding.UTF8.GetBytes(path);
-        RealKernel.Require(MapZeros(thread, NameAddress, PathBytesMax, Readable | Writable), "mapping the name of a program");
-        thread.Write(NameAddress, name.AsSpan(0, Math.Min(name.Length, PathBytesMax - 1)));
-        vector[AuxiliaryVector.ProgramName] = NameAddress;
     }
 
     private static bool TryMap(NativeThread thread, long descriptor, Segment segment)

@@ -75,7 +75,7 @@ internal static class ExecCalls
 
             if (ExecutableFile.IsProgram(file.Head))
             {
-                long result = thread.Process.Program.Command.Image is null ? Replace(thread, file, file, arguments, variables)
+                long result = thread.Process.Program.Command.Image is null ? Replace(thread, file, file, path, arguments, variables)
                     : ReplaceInImage(thread, file, path, arguments, variables);
                 if (result == 0)
                 {
@@ -127,17 +127,15 @@ internal static class ExecCalls
             return -ProcessErrors.NotExecutable;
         }
 
-        if (Replace(thread, file, first, arguments, variables) is < 0 and long failure)
+        if (Replace(thread, file, first, path, arguments, variables) is < 0 and long failure)
         {
             return failure;
         }
 
-        var vector = new AuxiliaryVector(thread);
-        ElfProgram.SetName(thread, path, vector);
         if (program.Loader is not null)
         {
             long descriptor = file.OpenIn(thread);
-            if (!program.TryMap(thread, descriptor, loader, vector))
+            if (!program.TryMap(thread, descriptor, loader, new AuxiliaryVector(thread)))
             {
                 thread.Signal(Signals.SegmentationFault);
                 return 0;
@@ -150,7 +148,8 @@ internal static class ExecCalls
     }
 
     // The real kernel loads the executed file, which is the program or its loader.
-    private static long Replace(NativeThread thread, ExecutableFile file, ExecutableFile executed, long arguments, long variables)
+    private static long Replace(
+        NativeThread thread, ExecutableFile file, ExecutableFile executed, string path, long arguments, long variables)
     {
         (NativeProcess process, NativeProgram program) = (thread.Process, thread.Process.Program);
 
@@ -169,22 +168,9 @@ internal static class ExecCalls
         {
             thread.Tracee.MapSharedPages();
             program.Instructions.TrapCpuid(thread.Tracee);
+            ProgramLayout.Apply(thread, path);
         });
-        HideRealMachine(thread);
+        process.Addresses = new AddressSpace();
         return 0;
-    }
-
-    private static void HideRealMachine(NativeThread thread)
-    {
-        (Credentials.Ids user, Credentials.Ids group) = thread.Process.Credentials;
-        var vector = new AuxiliaryVector(thread)
-        {
-            [AuxiliaryVector.User] = user.Real,
-            [AuxiliaryVector.EffectiveUser] = user.Effective,
-            [AuxiliaryVector.Group] = group.Real,
-            [AuxiliaryVector.EffectiveGroup] = group.Effective,
-            [AuxiliaryVector.ClockLibrary] = SharedPages.Address,
-        };
-        MachineCalls.WriteRandom(thread, vector[AuxiliaryVector.RandomBytes], count: 16);
     }
 }

@@ -62,7 +62,6 @@ internal sealed record ExecutableFile(string Path, NodeStatus Status, SparseByte
             return thread.Substitute("execve", thread.Stage(Real.RealPath), arguments, variables);
         }
 
-        // The real path differs between users and processes of the simulator, so it must not reach the program's stack.
         long file = OpenIn(thread);
         long result = thread.Inject("execveat", file, thread.Stage(string.Empty), arguments, variables, NativeFiles.EmptyPath);
         _ = result < 0 ? thread.Inject("close", file) : 0;

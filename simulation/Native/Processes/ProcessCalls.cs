@@ -19,7 +19,6 @@ internal static class ProcessCalls
     private const long ClearsChildWord = 0x20_0000;
     private const long Detached = 0x40_0000;
     private const long SetsChildWord = 0x100_0000;
-    private const long NewNamespaces = 0x7E02_0000;
 
     private const int DoesNotBlock = 1;
     private const int ForStopped = 2;
@@ -57,9 +56,9 @@ internal static class ProcessCalls
         const long Simulated = HoldsParent | SetsParentWord | ClearsChildWord | SetsChildWord;
         const long Threads = IsThread | SharesFiles | SharesHandlers;
         (NativeThread parent, NativeProgram program) = (call.Thread, call.Program);
-        if ((flags & (NewNamespaces | ReturnsDescriptor)) != 0)
+        if ((flags & ReturnsDescriptor) != 0)
         {
-            return (flags & NewNamespaces) != 0 ? -ErrorNumber.NotPermitted : -ErrorNumber.InvalidArgument;
+            return -ErrorNumber.InvalidArgument;
         }
 
         bool isThread = (flags & Threads) == Threads;

@@ -71,11 +71,9 @@ internal sealed unsafe class SavedMemory
     // The runtime keeps assemblies from streams in anonymous shared memory, and only reads them. It may unmap one at any time.
     private static bool IsAssembly(MemoryMaps.Mapping mapping)
     {
-        const short Signature = 'M' | ('Z' << 8);
-        short first = 0;
-        long* parts = stackalloc long[] { (long)&first, sizeof(short), mapping.Start, sizeof(short) };
-        _ = RealKernel.Call(RealKernel.ReadMemory, RealKernel.Call("getpid"), (long)parts, 1, (long)(parts + 2), 1);
-        return mapping.Name == Anonymous && first == Signature;
+        Span<byte> signature = stackalloc byte[2];
+        return mapping.Name == Anonymous && ProcessMemory.TryRead((int)RealKernel.Call("getpid"), mapping.Start, signature)
+            && signature.SequenceEqual("MZ"u8);
     }
 
     private static void Transfer(string call, int descriptor, (long Offset, byte[] Bytes) part)

@@ -10,8 +10,29 @@ internal static unsafe partial class Launcher
 {
     public const long StackBytes = 8 << 20;
 
-    private const string Docker =
-        "In Docker, add `--cap-add SYS_PTRACE --security-opt seccomp=unconfined`; in Kubernetes, use the seccomp profile Unconfined.";
+    private const string Docker = "In a container, use the default seccomp profile of Docker, or `--security-opt seccomp=unconfined`.";
+
+    /// <summary>Returns why this machine cannot run native programs, with the remedy; null if it can.</summary>
+    public static string? FindProblem()
+    {
+        if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
+        {
+            return "servers and other native programs need Linux on x64. On this processor, only .NET programs and SQLite run.";
+        }
+
+        try
+        {
+            using var tracer = new Tracer(scheduler: null, hasOwnThread: false);
+            Tracee tracee = Start(tracer);
+            tracee.KillProcess();
+            tracee.Reap();
+            return null;
+        }
+        catch (TracingException exception)
+        {
+            return exception.Message;
+        }
+    }
 
     /// <summary>Returns a traced process that is ready for <c>execve</c>. Runs on the tracer's thread.</summary>
     /// <exception cref="TracingException">The system does not permit it. The message says what to change.</exception>
@@ -50,8 +71,8 @@ internal static unsafe partial class Launcher
 
     private static void Prepare(Tracee tracee, SharedPages pages)
     {
-        const int NoRandomization = 0x40000, Stack = 3, Core = 4, NoNewPrivileges = 38, SetTimeStampCounter = 26, Faults = 2;
-        const int SetFilter = 1, AllowsSpeculation = 4;
+        const int Stack = 3, Core = 4, NoNewPrivileges = 38, SetTimeStampCounter = 26, Faults = 2;
+        const int SetFilter = 1, AllowsSpeculation = 4, SetMemory = 35, AskForSize = 15;
         tracee.MapSharedPages(descriptor: 1);
         Require("dup2", 1, SharedPages.TracedDescriptor);
         pages.ClearStaged();
@@ -65,9 +86,7 @@ internal static unsafe partial class Launcher
         }
 
         Require("chdir", pages.Stage("/"));
-        Require("personality", NoRandomization);
-
-        // The limit of the stack determines the addresses of libraries.
+        Require("prctl", SetMemory, AskForSize, pages.StageWords(0), 0, 0);
         Require("setrlimit", Stack, pages.StageWords(StackBytes, StackBytes));
         Require("setrlimit", Core, pages.StageWords(0, 0));
         Require("prctl", NoNewPrivileges, 1);
@@ -81,7 +100,7 @@ internal static unsafe partial class Launcher
             {
                 throw new TracingException(
                     $"native programs need the system call {call}, which fails here ({Marshal.GetPInvokeErrorMessage((int)-error)}). "
-                    + $"They need Linux 5.9 or later. {Docker}");
+                    + $"They need Linux 5.9 or later with CONFIG_CHECKPOINT_RESTORE, and a stack of 8 MiB. {Docker}");
             }
         }
     }

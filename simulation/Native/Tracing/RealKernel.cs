@@ -18,8 +18,6 @@ internal static unsafe partial class RealKernel
     public const int ClockTime = 228;
     public const int KillThread = 234;
     public const int Pipe = 293;
-    public const int ReadMemory = 310;
-    public const int WriteMemory = 311;
     public const int CreateMemoryFile = 319;
 
     /// <summary>Returns the result, or a negated errno.</summary>

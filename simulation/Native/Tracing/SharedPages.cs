@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Native.Tracing;
 internal sealed unsafe class SharedPages : IDisposable
 {
     /// <summary>The address in the traced processes, far from what the kernel and runtimes choose.</summary>
-    public const long Address = 0x6FFF_0000_0000;
+    public const long Address = 0x5540_0000_0000;
 
     /// <summary>The real descriptor of the memory in the traced processes. Their own standard input is simulated.</summary>
     public const int TracedDescriptor = 0;

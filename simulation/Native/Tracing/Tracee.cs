@@ -66,9 +66,10 @@ internal sealed unsafe partial class Tracee(Tracer tracer, int id, int processId
         return ref _registers;
     }
 
-    public bool TryRead(long address, Span<byte> bytes) => Copy(RealKernel.ReadMemory, address, bytes);
+    public bool TryRead(long address, Span<byte> bytes) => bytes.IsEmpty || (IsAlive && ProcessMemory.TryRead(Id, address, bytes));
 
-    public bool TryWrite(long address, ReadOnlySpan<byte> bytes) => Copy(RealKernel.WriteMemory, address, bytes);
+    public bool TryWrite(long address, ReadOnlySpan<byte> bytes) =>
+        bytes.IsEmpty || (IsAlive && ProcessMemory.TryWrite(Id, address, bytes));
 
     /// <summary>Writes a byte of read-only memory.</summary>
     public void ChangeCode(long address, byte value)
@@ -305,13 +306,4 @@ internal sealed unsafe partial class Tracee(Tracer tracer, int id, int processId
         string.Create(CultureInfo.InvariantCulture, $"a traced process was ended outside the simulation, by signal {_endStatus & 0x7F}"));
 
     private long Request(int request, long address, long data) => RealKernel.Call(RealKernel.Trace, request, Id, address, data);
-
-    private bool Copy(int call, long address, ReadOnlySpan<byte> bytes)
-    {
-        fixed (byte* first = bytes)
-        {
-            long* parts = stackalloc long[] { (long)first, bytes.Length, address, bytes.Length };
-            return bytes.IsEmpty || (IsAlive && RealKernel.Call(call, Id, (long)parts, 1, (long)(parts + 2), 1) == bytes.Length);
-        }
-    }
 }

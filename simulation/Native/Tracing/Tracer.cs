@@ -14,7 +14,7 @@ internal sealed unsafe class Tracer : IDisposable
     private const int FutexWait = 128;
     private const int FutexWake = 129;
 
-    private readonly Scheduler _scheduler;
+    private readonly Scheduler? _scheduler;
     private readonly Thread _thread;
     private readonly int[] _turns = GC.AllocateArray<int>(2, pinned: true);
     private Action? _work;
@@ -23,10 +23,10 @@ internal sealed unsafe class Tracer : IDisposable
     private bool _isDisposed;
     private int _owners = 1;
 
-    /// <param name="scheduler">The scheduler of the run.</param>
+    /// <param name="scheduler">The scheduler of the run. Only a tracer with its own thread needs it.</param>
     /// <param name="hasOwnThread">False if the scheduler never leaves the current thread, which then traces without any switch.</param>
     /// <exception cref="TracingException">The shared memory cannot be created.</exception>
-    public Tracer(Scheduler scheduler, bool hasOwnThread)
+    public Tracer(Scheduler? scheduler, bool hasOwnThread)
     {
         _scheduler = scheduler;
         MuteStopSignals();
@@ -51,7 +51,7 @@ internal sealed unsafe class Tracer : IDisposable
         }
 
         ObjectDisposedException.ThrowIf(_owners == 0, this);
-        bool wasLent = _scheduler.IsLent;
+        bool wasLent = _scheduler!.IsLent;
         (_work, _context, _scheduler.IsLent) = (work, SynchronizationContext.Current, true);
         Pass(Asked);
         Wait(Answered);

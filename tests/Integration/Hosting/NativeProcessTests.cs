@@ -126,18 +126,32 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     }
 
     [Theory]
-    [InlineData("ptrace", "--cap-add SYS_PTRACE", "kernel.yama.ptrace_scope=1")]
-    [InlineData("personality", "personality", "seccomp=unconfined")]
+    [InlineData("ptrace", "default seccomp profile", "kernel.yama.ptrace_scope=1")]
+    [InlineData("seccomp", "system call seccomp", "seccomp=unconfined")]
     public void A_call_that_a_container_denies_is_reported_with_the_remedy(string call, params string[] expected)
     {
-        // The filter stays with its thread, and with the tracer and the processes that this thread starts.
-        Violation? violation = null;
-        var thread = new Thread(() => violation = Deny(call) ? RunShell("true", seed: 1).Result.Violation : null);
-        thread.Start();
-        thread.Join();
+        Violation? violation = Denying([call], static () => RunShell("true", seed: 1).Result.Violation);
 
         Assert.Equal(NativeProgram.CannotTrace, violation?.Name);
+        Assert.EndsWith(Denying([call], Launcher.FindProblem)!, violation!.Message, StringComparison.Ordinal);
         Assert.All(expected, text => Assert.Contains(text, violation!.Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_run_and_its_addresses_do_not_depend_on_the_calls_that_a_container_denies()
+    {
+        // The last block grows into the one before it, so mremap must move it.
+        const string Script = """
+            perl -e 'printf "%x\n", 0 + \$x; $a = "a" x 1e6; $b = "b" x 1e6; $b .= $a for 1..9; printf "%x\n", unpack "Q", pack "p", $b;
+                syscall 239, 0, 0, 0, 0, 0; print $! + 0, " ", $b =~ tr/b//, "\n"'
+            grep stack /proc/self/maps
+            """;
+        string[] denied = ["personality", "clone3", "get_mempolicy", "process_vm_readv", "process_vm_writev"];
+
+        (RunResult free, List<string> lines) = RunShell(Script, seed: 1);
+
+        Assert.Matches(@"^55100\w{7} 53fff\w{7} 38 1000000 552fff800000-553000000000 .* ended with 0$", string.Join(' ', lines));
+        Assert.Equal(free.Hash, Denying(denied, static () => RunShell(Script, seed: 1).Result.Hash));
     }
 
     [Fact]
@@ -227,6 +241,16 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         });
         program!.Release();
         return (result, output);
+    }
+
+    // A filter stays with its thread, and with the tracer and the processes that this thread starts.
+    private static T? Denying<T>(string[] calls, Func<T> work)
+    {
+        T? result = default;
+        var thread = new Thread(() => result = Array.TrueForAll(calls, Deny) ? work() : default);
+        thread.Start();
+        thread.Join();
+        return result;
     }
 
     // Makes one call fail with EPERM on this thread, as the seccomp profile of a container does.

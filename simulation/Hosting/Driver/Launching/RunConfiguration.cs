@@ -64,6 +64,11 @@ internal static class RunConfiguration
             properties[name] = value?.DeepClone();
         }
 
+        if (!RegionalData.HasIcu && !properties.ContainsKey("System.Globalization.AppLocalIcu"))
+        {
+            properties["System.Globalization.Invariant"] = true;
+        }
+
         var configuration = new JsonObject
         {
             ["runtimeOptions"] = new JsonObject

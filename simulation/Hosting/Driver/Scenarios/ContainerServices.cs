@@ -75,6 +75,7 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
 
     private HostedService Create(ContainerRequest request, RunLauncher launcher, CancellationToken cancellation)
     {
+        MachineCheck.RequireNative();
         using var folder = ScratchFolder.Create();
         ServiceVolume[] files = [.. request.Files.Select((file, index) => Store(file, Path.Join(folder.FullName, $"{index}")))];
         HostedService service = images.Describe(request, cancellation);

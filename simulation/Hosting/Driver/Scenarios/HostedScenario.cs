@@ -90,7 +90,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    BuildIdentity IScenario.Build => _presets.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None)), plans);
+    BuildIdentity IScenario.Build => _presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None))), plans);
 
     /// <summary>Creates the scenario from a recorded plan.</summary>
     /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
@@ -314,6 +314,17 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     private string[] BuildAll(CancellationToken cancellation) =>
         [.. plans.SelectMany(plan => PlanPaths.CommandsOf(Programs.Resolve(plan, cancellation))).Distinct()];
 
+    private void CheckMachine(string[] commands)
+    {
+        if (plans.Any(static plan => plan.System.Services.Any(static service => service.IsNative))
+            || Array.Exists(commands, static command => ProgramKind.IsNative(HostedCommandText.Parse(command).Program)))
+        {
+            MachineCheck.RequireNative();
+        }
+
+        MachineCheck.Lacks().ToList().ForEach(static lack => Console.Error.WriteLine(lack.Note));
+    }
+
     private RunLauncher GetLauncher(CancellationToken cancellation)
     {
         lock (_gate)
@@ -323,6 +334,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 HostingPlatform.Current.Require();
                 RunHistory.CheckModels(plans);
                 string[] commands = BuildAll(cancellation);
+                CheckMachine(commands);
                 int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
                 PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
                     : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, major: major);

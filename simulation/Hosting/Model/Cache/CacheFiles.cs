@@ -17,9 +17,7 @@ internal static class CacheFiles
     {
         // The XDG specification requires a relative path to be ignored.
         string? configured = variables("XDG_CACHE_HOME");
-        string root = Path.IsPathRooted(configured) ? configured
-            : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
-        return Path.Join(root, "simgraph");
+        return Path.IsPathRooted(configured) ? Path.Join(configured, "simgraph") : UserFolders.Writable(Path.Join(".cache", "simgraph"));
     }
 
     /// <summary>Returns a unique temporary path in the same folder as the entry.</summary>

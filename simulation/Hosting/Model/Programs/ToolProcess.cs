@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Model.Programs;
 
@@ -23,6 +24,7 @@ internal static class ToolProcess
 
         // The welcome text of a new SDK would precede the tool's result.
         start.Environment["DOTNET_NOLOGO"] = "1";
+        AdaptToMachine(start.Environment);
         foreach ((string name, string value) in variables ?? [])
         {
             start.Environment[name] = value;
@@ -57,5 +59,21 @@ internal static class ToolProcess
         string[] lines = [.. text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct()];
         string[] errors = Array.FindAll(lines, static line => line.Contains(" error ", StringComparison.Ordinal));
         return [.. (errors.Length > 0 ? errors : lines).Take(LinesMax)];
+    }
+
+    private static void AdaptToMachine(IDictionary<string, string?> variables)
+    {
+        if (!RegionalData.HasIcu)
+        {
+            variables.TryAdd("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "1");
+        }
+
+        // The SDK writes to the home folder at its first start.
+        string settings = UserFolders.Writable(".dotnet");
+        if (settings != Path.Join(UserFolders.Home, ".dotnet") && variables.TryAdd("DOTNET_CLI_HOME", Path.GetDirectoryName(settings)))
+        {
+            variables.TryAdd("NUGET_PACKAGES", UserFolders.Packages);
+            variables.TryAdd("XDG_DATA_HOME", Path.GetDirectoryName(settings));
+        }
     }
 }
