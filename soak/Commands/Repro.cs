@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -80,6 +81,11 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         ScenarioRequest request = View();
         ScenarioOutcome outcome = Show(Replayed, request);
         ReplayReport first = report!;
+        if (_question is not null && TestResults.Of(outcome.Result) is { Verdict: TestVerdict.NotSimulated } refused)
+        {
+            throw new UsageException($"the recording cannot run on this machine: {SafeText.Of(refused.Message)}");
+        }
+
         if (_question is null && first.ChangedAssemblies.Count > 0)
         {
             terminal.Out.WriteLine($"The code is not the recorded run's; changed: {string.Join(", ", first.ChangedAssemblies)}.");
