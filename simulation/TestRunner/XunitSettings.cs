@@ -13,18 +13,13 @@ internal sealed class XunitSettings(Assembly assembly)
         _isParallel && Argument(definition?.GetCustomAttributesData(), "CollectionDefinition", "DisableParallelization") is not true
             ? collection : null;
 
-    public bool IsOrdered(Type? testClass, Type? definition)
-    {
-        IEnumerable<CustomAttributeData> attributes =
-            assembly.GetCustomAttributesData().Concat(definition?.GetCustomAttributesData() ?? []);
-        for (Type? type = testClass; type is not null; type = type.BaseType)
-        {
-            attributes = attributes.Concat(type.GetCustomAttributesData());
-        }
+    public bool IsOrdered(Type? testClass, Type? definition) => assembly.GetCustomAttributesData()
+        .Concat(AttributesOf(definition)).Concat(AttributesOf(testClass))
+        .SelectMany(static attribute => attribute.AttributeType.GetInterfaces().Append(attribute.AttributeType))
+        .Any(static type => type.Name.Split('`')[0].TrimStart('I') is "TestCaseOrdererAttribute" or "TestMethodOrdererAttribute");
 
-        return attributes.Any(static attribute => attribute.AttributeType.Name.Split('`')[0]
-            is "TestCaseOrdererAttribute" or "TestMethodOrdererAttribute");
-    }
+    private static IEnumerable<CustomAttributeData> AttributesOf(Type? type) =>
+        type is null ? [] : type.GetCustomAttributesData().Concat(AttributesOf(type.BaseType));
 
     // The file takes precedence over the attributes.
     private static bool ReadIsParallel(Assembly assembly)

@@ -20,6 +20,9 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
     private const long BlockSeedsMin = 25;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
+    // At most this long after the end of the time, a running block is cancelled, and returns to the queue.
+    private static readonly TimeSpan GraceTime = TimeSpan.FromSeconds(30);
+
     // Session and state are used by the job, and by the loop that waits for the end.
     private readonly SemaphoreSlim _gate = new(1);
     private ExceptionDispatchInfo? _failure;
@@ -50,7 +53,11 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
             using var poll = new PeriodicTimer(PollInterval);
             while (stored < work.Blocks && clock.Elapsed < options.Time && await poll.WaitForNextTickAsync(cancellation))
             {
-                await _gate.WaitAsync(cancellation);
+                if (!await _gate.WaitAsync(GraceTime, cancellation))
+                {
+                    continue;
+                }
+
                 try
                 {
                     _failure?.Throw();

@@ -25,7 +25,7 @@ internal sealed class TestBlocks : IFleetWork
             throw new UsageException($"--postgres needs all projects of --tests, but {skipped.Name} is skipped: {skipped.Reason}");
         }
 
-        var sweep = new SuiteOptions { InjectsFaults = true, FromSeed = seeds[0].First };
+        var sweep = new SuiteOptions { InjectsFaults = true, OnlySweeps = true, FromSeed = seeds[0].First };
         SuiteOptions[] parts =
         [
             .. Enumerable.Range(1, injectsFaults ? RouteBlocks : 0)

@@ -26,17 +26,21 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         Assert.Equal([(TrialKind.Overlap, 0, "lost-update"), (TrialKind.Cancellation, null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
+        // A host with a further timer or an earlier request gets a survey of its own.
+        Assert.Null(SurveyAfter(fee.Survey!));
+        Assert.NotNull(SurveyAfter(fee.Survey! with { Waits = [] }));
         RequestReport deposit = Screen(1, fee.Survey);
-        Assert.Null(deposit.Survey);
+        Assert.NotNull(deposit.Survey);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
         Assert.Equal([(TrialKind.Failure, null, "host-stops")], Judge(deposit));
 
-        // A host with a further timer gets a survey of its own.
-        RequestReport uncommitted = Screen(2, fee.Survey! with { Waits = [] });
-        Assert.NotNull(uncommitted.Survey);
+        RequestReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);
         Assert.Contains("transaction of the test", uncommitted.Obstacle?.Reason, StringComparison.Ordinal);
+
+        HostSurvey? SurveyAfter(HostSurvey known) =>
+            assembly.Run(run with { Requests = new() { Target = 0, Survey = known, OmitsTrials = true } }, cancellation).Requests!.Survey;
 
         RequestReport Screen(int target, HostSurvey? survey = null) =>
             assembly.Run(run with { Requests = Plan with { Target = target, Survey = survey } }, cancellation).Requests!;
