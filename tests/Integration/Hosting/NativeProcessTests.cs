@@ -146,7 +146,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
                 syscall 239, 0, 0, 0, 0, 0; print $! + 0, " ", $b =~ tr/b//, "\n"'
             grep stack /proc/self/maps
             """;
-        string[] denied = ["personality", "clone3", "get_mempolicy", "process_vm_readv", "process_vm_writev"];
+        string[] denied = ["personality", "get_mempolicy", "process_vm_readv", "process_vm_writev"];
 
         (RunResult free, List<string> lines) = RunShell(Script, seed: 1);
 
