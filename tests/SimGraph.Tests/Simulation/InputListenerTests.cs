@@ -79,7 +79,6 @@ public sealed class InputListenerTests
             return Task.CompletedTask;
         });
         Assert.Null(opened);
-        IProbes production = new NoProbes();
-        Assert.Null(production.OpenInputLog("door", "front"));
+        Assert.Null(((IProbes)new NoProbes()).OpenInputLog("door", "front"));
     }
 }

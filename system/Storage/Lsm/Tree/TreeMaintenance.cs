@@ -60,7 +60,8 @@ internal sealed class TreeMaintenance(
             catch (DiskException exception)
             {
                 // The file is now an orphan, which the next open removes.
-                LsmEvents.LogDeleteFailed(core.Logger, exception, openTables.PathOf(table!.Number));
+                string path = openTables.PathOf(table!.Number);
+                LsmEvents.LogDeleteFailed(core.Logger, exception, path);
             }
         }
     }
