@@ -198,6 +198,12 @@ public sealed class FileSystemDisk : IDisk
         var names = new List<string>();
         try
         {
+            // For a file, Windows throws a plain IOException.
+            if (OperatingSystem.IsWindows() && FileSystemEntry.IsFile(FullPath(directory)))
+            {
+                return [];
+            }
+
             foreach (string file in Directory.EnumerateFiles(FullPath(directory)))
             {
                 names.Add(Path.GetFileName(file));
@@ -205,7 +211,7 @@ public sealed class FileSystemDisk : IDisk
         }
         catch (DirectoryNotFoundException)
         {
-            // Also thrown if the path is a file, which has no entries.
+            // On Unix, also thrown if the path is a file, which has no entries.
             return [];
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))

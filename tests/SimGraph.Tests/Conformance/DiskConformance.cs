@@ -238,14 +238,14 @@ public abstract class DiskConformance
     public void List_returns_file_names_in_ordinal_order() => OnDisk(async disk =>
     {
         await disk.CreateDirectoryAsync("folder/inner", CancellationToken.None);
-        foreach (string name in (string[])["b", "a10", "a9", "B", "_", "a", "ä"])
+        foreach (string name in (string[])["b", "a10", "a9", "C", "_", "a", "ä"])
         {
             await disk.PutAsync($"folder/{name}", 1);
         }
 
         await disk.PutAsync("folder/inner/c", 1);
         await disk.PutAsync("d", 1);
-        Assert.Equal(["B", "_", "a", "a10", "a9", "b", "ä"], await disk.ListAsync("folder", CancellationToken.None));
+        Assert.Equal(["C", "_", "a", "a10", "a9", "b", "ä"], await disk.ListAsync("folder", CancellationToken.None));
         Assert.Equal(["c"], await disk.ListAsync("folder/inner", CancellationToken.None));
         Assert.Equal(["d"], await disk.ListAsync("", CancellationToken.None));
     });

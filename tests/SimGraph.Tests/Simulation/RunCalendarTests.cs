@@ -13,6 +13,7 @@ using Xunit;
 namespace SimGraph.Tests.Simulation;
 
 /// <summary>The dates on which runs of hosted programs start.</summary>
+[LinuxOnly("hosted runs use its names of time zones")]
 public sealed class RunCalendarTests : IDisposable
 {
     private static readonly DateTimeOffset Now = Date("2027-05-10T12:00Z");

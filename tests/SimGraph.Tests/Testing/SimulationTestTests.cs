@@ -124,7 +124,7 @@ public sealed class SimulationTestTests
         SimulationFailedException failure = Fail(() => SimulationTest.Run(new UnprovenScenario(), TimeSpan.FromSeconds(1)));
         Assert.Null(failure.Seed);
         Assert.Contains("never hit: never.hit", failure.Message, StringComparison.Ordinal);
-        Assert.Contains("SIMGRAPH_TIME=10m", failure.Message, StringComparison.Ordinal);
+        Assert.Matches("SIMGRAPH_TIME='?10m", failure.Message);
     }
 
     private static SimulationFailedException Fail(Action test) => Assert.Throws<SimulationFailedException>(test);
