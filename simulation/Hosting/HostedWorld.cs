@@ -20,7 +20,7 @@ namespace SimGraph.Hosting;
 
 /// <summary>
 /// Simulated machines that run unmodified .NET programs: the services of a <see cref="HostedSystem"/>, or machines that are added one by
-/// one. A run of added machines ends when the program of the last one exits. Hosting needs Linux x64: on Windows and macOS, the methods
+/// one. A run of added machines ends when the program of the last one exits. Hosting needs Linux: on Windows and macOS, the methods
 /// throw <see cref="PrivateRuntimeException"/>.
 /// </summary>
 public sealed class HostedWorld

@@ -47,8 +47,8 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
 
             Next, open the page in a browser, or try:
               {simgraph} run            # test the included Raft database for 30 s
-              {simgraph} test --help    # find the flaky tests of your own suite (Linux x64)
-              {simgraph} host --help    # test your own programs or a Compose file (Linux x64)
+              {simgraph} test --help    # find the flaky tests of your own suite (Linux)
+              {simgraph} host --help    # test your own programs or a Compose file (Linux)
             """);
         return ExitCodes.Held;
     }

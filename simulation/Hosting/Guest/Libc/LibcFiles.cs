@@ -18,8 +18,8 @@ internal static unsafe class LibcFiles
 
     public static NativeFunction[] Functions =>
     [
-        new("open open64", "siI", static (a, ref real) => OpenFile(a.Bytes(0), a.Int(1), a.Int(2), ref real)),
-        new("openat openat64", "dsiI", static (a, ref real) => OpenFile(a.Bytes(1), a.Int(2), a.Int(3), ref real)),
+        new("open open64", "siI", Open),
+        new("openat openat64", "dsiI", static (a, ref real) => Open(a.From(1), ref real)),
         new("creat creat64", "si", static (a, ref real) => OpenFile(a.Bytes(0), PalOpen.WriteOnly | Create | Truncate, a.Int(1), ref real)),
         new("close", "f", static (a, ref real) =>
             a.Int(0) is >= 0 and <= ProcessDescriptors.StandardError ? 0 : FileHandlers.Close(a.Int(0), ref real)),
@@ -82,6 +82,9 @@ internal static unsafe class LibcFiles
         return descriptor;
     }
 
+    private static long Open(NativeArguments a, ref bool real) =>
+        OpenFile(a.Bytes(0), ProgramOpenFlags.ToSimulator(a.Int(1)), a.Int(2), ref real);
+
     private static int Invalid() => Errno.Fail(ErrorNumber.InvalidArgument);
 
     private static int OpenUnnamed(int flags, int mode)
@@ -132,9 +135,9 @@ internal static unsafe class LibcFiles
                 open.LibcFlags = (flags & ~CloseOnExecute) | ((a[2] & 1) != 0 ? CloseOnExecute : 0);
                 return 0;
             case GetFlags:
-                return flags & ~CloseOnExecute;
+                return ProgramOpenFlags.ToProgram(flags & ~CloseOnExecute);
             case SetFlags:
-                open.LibcFlags = (flags & ~Changeable) | (a.Int(2) & Changeable);
+                open.LibcFlags = (flags & ~Changeable) | (ProgramOpenFlags.ToSimulator(a.Int(2)) & Changeable);
                 return 0;
             case GetLock or SetLock or WaitForLock when a[2] == 0:
                 return Errno.Fail(NativeCalls.BadAddress);

@@ -7,11 +7,11 @@ namespace SimGraph.Hosting.Model.Programs;
 internal sealed record HostingPlatform(bool IsLinux, Architecture Processor)
 {
     public const string Refusal =
-        "Hosting needs Linux x64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
+        "Hosting needs Linux on x64 or arm64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
 
     public static HostingPlatform Current { get; } = new(OperatingSystem.IsLinux(), RuntimeInformation.ProcessArchitecture);
 
-    /// <summary>Linux on arm64 has the code that .NET programs need, so it is accepted although it is untested.</summary>
+    /// <summary>Whether .NET programs can be hosted. Native programs also need x64.</summary>
     public bool CanHost => IsLinux && Processor is (Architecture.X64 or Architecture.Arm64);
 
     /// <exception cref="PrivateRuntimeException">This platform cannot host.</exception>

@@ -72,6 +72,22 @@ internal static class NativeCases
         Print("close", Close(reader));
     }
 
+    public static void FlagsOfTheProcessorApply(string folder)
+    {
+        const int GetFlags = 3;
+        bool isArm64 = RuntimeInformation.ProcessArchitecture == Architecture.Arm64;
+        var onlyFolder = (Opening)(isArm64 ? 0x4000 : 0x1_0000);
+        var noFollow = (Opening)(isArm64 ? 0x8000 : 0x2_0000);
+        string path = Path.Join(folder, "file");
+        File.WriteAllText(path, "text");
+        File.CreateSymbolicLink($"{path}.link", path);
+        Print("file as a folder", Open(path, onlyFolder));
+        Print("link", Open($"{path}.link", noFollow));
+        int file = Open(path, noFollow);
+        Console.WriteLine($"keeps O_NOFOLLOW: {((Opening)Control(file, GetFlags)).HasFlag(noFollow)}");
+        Print("close", Close(file));
+    }
+
     public static void NamesChange(string folder)
     {
         string inner = Path.Join(folder, "inner");
