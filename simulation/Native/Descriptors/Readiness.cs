@@ -9,7 +9,6 @@ namespace SimGraph.Hosting.Native.Descriptors;
 internal static class Readiness
 {
     private const int SetBits = 64;
-    private const int InstantRepeats = 100;
 
     // The events that make a descriptor a member of each set of select. No simulated descriptor has urgent data.
     private static readonly PollEvents[] SelectEvents =
@@ -74,12 +73,7 @@ internal static class Readiness
     /// <summary>Returns false if a signal has interrupted the wait.</summary>
     private static async ValueTask<bool> WaitAsync(SystemCall call, Func<bool> isReady, long deadline, ulong? mask)
     {
-        // A thread that only polls is in a busy loop. It gets slower, so that a wait of seconds does not cost millions of calls.
-        if (call.Thread.Repeats > InstantRepeats)
-        {
-            long pause = Math.Min(call.Thread.Repeats * TimeValue.Microsecond, (long)StreamSocket.SpinTime.TotalNanoseconds);
-            await call.Thread.WaitAsync(null, "the next turn of a busy loop", call.Program.After(pause), isInterruptible: false);
-        }
+        await BusyLoop.SlowDownAsync(call);
 
         // Another thread may take the event before this one runs again.
         WaitResult result = WaitResult.Ready;

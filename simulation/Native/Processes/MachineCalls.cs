@@ -20,8 +20,7 @@ internal static class MachineCalls
             call.A, call.Program.Now / TimeCalls.Second, 0, 0, 0, MemoryBytes, MemoryBytes, 0, 0, 0, 0,
             call.Program.Processes.Count, 0, 0, 1));
         table.Add("getrusage", static call => WriteUsage(call.Thread, call.B, (int)call.A < 0 ? 0 : call.Process.CpuTime));
-        table.Add("times", static call =>
-            call.Thread.WriteOptional(call.A, call.Process.CpuTime / ClockTick, 0, 0, 0) + (call.Program.Now / ClockTick));
+        table.AddBlocking("times", TimesAsync);
         table.Add("getrlimit", static call => Limit(call, (int)call.A, 0, call.B));
         table.Add("setrlimit", static call => Limit(call, (int)call.A, call.B, 0));
         table.Add("prlimit64", static call => (int)call.A == 0 || (int)call.A == call.Process.Id
@@ -46,6 +45,13 @@ internal static class MachineCalls
     /// <summary>Writes a <c>struct rusage</c>, unless the address is null.</summary>
     public static long WriteUsage(NativeThread thread, long address, long cpuTime) =>
         thread.WriteOptional(address, [cpuTime / TimeCalls.Second, cpuTime % TimeCalls.Second / TimeCalls.Microsecond, .. new long[16]]);
+
+    // MySQL calibrates its timers at each start: it repeats this call until more than ten ticks have passed.
+    private static async ValueTask<long> TimesAsync(SystemCall call)
+    {
+        await BusyLoop.SlowDownAsync(call);
+        return call.Thread.WriteOptional(call.A, call.Process.CpuTime / ClockTick, 0, 0, 0) + (call.Program.Now / ClockTick);
+    }
 
     private static long WriteZero(NativeThread thread, long address)
     {
