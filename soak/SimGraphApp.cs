@@ -3,6 +3,7 @@
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
@@ -34,7 +35,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
                 ProcessTerminationTimeout = null,
             });
         }
-        catch (Exception exception) when (exception is UsageException or ArtifactException)
+        catch (Exception exception) when (exception is UsageException or ArtifactException or BrokenServerException)
         {
             // A message keeps its lines only if it has indented details, such as the errors of a build.
             bool hasDetails = exception.Message.Contains("\n  ", StringComparison.Ordinal);

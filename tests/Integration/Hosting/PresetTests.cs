@@ -23,10 +23,9 @@ public sealed class PresetTests : IDisposable
     public PresetTests(PatchingFixture fixture)
     {
         _fixture = fixture;
-        foreach (Preset preset in Preset.All)
+        foreach (string image in (string[])["postgres", "redis", "nats"])
         {
-            InstalledPrograms.RequireThat(
-                InstalledServer.Find(preset.Repository, Environment.GetEnvironmentVariable) is not null, preset.Program);
+            InstalledPrograms.RequireThat(InstalledServer.Find(image, Environment.GetEnvironmentVariable) is not null, image);
         }
     }
 

@@ -174,7 +174,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         }
 
         string reason = $"is the image {image.Text}, which {ImageFinder.DescribeMissing(failures)}";
-        return preset ?? Refuse(service, image, reason) with { LacksImage = true };
+        ServiceProgram result = preset ?? Refuse(service, image, reason);
+        return result with { LacksImage = result.Program is null && Preset.OfOfficial(image.Text) is null };
     }
 
     // Only a preset can set up a standby and its primary.

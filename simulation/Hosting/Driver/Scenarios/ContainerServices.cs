@@ -6,6 +6,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 
@@ -38,7 +39,8 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
             }
             catch (Exception failure) when (failure is FormatException or IOException or UnauthorizedAccessException)
             {
-                return _known[key] = new PreparedContainer(Service: null, failure.Message);
+                bool isBroken = failure is BrokenServerException;
+                return _known[key] = new PreparedContainer(Service: null, failure.Message) { IsBroken = isBroken };
             }
         }
     }

@@ -248,6 +248,14 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
 
         PreparedContainer container = _containers!.Prepare(request, _launcher!, cancellation);
+
+        // A test may pass without its server, which says nothing about a recorded failure.
+        bool isReplay = plans[0].ContainerImages is not null;
+        if (isReplay && container.IsBroken)
+        {
+            throw new BrokenServerException($"the recorded tests need {request.Image}, but {container.Problem}");
+        }
+
         standIns.Add(_presets.DifferencesOf(container.Service, isLocal: setup is not null));
         return container with { CreatesDatabases = setup == PortSetup.WithDatabases };
     }

@@ -213,9 +213,14 @@ internal sealed class PresetServices(Action<string> progress)
         {
             _servers[key] = server = InstalledServer.Of(service);
             Announce(DescribeUse(service, server));
-            if (Preset.OfOfficial(service.Image) is null)
+            if (!server.Fits(service.Image!))
             {
-                Announce($"{server.DescribeMirror(service.Image!)}. If it is none, {ServerDifference.UseImage}.");
+                AnnounceRemedy(service.Image!);
+            }
+
+            if (PresetImage.Parse(service.Image)!.MayBeMirror)
+            {
+                Announce($"{InstalledServer.DescribeMirror(service.Image!)}. If it is none, {ServerDifference.UseImage}.");
             }
 
             foreach (ServerDifference difference in Preset.OfServer(service)?.DifferencesOf(server, service) ?? [])
@@ -225,6 +230,16 @@ internal sealed class PresetServices(Action<string> progress)
         }
 
         return server;
+    }
+
+    private void AnnounceRemedy(string image)
+    {
+        if (new ServerSearch(image, Environment.GetEnvironmentVariable).StartFailure is { } failure)
+        {
+            Announce($"{failure}.");
+        }
+
+        Announce($"To get the server of {image}, {ServerPackages.HowToInstall(image)}.");
     }
 
     private void Announce(string message)

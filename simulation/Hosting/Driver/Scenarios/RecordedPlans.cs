@@ -13,8 +13,12 @@ internal static class RecordedPlans
     public static RunArtifact Complete(RunArtifact artifact, string folder)
     {
         var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
+        if (recorded is { Test: not null, ContainerImages: null })
+        {
+            recorded = recorded with { ContainerImages = new Dictionary<string, string>() };
+        }
+
         HostedPlan plan = PlanPaths.MoveTo(recorded, folder);
-        plan = plan.Test is null ? plan : plan with { ContainerImages = plan.ContainerImages ?? new Dictionary<string, string>() };
         var changed = new SortedSet<string>(StringComparer.Ordinal);
         if (PlanSecrets.Reference.IsMatch(artifact.Plan!) || plan.System.Files.Any(AppHost.IsProgram))
         {

@@ -55,16 +55,11 @@ internal sealed class RequestedImages(
     private static string WithoutRegistry(string image) =>
         image.Split('/', 2) is [var host, var name] && host.AsSpan().ContainsAny('.', ':') ? name : image;
 
-    private static HostedService OfPreset(ContainerRequest request)
+    private HostedService OfPreset(ContainerRequest request)
     {
         string image = request.Image;
         Preset preset = Preset.Of(image)!;
-        if (request.LocalPort is not null && InstalledServer.Find(image, Environment.GetEnvironmentVariable) is null)
-        {
-            throw new FormatException($"it is not installed. To get it, {InstalledServer.HowToInstall(preset)}");
-        }
-
-        InstalledServer server = InstalledServer.Require(preset.Repository, image);
+        InstalledServer server = new ServerSearch(image, variables).Require();
         string[] words = [.. request.EntryPoint.Where(static word => word.Length > 0), .. request.Command];
         string folder = request.WorkingFolder ?? preset.WorkingFolder;
         bool IsMounted(string path) => request.Files.Any(file => file.Path == ServiceFiles.Normalize(path, folder));
@@ -109,6 +104,12 @@ internal sealed class RequestedImages(
         if (found is null && !(isOfficial && InstalledServer.Find(image, variables) is not null))
         {
             found = finder.FromTool(image, mayDownload: true, failures);
+        }
+
+        // The error of a preset says only how to install its server.
+        if (found is null && hasPreset && failures is not [])
+        {
+            progress($"The image {image} {ImageFinder.DescribeMissing(failures)}.");
         }
 
         return found is not null || hasPreset ? found : throw new FormatException(

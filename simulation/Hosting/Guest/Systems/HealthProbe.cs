@@ -77,7 +77,8 @@ internal sealed class HealthProbe
         {
             await using IConnection connection = await ConnectAsync(address, port, timeout.Token);
             Failure = address.Scheme == Uri.UriSchemeHttp ? await GetAsync(connection, address, timeout.Token)
-                : Preset.Of(address.Scheme) is { } preset ? await preset.ProbeAsync(connection, program.Environment, timeout.Token) : null;
+                : Preset.OfScheme(address.Scheme) is { } preset
+                    ? await preset.ProbeAsync(connection, program.Environment, timeout.Token) : null;
         }
         catch (NetworkException failure)
         {

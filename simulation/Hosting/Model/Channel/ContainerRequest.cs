@@ -33,4 +33,7 @@ internal sealed record PreparedContainer(HostedService? Service, string? Problem
 {
     /// <summary>Whether a server on <c>localhost</c> creates a database at the first login to it.</summary>
     public bool CreatesDatabases { get; init; }
+
+    /// <summary>Whether the problem is an installed server that cannot start on this machine.</summary>
+    public bool IsBroken { get; init; }
 }

@@ -129,7 +129,7 @@ internal static class SystemValidation
         const string Member = nameof(HostedService.Health);
         Require(
             health.Command is [_, ..] || (Uri.TryCreate(health.Address, UriKind.Absolute, out Uri? address)
-                && (address is { Scheme: "http" or "https" or "tcp", Port: > 0 } || Preset.Of(address.Scheme) is not null)),
+                && (address is { Scheme: "http" or "https" or "tcp", Port: > 0 } || Preset.OfScheme(address.Scheme) is not null)),
             service, Member, $"the health check '{health.Address}' of '{service}' is neither an HTTP address nor tcp://localhost:PORT");
         CheckTime(health.Interval, service, Member, $"the interval of the health check of '{service}'");
         CheckTime(health.Timeout, service, Member, $"the timeout of the health check of '{service}'");

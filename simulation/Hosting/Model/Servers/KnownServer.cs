@@ -30,6 +30,7 @@ internal sealed class KnownServer
             Decoder = new RedisProtocol(),
             CreateConversation = static () => new RedisConversation(),
         },
+        new() { Preset = new ValkeyPreset() },
         new() { Preset = new NatsPreset() },
         new() { Decoder = new AmqpProtocol() },
         new()

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Hosting.Model.Servers;
@@ -8,20 +7,23 @@ namespace SimGraph.Hosting.Model.Servers;
 /// Everything that the simulator knows about one server and its official image, for which the installed server stands in. Each preset has
 /// its own folder and an entry in <see cref="KnownServer.All"/>.
 /// </summary>
-internal abstract partial class Preset
+internal abstract class Preset
 {
     public static IReadOnlyList<Preset> All => [.. KnownServer.All.Select(static server => server.Preset).OfType<Preset>()];
 
-    /// <summary>The name of the image, which is also the scheme of the server's <see cref="HealthCheck"/>.</summary>
+    /// <summary>The last name of the image, which is also the scheme of the server's <see cref="HealthCheck"/>.</summary>
     public abstract string Repository { get; }
+
+    /// <summary>The repositories of Docker Hub for which the server stands in.</summary>
+    public virtual IEnumerable<string> Images => [Repository];
 
     public abstract string Title { get; }
 
     /// <summary>The file name of the server.</summary>
     public abstract string Program { get; }
 
-    /// <summary>The name of the server's package in Debian.</summary>
-    public virtual string Package => Program;
+    /// <summary>The programs beside the server that create its data folder.</summary>
+    public virtual IEnumerable<string> SetupTools => [];
 
     /// <summary>Folders with a <c>bin</c> that only this server is installed in. The last name may contain <c>*</c>.</summary>
     public virtual IEnumerable<string> InstallPrefixes => [];
@@ -54,22 +56,30 @@ internal abstract partial class Preset
     protected string WrongAnswer => $"does not answer as {Title} does";
 
     /// <summary>Returns null if no preset stands in for the image.</summary>
-    public static Preset? Of(string? image) => image is not null && ImageName.Match(image) is { Success: true } name
-        ? All.FirstOrDefault(preset => preset.Repository == name.Groups["repository"].Value) : null;
+    public static Preset? Of(string? image) => PresetImage.Parse(image)?.Preset;
 
-    /// <summary>Like <see cref="Of"/>, but null for an image of another registry that may or may not mirror the official one.</summary>
-    public static Preset? OfOfficial(string? image) => image is null || ImageName.Match(image).Groups["mirror"].Success ? null : Of(image);
+    /// <summary>Like <see cref="Of"/>, but only for Docker's official images: null for another publisher or a possible mirror.</summary>
+    public static Preset? OfOfficial(string? image) =>
+        PresetImage.Parse(image) is { MayBeMirror: false } named && named.Repository == named.Preset.Repository ? named.Preset : null;
 
-    /// <summary>Returns the numbers with which the tag of an image begins, such as <c>7.4</c>; may be empty.</summary>
-    public static string VersionOf(string image) => ImageName.Match(image).Groups["version"].Value;
+    /// <summary>Returns the preset whose <see cref="Health"/> has this scheme, or null.</summary>
+    public static Preset? OfScheme(string scheme) => All.FirstOrDefault(preset => preset.Repository == scheme);
 
     /// <summary>Returns the major version that the tag of an image names; null for tags such as <c>latest</c>.</summary>
     public static int? MajorOf(string image) =>
-        int.TryParse(ImageName.Match(image).Groups["major"].ValueSpan, CultureInfo.InvariantCulture, out int major) ? major : null;
+        int.TryParse(PresetImage.Parse(image)?.Version.Split('.')[0], CultureInfo.InvariantCulture, out int major) ? major : null;
 
     /// <summary>Returns the preset whose server a service starts; null for a client such as <c>psql</c>, and for other services.</summary>
     public static Preset? OfServer(HostedService service, HostedProgram? program = null) =>
         Of(service.Image) is { } preset && ServerCommand.Starts(preset, service, program ?? service.Program) ? preset : null;
+
+    /// <summary>Whether the image has its server under this file name.</summary>
+    public virtual bool IsProgram(string name) => name == Program;
+
+    public virtual ServerPackages PackagesOf(PresetImage image) => new(Program, Program, ServerPackages.Pin(Program, image));
+
+    /// <summary>Returns the extension for which the image exists, if the server lacks it.</summary>
+    public virtual string? FindMissingExtension(InstalledServer server, string image) => null;
 
     /// <exception cref="Description.InvalidSystemException">The image would refuse to start.</exception>
     public virtual void Check(HostedSystem system, HostedService service)
@@ -103,13 +113,4 @@ internal abstract partial class Preset
     /// <param name="log">The last lines that the server has printed.</param>
     /// <param name="files">The full paths of the files on its disk.</param>
     public virtual string? FindRepair(string log, IEnumerable<string> files) => null;
-
-    // A mirror may put any path before the repository. On Docker Hub, a path names another publisher.
-    [GeneratedRegex(
-        """
-        ^(?: (?:.*/)?library/ | (?:[\w-]+\.)?docker\.io/ | (?!(?:[\w-]+\.)?docker\.io/) (?<mirror>localhost|[^/]*[.:][^/]*)/ (?:.*/)? )?
-        (?<repository>[a-z]+) (?::(?<version>(?<major>[0-9]*)[0-9.]*)[\w.-]*)? (?:@\S+)?$
-        """,
-        RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex ImageName { get; }
 }

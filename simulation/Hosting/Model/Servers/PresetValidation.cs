@@ -12,7 +12,7 @@ internal static class PresetValidation
         {
             throw new InvalidSystemException(
                 $"the image {image} of '{service.Name}' has no preset; there are: "
-                    + string.Join(", ", Preset.All.Select(static preset => preset.Repository)),
+                    + string.Join(", ", Preset.All.SelectMany(static preset => preset.Images)),
                 service.Name, nameof(service.Image));
         }
 

@@ -30,6 +30,11 @@ internal static partial class ServerCommand
             return new HostedProgram(server.Path, command);
         }
 
+        if (server.Preset.IsProgram(Path.GetFileName(command[0])))
+        {
+            return new HostedProgram(server.Path, command[1..]);
+        }
+
         IEnumerable<string> folders = SystemPath.Split(':').Prepend(server.Folder);
         if (folders.Select(folder => Path.Join(folder, Path.GetFileName(command[0]))).FirstOrDefault(File.Exists) is { } path)
         {
@@ -94,7 +99,7 @@ internal static partial class ServerCommand
         ShellWords.ScriptOf([program.Path, .. program.Arguments]) is { } script ? StartIn(preset, script) : null;
 
     private static Match? StartIn(Preset preset, string script) =>
-        SimpleCommand.Matches(script).LastOrDefault(command => command.Groups["program"].Value == preset.Program);
+        SimpleCommand.Matches(script).LastOrDefault(command => preset.IsProgram(command.Groups["program"].Value));
 
     [GeneratedRegex(
         """

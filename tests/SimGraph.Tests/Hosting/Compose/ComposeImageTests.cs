@@ -21,6 +21,7 @@ public sealed class ComposeImageTests : IDisposable
         Install("96/psql", string.Empty);
         Install("98/postgres", "postgres (PostgreSQL) 98beta1");
         Install("98/redis-server", "Redis server v=98.0.15 sha=00000000:0");
+        Install("98/valkey-server", "Valkey server v=98.1.0 sha=00000000:0");
         Install("98/nats-server", "nats-server: v98.9.10");
         _folder.Variables["PATH"] = $"{_folder.PathOf("98")}:{_folder.PathOf("96")}";
     }
@@ -42,6 +43,7 @@ public sealed class ComposeImageTests : IDisposable
 
     [Theory]
     [InlineData("bitnami/redis:7")]
+    [InlineData("bitnami/valkey")]
     [InlineData("postgres-exporter")]
     [InlineData("docker.io/bitnami/redis")]
     [InlineData("example.com/hub/postgres/exporter")]
@@ -56,6 +58,7 @@ public sealed class ComposeImageTests : IDisposable
     [InlineData("image: redis, command: [sh, -c, 'a; redis-server \"x;y\" 2>&1']",
         "sh -c a; exec redis-server \"x;y\" 2>&1 '--protected-mode' 'no' ")]
     [InlineData("image: redis, command: [sh, -c, 'redis-server & wait']", "sh -c redis-server  '--protected-mode' 'no' & wait")]
+    [InlineData("image: valkey/valkey, command: redis-server --port 1", "valkey-server --port 1 --protected-mode no")]
     [InlineData("image: nats", "nats-server --http_port 8222")]
     [InlineData("image: nats, command: -js", "nats-server -js")]
     [InlineData("image: nats, command: -c nats-server.conf -js", "nats-server --http_port 8222 -js")]
@@ -72,6 +75,7 @@ public sealed class ComposeImageTests : IDisposable
     [InlineData(Postgres, "postgres://localhost", 2)]
     [InlineData(Postgres + ", stop_signal: SIGQUIT, healthcheck: { test: [CMD, pg_isready] }", "postgres://localhost", 3)]
     [InlineData("image: redis, stop_signal: 10, healthcheck: { test: 'redis-cli -a x ping | grep PONG' }", "redis://localhost", 10)]
+    [InlineData("image: valkey/valkey, healthcheck: { test: 'valkey-cli ping' }", "valkey://localhost", 15)]
     [InlineData("image: nats, healthcheck: { test: 'curl -f localhost:8222/healthz' }", "http://localhost:8222/healthz", 15)]
     [InlineData("image: postgres:96, command: psql -h other", null, 15)]
     [InlineData(Postgres + ", entrypoint: [sh, -c, 'docker-entrypoint.sh \"$$@\"', --], command: -N 5", "postgres://localhost", 2)]
@@ -129,7 +133,7 @@ public sealed class ComposeImageTests : IDisposable
             services:
               derived: { build: db, environment: { POSTGRES_PASSWORD: p } }
               cache: { image: redis/redis-stack }
-              no-password: { image: pgvector/pgvector }
+              no-password: { image: timescale/timescaledb }
               own-command: { image: valkey/valkey, command: no-such-program }
             """);
         Assert.Equal(

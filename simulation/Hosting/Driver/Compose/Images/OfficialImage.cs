@@ -16,9 +16,10 @@ internal static class OfficialImage
     {
         ComposeNode place = service["image"]!;
         string image = place.AsText();
-        if (InstalledServer.Find(image, name => variables[name]) is not { } server)
+        var search = new ServerSearch(image, name => variables[name]);
+        if (search.Server is not { } server)
         {
-            return ServiceProgram.Refuse(service, place, InstalledServer.DescribeMissing(image));
+            return ServiceProgram.Refuse(service, place, $"is the image {image}, but {search.Problem}");
         }
 
         string[] words = [.. service["entrypoint"]?.AsTexts() ?? [], .. service["command"]?.AsTexts() ?? []];

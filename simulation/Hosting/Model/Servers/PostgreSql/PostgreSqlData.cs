@@ -141,6 +141,26 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
     [GeneratedRegex($@"\b(?:POSTGRES_\w+|{Data})=|{PostgreSqlPreset.ScriptFolder}")]
     private static partial Regex InitializationInput { get; }
 
+    private static string ExtensionProgram(HostedService service, InstalledServer server)
+    {
+        if (ImageExtension.Of(service.Image) is not { } extension)
+        {
+            return string.Empty;
+        }
+
+        // The program is part of the cache key, so another version gets another data folder.
+        string program = $": {ServerCommand.Quote($"{extension.Name} {extension.VersionIn(server)}")}\n";
+
+        // A mounted folder or file hides the script of the image.
+        const string Folder = PostgreSqlPreset.ScriptFolder;
+        if (extension.InitScript is var (file, text) && ServiceFiles.Find(service, Folder) is null)
+        {
+            program += $"mkdir -p {Folder}\n[ -e {Folder}/{file} ] || echo {ServerCommand.Quote(text)} > {Folder}/{file}\n";
+        }
+
+        return program;
+    }
+
     private static HostedService JobOf(HostedService service, HostedProgram job) =>
         new(service.Name, job) { LocaleFolder = service.LocaleFolder };
 
@@ -181,7 +201,7 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
         }
 
         IReadOnlyList<string> arguments = Path.GetFileName(service.Program.Path) == server.Preset.Program ? service.Program.Arguments : [];
-        var job = new HostedProgram(Shell, ["-c", ScriptsProgram, "init", .. arguments])
+        var job = new HostedProgram(Shell, ["-c", ExtensionProgram(service, server) + ScriptsProgram, "init", .. arguments])
         {
             Environment = variables.SetItem("SETTINGS", string.Join('\n', settings)).SetItem("RULES", string.Join('\n', rules)),
         };

@@ -29,7 +29,9 @@ internal sealed class PostgreSqlPreset : Preset
 
     public override string Program => "postgres";
 
-    public override string Package => "postgresql";
+    public override IEnumerable<string> Images => [Repository, .. ImageExtension.All.SelectMany(static extension => extension.Images)];
+
+    public override IEnumerable<string> SetupTools => ["initdb", "psql"];
 
     public override IEnumerable<string> InstallPrefixes => ["/usr/lib/postgresql/*", "/usr/pgsql-*", "/usr/local/pgsql"];
 
@@ -54,10 +56,33 @@ internal sealed class PostgreSqlPreset : Preset
         + @"|syntax error at or near \S+|unrecognized [\w ]*(?:parameter|option) \S+|option \S+ not recognized"
         + $"|subquery in FROM must have an alias|permission denied for schema public|{MissingExtension}";
 
+    public override ServerPackages PackagesOf(PresetImage image)
+    {
+        string major = image.FeatureVersion;
+        string dnf = $"postgresql{major}-server postgresql{major}-contrib";
+        string conda = ServerPackages.Pin("postgresql", image);
+        if (ImageExtension.Of(image.Repository) is not { } extension)
+        {
+            return new(major is [] ? "postgresql" : $"postgresql-{major}", dnf, conda);
+        }
+
+        // Debian's package of an extension has the version of the server in its name, and depends on that server.
+        string apt = major is [] ? $"'postgresql-*-{extension.AptSuffix}'" : $"postgresql-{major}-{extension.AptSuffix}";
+        return new(apt, $"{dnf} {extension.Package}", $"{conda} {extension.Package}");
+    }
+
+    public override string? FindMissingExtension(InstalledServer server, string image) =>
+        ImageExtension.Of(image) is { } extension && extension.VersionIn(server) is null ? extension.Name : null;
+
     public override void Check(HostedSystem system, HostedService service) => PostgreSqlData.Check(system, service);
 
     public override IEnumerable<ServerDifference> DifferencesOf(InstalledServer server, HostedService service)
     {
+        if (ImageExtension.Of(service.Image)?.DifferenceOf(server, service.Image!) is { } ofExtension)
+        {
+            yield return ofExtension;
+        }
+
         if (ImageLocale.IsLacking(service))
         {
             yield return new($"{Title} sorts text by code point", $"install the locale {ImageLocale.Name}", Errors: null);

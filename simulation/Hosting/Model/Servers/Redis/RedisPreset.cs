@@ -3,7 +3,7 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Hosting.Model.Servers.Redis;
 
 /// <summary>The image <c>redis</c>.</summary>
-internal sealed class RedisPreset : Preset
+internal class RedisPreset : Preset
 {
     private const string ProtectedMode = "protected-mode";
 
@@ -20,6 +20,8 @@ internal sealed class RedisPreset : Preset
     public override string UnknownFeature =>
         @"ERR [Uu]nknown (?:command|subcommand|option)[^,\n]{0,60}|ERR syntax error|Unknown Redis command|Bad directive";
 
+    public override ServerPackages PackagesOf(PresetImage image) => base.PackagesOf(image) with { Dnf = Repository };
+
     // The server of the image is compiled with another default, so that other containers can connect without a password.
     public override HostedProgram Configure(HostedService service, HostedProgram program)
     {
@@ -32,11 +34,11 @@ internal sealed class RedisPreset : Preset
 
     // A power loss can tear the end of the append-only file. From version 7 on, a manifest lists its parts.
     public override string? FindRepair(string log, IEnumerable<string> files) =>
-        log.Contains("redis-check-aof", StringComparison.Ordinal)
+        log.Contains($"{Repository}-check-aof", StringComparison.Ordinal)
         && files.Where(static file => Path.GetExtension(file) is ".manifest" or ".aof")
             .Where(static file => !Path.GetFileName(file).StartsWith("temp-", StringComparison.Ordinal))
             .OrderBy(static file => Path.GetExtension(file) == ".aof").FirstOrDefault() is { } found
-            ? $"echo y | redis-check-aof --fix {ServerCommand.Quote(found)}" : null;
+            ? $"echo y | {Repository}-check-aof --fix {ServerCommand.Quote(found)}" : null;
 
     public override async Task<string?> ProbeAsync(
         IConnection connection, IReadOnlyDictionary<string, string> variables, CancellationToken cancellationToken)
