@@ -55,6 +55,14 @@ part_servers() {
     step "servers" env PATH="$PATH:$logs/conda/bin" .ci/check-databases mariadb mongodb nginx etcd zookeeper rabbitmq kafka-client
 }
 
+part_conda() {
+    local -x SIMGRAPH_IMAGES=$PWD/obj/images
+    mkdir -p "$SIMGRAPH_IMAGES"
+    step "install image tools" install_packages mmdebstrap umoci skopeo debian-archive-keyring
+    step "build MySQL and MinIO" as_root env PATH="$PATH" .ci/build-images "$SIMGRAPH_IMAGES" mysql minio
+    step "servers of conda-forge" .ci/check-conda
+}
+
 part_images() {
     local -x SIMGRAPH_IMAGES=$PWD/obj/images
     mkdir -p "$SIMGRAPH_IMAGES"

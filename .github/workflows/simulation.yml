@@ -39,8 +39,8 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
-      - uses: mamba-org/setup-micromamba@v2 # for MongoDB
-        if: matrix.part == 'servers' || matrix.part == 'images'
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'servers' || matrix.part == 'images' || matrix.part == 'conda'
         with: { micromamba-version: 2.9.0-0 }
       - run: .ci/run --long ${{ matrix.part }}
       - uses: actions/upload-artifact@v6
