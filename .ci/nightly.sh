@@ -92,3 +92,37 @@ part_runtimes() {
     step ".NET 10" .ci/check-runtime 10.0.12
     step ".NET 11" .ci/check-runtime 11.0.0
 }
+
+# Runs a command as this user, with only a loopback network. Its processes end with it.
+offline() {
+    as_root unshare --net --pid --mount-proc --kill-child bash -ec 'ip link set lo up; "$@"; exit' bash \
+        setpriv --reuid "$(id -u)" --regid "$(id -g)" --clear-groups \
+        env PATH="$PATH" HOME="$HOME" CI=true SIMGRAPH_PULL=never DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 "$@" < /dev/null
+}
+
+part_wine() {
+    step "install tools for Wine" install_packages debian-archive-keyring iproute2 libunwind8 curl
+    step "install Wine" .ci/install-wine "$logs/wine"
+    step "commands under Wine" offline nice .ci/check-wine "$logs/wine" commands server
+    step "quick tests under Wine" offline nice .ci/check-wine "$logs/wine" tests
+}
+
+part_arm64() {
+    step "install tools for arm64" install_packages debian-archive-keyring iproute2 gcc-aarch64-linux-gnu libc6-dev-arm64-cross
+    step "install .NET for arm64" .ci/install-arm64 "$logs/arm64"
+    step "build FlakyTests" .ci/compile build -c Release tests/Programs/FlakyTests
+    step "emulated arm64" offline nice .ci/check-arm64 "$logs/arm64"
+}
+
+# Distributions ship the SDKs 10.0.1xx, whose compiler and analyzers differ from later ones. A copy keeps the two builds apart.
+part_oldest-sdk() {
+    local root=$logs/sdk/lib/dotnet
+    local sdk=(env -C "$logs/source" DOTNET_ROOT="$root" PATH="$root:$PATH" .ci/compile)
+    step "install tools for the SDK" install_packages iproute2
+    step "install SDK 10.0.100" micromamba create -qy -p "$logs/sdk" --override-channels -c conda-forge \
+        dotnet-sdk=10.0.100 dotnet-aspnetcore=10.0.0
+    mkdir -p "$logs/source"
+    git ls-files -z | xargs -0 cp --parents -t "$logs/source"
+    step "restore with SDK 10.0.100" "${sdk[@]}" restore --disable-build-servers
+    step "build with SDK 10.0.100" offline "${sdk[@]}" build -c Release --no-restore
+}
