@@ -37,6 +37,8 @@ internal sealed class SimultaneousTrial : Trial
 
     public int FailedRuns => _failed.Count;
 
+    public int WaitingRuns => _runs.Count - _begun.Count;
+
     public IEnumerable<string> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
     protected override double Promise => 1;

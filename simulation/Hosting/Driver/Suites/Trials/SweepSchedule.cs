@@ -97,7 +97,7 @@ internal sealed class SweepSchedule
         int open = _open.Count(static one => !one.Sweep.Log.IsFinished);
         double begun = (_begun.Count - ended) / 2.0;
         TimeSpan perSweep = (Elapsed - _copies.Elapsed) / (ended + begun);
-        return (perSweep * Math.Max(0, open - begun)) + (Elapsed / Runs * _copies.UnfinishedRoutes.Count());
+        return (perSweep * Math.Max(0, open - begun)) + (Elapsed / Runs * _copies.WaitingRuns);
     }
 
     // Without a limit, one route is finished after the other, which keeps few results in memory.
