@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Fixes;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Plans;
@@ -15,7 +16,10 @@ namespace SimGraph.Soak.Commands;
 internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact, string command, Terminal terminal)
 {
     private readonly ChangesSinceRecording _changes = new(
-        ((IScenario)scenario).Build.DifferencesFrom(artifact.Build), scenario.Plans[0].Inputs, InputChecksums.Of(scenario.Plans[0].System));
+        ((IScenario)scenario).Build.DifferencesFrom(artifact.Build), scenario.Plans[0].Inputs, InputChecksums.Of(scenario.Plans[0].System))
+    {
+        Lacks = [.. MachineCheck.Lacks()],
+    };
 
     private readonly HostedPlan _plan = scenario.Plans[0];
     private readonly Violation _recorded = artifact.Violation!;

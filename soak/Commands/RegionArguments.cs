@@ -18,7 +18,16 @@ internal sealed class RegionArguments
         HelpName = "NAME",
     };
 
-    /// <exception cref="FormatException">A value is invalid.</exception>
-    public RunCalendar ApplyTo(RunCalendar calendar, ParseResult parsed) =>
-        calendar.In(parsed.GetValue(TimeZone), parsed.GetValue(Culture));
+    /// <exception cref="UsageException">A value is invalid.</exception>
+    public RunCalendar ApplyTo(RunCalendar calendar, ParseResult parsed)
+    {
+        try
+        {
+            return calendar.In(parsed.GetValue(TimeZone), parsed.GetValue(Culture));
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException(exception.Message);
+        }
+    }
 }

@@ -19,6 +19,7 @@ internal static class ProgramLayout
 
     // With up to 32 random bits, Linux places a movable program below this address, and its loader above.
     private const long RandomLoaders = 0x6A00_0000_0000;
+    private const long LegacyLoaders = 0x1000_0000_0000;
 
     /// <param name="thread">The only thread.</param>
     /// <param name="path">The simulated path of the program.</param>
@@ -27,6 +28,11 @@ internal static class ProgramLayout
     {
         const int ReadWrite = 3, ReadWriteExecute = 7, FixedStack = 0x2_0132;
         Tracee tracee = thread.Tracee;
+        if (tracee.Registers.Rip is >= LegacyLoaders and < End)
+        {
+            throw new TracingException("native programs need the usual address layout. Set `sysctl vm.legacy_va_layout=0`.");
+        }
+
         MemoryMaps.Mapping[] random = Array.FindAll(MemoryMaps.Of(tracee.Id), static one => one.Start >= End);
         MemoryMaps.Mapping[] loaded = Array.FindAll(random, static one => one.Name is "[heap]" or not ['[', ..]);
         MemoryMaps.Mapping oldStack = random.Single(static one => one.Name == "[stack]");

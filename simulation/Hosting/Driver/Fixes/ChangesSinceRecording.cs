@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Servers;
 
 namespace SimGraph.Hosting.Driver.Fixes;
 
@@ -14,6 +15,9 @@ internal sealed class ChangesSinceRecording(IReadOnlyList<string> modules, Input
     /// <summary>Those of the <see cref="Modules"/> that belong to the tested programs.</summary>
     public IReadOnlyList<string> Code { get; } = [.. modules.Where(ProgramIdentity.IsOfProgram)];
 
+    /// <summary>Those of this machine. One that is among the <see cref="Modules"/> may hide the failure.</summary>
+    public IReadOnlyList<ServerDifference> Lacks { get; init; } = [];
+
     private bool HasOtherFiles => recorded?.Files is not null && current.Files is not null && recorded.Files != current.Files;
 
     private bool MayHaveOtherVariables => recorded?.Variables != current.Variables;
@@ -25,6 +29,11 @@ internal sealed class ChangesSinceRecording(IReadOnlyList<string> modules, Input
         {
             return FixAnswer.CannotTell($"{answer.Reason} But a Compose file has changed, and a recording keeps its services and settings. "
                 + "Repeat the command that found it.");
+        }
+
+        if (answer.State == FixState.Fixed && Lacks.FirstOrDefault(lack => modules.Contains(lack.Text)) is { } missing)
+        {
+            return FixAnswer.CannotTell($"{answer.Reason} But {missing.Text}: {missing.Remedy}.");
         }
 
         if (answer.State != FixState.Fixed || Code is not [])

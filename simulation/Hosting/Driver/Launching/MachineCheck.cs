@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Simulation.Exploration;
 
@@ -9,23 +10,35 @@ internal static class MachineCheck
 {
     private static readonly Lazy<string?> NativeProblem = new(Launcher.FindProblem);
 
-    /// <summary>What the machine lacks, and what that means for runs.</summary>
-    public static IEnumerable<(string Name, string Note)> Lacks()
+    private static readonly ServerDifference NoIcu = new(
+        "the machine has no ICU, so only the invariant culture exists", "install libicu", "(?i)globalization.invariant mode")
+    {
+        IsOfMachine = true,
+    };
+
+    private static readonly ServerDifference NoTimeZones = new(
+        "the machine has no time zones, so only UTC exists", "install tzdata",
+        @"(?i)time ?zone.{0,80}not ?(found|recognized)|(unknown|invalid).{0,40}time ?zone|/usr/share/zoneinfo")
+    {
+        IsOfMachine = true,
+    };
+
+    public static IEnumerable<ServerDifference> Lacks()
     {
         if (!RegionalData.HasIcu)
         {
-            yield return ("missing ICU", "This machine has no ICU, so only the invariant culture is tried. Install libicu for others.");
+            yield return NoIcu;
         }
 
         if (!RegionalData.HasTimeZones)
         {
-            yield return ("missing time zones", "This machine has no time zones, so only UTC is tried. Install tzdata for others.");
+            yield return NoTimeZones;
         }
     }
 
     /// <summary>Adds the <see cref="Lacks"/>, so that a replay on another machine does not take their effect for a repair.</summary>
     public static BuildIdentity Identify(BuildIdentity build) =>
-        new([.. build.Modules, .. Lacks().Select(static lack => KeyValuePair.Create(lack.Name, Guid.AllBitsSet))]);
+        new([.. build.Modules, .. Lacks().Select(static lack => KeyValuePair.Create(lack.Text, Guid.AllBitsSet))]);
 
     /// <exception cref="FormatException">This machine cannot run native programs. The message has the remedy.</exception>
     public static void RequireNative()

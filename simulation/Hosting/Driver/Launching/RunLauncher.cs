@@ -44,6 +44,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
            let fallback = new EarlierFrameworks(Path.GetDirectoryName(runtime.Dotnet)!).FallbackOf(HostedCommandText.Parse(machine).Program)
            where fallback is not null
            select new ServerDifference(fallback.Value.Text, fallback.Value.Remedy, Errors: null),
+        .. MachineCheck.Lacks(),
     ];
 
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>

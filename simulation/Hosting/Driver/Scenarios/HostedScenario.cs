@@ -330,7 +330,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             MachineCheck.RequireNative();
         }
 
-        MachineCheck.Lacks().ToList().ForEach(static lack => Console.Error.WriteLine(lack.Note));
+        MachineCheck.Lacks().ToList().ForEach(static lack => Console.Error.WriteLine($"Note: {lack.Text}: {lack.Remedy}."));
     }
 
     private RunLauncher GetLauncher(CancellationToken cancellation)

@@ -18,9 +18,21 @@ internal sealed class StandInEvidence
     /// <summary>Reads a line of any program's output, because a test often sees only a server error.</summary>
     public void Observe(string line) => _printed = Explain(line) ?? _printed;
 
-    /// <summary>Adds a note to the violation of a system.</summary>
-    public RunResult Annotate(RunResult result) => result.Violation is { } violation && _printed is { } cause
-        ? result with { Violation = violation.With(SectionKind.Note, $"Possible cause: {cause}") } : result;
+    /// <summary>Adds a note to the violation of a system, or replaces one that the real machine has caused.</summary>
+    public RunResult Annotate(RunResult result)
+    {
+        if (result.Violation is not { } violation)
+        {
+            return result;
+        }
+
+        if (Explain(violation.Message, _differences.Where(static one => one.IsOfMachine)) is { } lack)
+        {
+            return result with { Violation = new(ViolationClass.Harness, "hosted.environment", lack, violation.Step, violation.At) };
+        }
+
+        return _printed is { } cause ? result with { Violation = violation.With(SectionKind.Note, $"Possible cause: {cause}") } : result;
+    }
 
     /// <summary>Turns the failure of a test into <see cref="TestVerdict.NotSimulated"/> if a difference explains it.</summary>
     public RunResult Judge(RunResult result, TestRun run)
@@ -49,9 +61,11 @@ internal sealed class StandInEvidence
     }
 
     /// <summary>Returns the difference, its error and its remedy; null if the text has no error of a difference.</summary>
-    public string? Explain(string text)
+    public string? Explain(string text) => Explain(text, _differences);
+
+    private static string? Explain(string text, IEnumerable<ServerDifference> differences)
     {
-        foreach (ServerDifference difference in _differences)
+        foreach (ServerDifference difference in differences)
         {
             if (difference.Errors is { } errors && Regex.Match(text, errors) is { Success: true } error)
             {

@@ -1,12 +1,14 @@
-// The start never depends on the real date, so a seed gives the same run on any day.
-
 using System.Globalization;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+
+// The start never depends on the real date, so a seed gives the same run on any day.
+
 
 namespace SimGraph.Hosting.Model.Plans;
 
@@ -68,12 +70,18 @@ internal sealed partial record RunCalendar
     {
         if (timeZone is not null && !(TimeZoneInfo.TryFindSystemTimeZoneById(timeZone, out TimeZoneInfo? zone) && zone.HasIanaId))
         {
-            throw new FormatException($"this machine has no time zone '{timeZone}'; use a name such as UTC or Europe/Berlin");
+            string remedy = RegionalData.HasTimeZones ? "use a name such as UTC or Europe/Berlin" : "install tzdata";
+            throw new FormatException($"this machine has no time zone '{timeZone}'; {remedy}");
         }
 
         if (culture is not (null or Invariant) && !CultureName().IsMatch(culture))
         {
             throw new FormatException($"'{culture}' is not the name of a culture, such as de-DE or {Invariant}");
+        }
+
+        if (culture is not (null or Invariant) && !RegionalData.HasIcu)
+        {
+            throw new FormatException($"the culture {culture} needs ICU, which this machine lacks: install libicu");
         }
 
         return this with { TimeZone = timeZone is null ? null : TimeZoneInfo.FindSystemTimeZoneById(timeZone).Id, Culture = culture };

@@ -11,8 +11,8 @@ internal static class RegionalData
     /// <summary>Without ICU, the runtime ends any program whose globalization is not invariant.</summary>
     public static bool HasIcu { get; } = !OperatingSystem.IsLinux() || Enumerable.Range(IcuMin, IcuVersions).Any(CanLoadIcu);
 
-    public static bool HasTimeZones =>
-        Directory.Exists(Path.Join(Environment.GetEnvironmentVariable("TZDIR") ?? "/usr/share/zoneinfo", "Europe"));
+    public static bool HasTimeZones => !OperatingSystem.IsLinux()
+        || Directory.Exists(Path.Join(Environment.GetEnvironmentVariable("TZDIR") ?? "/usr/share/zoneinfo", "Europe"));
 
     private static bool CanLoadIcu(int version) => NativeLibrary.TryLoad(FormattableString.Invariant($"libicui18n.so.{version}"), out _);
 }

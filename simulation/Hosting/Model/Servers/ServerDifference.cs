@@ -14,4 +14,7 @@ internal sealed record ServerDifference(string Text, string Remedy, string? Erro
 
     /// <summary>Whether it can also change answers without an error.</summary>
     public bool ChangesAnswers { get; init; } = true;
+
+    /// <summary>Whether the real machine lacks something, so that its errors are no finding of a system either.</summary>
+    public bool IsOfMachine { get; init; }
 }

@@ -65,8 +65,9 @@ internal sealed partial class ServerSearch
             others.RemoveAll(static server => server.IsFork);
         }
 
-        return others.Where(server => server.Version.Major >= major).MinBy(static server => server.Version.Major)
-            ?? others.MaxBy(static server => server.Version.Major);
+        InstalledServer[] newestFirst = [.. others.OrderByDescending(static server => server.Version)];
+        return newestFirst.Where(server => server.Version.Major >= major).MinBy(static server => server.Version.Major)
+            ?? newestFirst.FirstOrDefault();
     }
 
     private InstalledServer? Examine(string path)

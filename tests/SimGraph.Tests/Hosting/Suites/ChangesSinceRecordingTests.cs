@@ -20,4 +20,15 @@ public sealed class ChangesSinceRecordingTests
         Assert.Equal(pass, changes.Qualify(FixAnswer.Fixed("It passes.")).ExitCode);
         Assert.Equal(failure, changes.Qualify(new FixAnswer(FixState.StillFails, "It fails.")).ExitCode);
     }
+
+    [Theory]
+    [InlineData("no ICU", 7)]
+    [InlineData("test/Tests", 0)]
+    public void A_machine_that_lacks_more_than_the_recorded_one_confirms_no_repair(string module, int exitCode)
+    {
+        var inputs = new InputChecksums("same", "same");
+        var changes = new ChangesSinceRecording(["test/Api", module], inputs, inputs) { Lacks = [new("no ICU", "install it", null)] };
+
+        Assert.Equal(exitCode, changes.Qualify(FixAnswer.Fixed("It passes.")).ExitCode);
+    }
 }

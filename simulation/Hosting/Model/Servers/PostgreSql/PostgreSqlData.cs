@@ -1,8 +1,10 @@
-// The data folder is created in two steps, each cached by itself: initdb, which is slow and has few inputs, and then the init scripts.
-
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
+
+// The data folder is created in two steps, each cached by itself: initdb, which is slow and has few inputs, and then the init scripts.
+
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgreSqlSettings;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -180,9 +182,11 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
             variables = variables.SetItem("LC_COLLATE", "C");
         }
 
+        // The server knows GMT without a file.
+        string zone = RegionalData.HasTimeZones ? "Etc/UTC" : "GMT";
         var job = new HostedProgram(Shell, ["-c", InitdbProgram, "initdb", $"--username={variables[User]}", .. arguments])
         {
-            Environment = variables.Clear().Add("TZ", "Etc/UTC").Add(Data, "/var/lib/postgresql/data").SetItems(variables.Where(one =>
+            Environment = variables.Clear().Add("TZ", zone).Add(Data, "/var/lib/postgresql/data").SetItems(variables.Where(one =>
                 one.Key is "LANG" or "TZ" or ['L', 'C', '_', ..] || (one.Key == Password && arguments.Count > 0))),
         };
         return folders.Create(servers(service), "initdb", JobOf(service, job), new ServiceVolume(job.Environment[Data]), cancellation);
