@@ -1,4 +1,4 @@
-# Hosting needs x64, also where the host has another processor.
+# Servers need x64, also where the host has another processor.
 FROM --platform=linux/amd64 mcr.microsoft.com/dotnet/sdk:10.0.401-noble
 
 # The programs that the tests need. The image already has git.

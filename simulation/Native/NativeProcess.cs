@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Native.Files;
 using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Native.Tracing;
 

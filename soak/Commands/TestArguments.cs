@@ -116,7 +116,7 @@ internal sealed class TestArguments
         Build = _build.OptionsOf(parsed),
         Filters = parsed.GetValue(_filters) ?? [],
         Compose = parsed.GetValue(_compose) ?? [],
-        Region = BuiltSuites.Checked(() => _region.ApplyTo(new RunCalendar(), parsed), CancellationToken.None),
+        Region = _region.ApplyTo(new RunCalendar(), parsed),
         SettingsFile = parsed.GetValue(_settings),
         Settings = SettingsIn(parsed),
     };

@@ -170,7 +170,7 @@ internal static class ExecCalls
             program.Instructions.TrapCpuid(thread.Tracee);
             ProgramLayout.Apply(thread, path);
         });
-        process.Addresses = new AddressSpace();
+        process.Addresses = new();
         return 0;
     }
 }

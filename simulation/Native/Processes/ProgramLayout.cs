@@ -12,9 +12,7 @@ internal static class ProgramLayout
     /// <summary>The address of a movable program.</summary>
     public const long Program = 0x5500_0000_0000;
 
-    /// <summary>Linux chooses its random addresses above this one, and the simulator chooses below it.</summary>
-    public const long End = 0x5550_0000_0000;
-
+    private const long End = AddressSpace.End;
     private const long Heap = 0x5510_0000_0000, Loader = 0x5520_0000_0000, StackEnd = 0x5530_0000_0000;
 
     // With up to 32 random bits, Linux places a movable program below this address, and its loader above.

@@ -2,14 +2,16 @@
 // downward, and reads the real mappings only if the kernel reports that an address is taken.
 
 using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Native.Files;
 using SimGraph.Hosting.Native.Tracing;
 
-namespace SimGraph.Hosting.Native.Processes;
+namespace SimGraph.Hosting.Native.Files;
 
 /// <summary>Chooses the addresses of the mappings of a process.</summary>
 internal sealed class AddressSpace
 {
+    /// <summary>Linux chooses its random addresses above this one, and the simulator chooses below it.</summary>
+    public const long End = 0x5550_0000_0000;
+
     private const int Fixed = 0x10, FixedUnlessTaken = 0x10_0000;
     private const int Page = SharedPages.PageBytes;
     private const long Bottom = 0x1000_0000_0000, Top = 0x5400_0000_0000;
@@ -95,7 +97,7 @@ internal sealed class AddressSpace
 
     private IEnumerable<long> Candidates(NativeProcess process, long hint, long bytes, bool isLow)
     {
-        if (hint >= HintMin && hint <= (isLow ? LowTop : ProgramLayout.End) - bytes)
+        if (hint >= HintMin && hint <= (isLow ? LowTop : End) - bytes)
         {
             yield return hint;
         }
