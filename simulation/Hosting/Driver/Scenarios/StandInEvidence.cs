@@ -11,12 +11,20 @@ internal sealed class StandInEvidence
 {
     private readonly List<ServerDifference> _differences = [];
     private string? _printed;
+    private string? _printedLack;
 
     /// <summary>Adds the differences of a server that the run starts.</summary>
     public void Add(IEnumerable<ServerDifference> differences) => _differences.AddRange([.. differences.Except(_differences)]);
 
     /// <summary>Reads a line of any program's output, because a test often sees only a server error.</summary>
-    public void Observe(string line) => _printed = Explain(line) ?? _printed;
+    public void Observe(string line)
+    {
+        if (Explain(line) is { } cause)
+        {
+            _printed = cause;
+            _printedLack ??= FindLack(line);
+        }
+    }
 
     /// <summary>Adds a note to the violation of a system, or replaces one that the real machine has caused.</summary>
     public RunResult Annotate(RunResult result)
@@ -26,7 +34,7 @@ internal sealed class StandInEvidence
             return result;
         }
 
-        if (Explain(violation.Message, _differences.Where(static one => one.IsOfMachine)) is { } lack)
+        if ((FindLack(violation.Message) ?? _printedLack) is { } lack)
         {
             return result with { Violation = new(ViolationClass.Harness, "hosted.environment", lack, violation.Step, violation.At) };
         }
@@ -62,6 +70,8 @@ internal sealed class StandInEvidence
 
     /// <summary>Returns the difference, its error and its remedy; null if the text has no error of a difference.</summary>
     public string? Explain(string text) => Explain(text, _differences);
+
+    private string? FindLack(string text) => Explain(text, _differences.Where(static one => one.IsOfMachine));
 
     private static string? Explain(string text, IEnumerable<ServerDifference> differences)
     {
