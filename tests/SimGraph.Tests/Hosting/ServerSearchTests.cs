@@ -7,13 +7,12 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Scripts that only print a version stand for the installed servers. .ci/check-conda uses real ones.</summary>
+[LinuxOnly("installed servers")]
 public sealed class ServerSearchTests : IDisposable
 {
     private const string Broken = "echo \"$0: error while loading shared libraries: libicu.so\" >&2; exit 127";
 
     private readonly ComposeFolder _folder = new();
-
-    public ServerSearchTests() => Assert.SkipUnless(OperatingSystem.IsLinux(), "installed servers run only on Linux");
 
     public void Dispose() => _folder.Dispose();
 
