@@ -38,7 +38,7 @@ public sealed class ServerSearchTests : IDisposable
     [Theory]
     [InlineData("redis:7.4.1-alpine", "Redis 7.4.2")]
     [InlineData("redis:7", "Redis 7.0.15")]
-    [InlineData("redis:8", "Redis 7.0.15")]
+    [InlineData("redis:8", "Redis 7.4.2")]
     public void Valkey_stands_in_for_redis_only_if_there_is_no_redis(string image, string expected)
     {
         string valkey = Install("a/redis-server", "echo Valkey server v=8.1.0");
