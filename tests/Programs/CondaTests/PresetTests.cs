@@ -48,6 +48,8 @@ public sealed class PresetTests
         await server.StartAsync();
         await using ConnectionMultiplexer connection = await ConnectionMultiplexer.ConnectAsync(server.GetConnectionString());
         _ = RenameAsync();
+
+        // This time is virtual. Awaiting the task would observe its exception.
         await Task.Delay(200);
 
         async Task RenameAsync() => await connection.GetDatabase().KeyRenameAsync("missing", "other");
