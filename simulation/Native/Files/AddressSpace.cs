@@ -22,6 +22,10 @@ internal sealed class AddressSpace
 
     private long _next = Top;
 
+    /// <summary>Whether a mapping would replace the libraries, because its program assumes that Linux has placed them.</summary>
+    public static bool ReplacesLibraries(MappingCalls.Request view) =>
+        (view.Flags & Fixed) != 0 && view.Start < Top && view.Start + view.Length > Top;
+
     public AddressSpace Fork() => new() { _next = _next };
 
     /// <summary>Returns the result of <c>mmap</c> with a real descriptor.</summary>

@@ -34,6 +34,11 @@ internal static class MappingCalls
 
     private static long Map(SystemCall call, Request view, int descriptor)
     {
+        if (AddressSpace.ReplacesLibraries(view))
+        {
+            return call.Program.Refuse(call, "at the addresses of its libraries, as builds with ThreadSanitizer do");
+        }
+
         if ((view.Flags & Anonymous) != 0 || call.Process.Descriptors.Get<OpenFile>(descriptor) is not { } open)
         {
             return call.Process.Addresses.Map(call.Thread, view, descriptor);

@@ -2,6 +2,7 @@
 // then the shell waits for a pipe that only the simulator holds open, so it also ends if the simulator is killed at that moment.
 
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Linux;
 
 namespace SimGraph.Hosting.Native.Tracing;
 
@@ -24,9 +25,11 @@ internal static unsafe partial class Launcher
         {
             using var tracer = new Tracer(scheduler: null, hasOwnThread: false);
             Tracee tracee = Start(tracer);
+            string[] refused = [.. FindRefusedCalls(tracee)];
             tracee.KillProcess();
             tracee.Reap();
-            return null;
+            return refused is [] ? null
+                : $"native programs need system calls that are refused here: {string.Join(", ", refused)}. {Docker}";
         }
         catch (TracingException exception)
         {
@@ -68,6 +71,15 @@ internal static unsafe partial class Launcher
             _ = RealKernel.Call(RealKernel.Close, pipe[1]);
         }
     }
+
+    // The simulator never sees a call that a container refuses. Programs expect ENOSYS from older kernels, and chroot, which
+    // containers without capabilities refuse, fails for most callers in the simulator too.
+    private static IEnumerable<string> FindRefusedCalls(Tracee tracee) =>
+        from row in CallSupport.Rows
+        where row.HasHandlers
+        from call in row.Calls
+        where call != "chroot" && tracee.FindRefusal(CallNames.NumberOf(call)) is not (0 or ErrorNumber.NotImplemented)
+        select call;
 
     private static void Prepare(Tracee tracee, SharedPages pages)
     {

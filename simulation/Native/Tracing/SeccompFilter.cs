@@ -22,7 +22,7 @@ internal static class SeccompFilter
     {
         const int Number = 0, Architecture = 4, FirstArgument = 16, MapFlags = 40, MapDescriptor = 48, Anonymous = 0x20;
         const uint X64 = 0xC000_003E;
-        const int Fixed = 0x10_0010, NewNamespaces = 0x7E02_0000;
+        const int MapLengthHigh = 28, Fixed = 0x10_0010, NewNamespaces = 0x7E02_0000;
         long[] allowIfReal =
         [
             Of(IfAtLeast, NativeProcess.FirstRealDescriptor, 0, 2), Of(IfAtLeast, NativeProcess.FirstDescriptor, 1, 0),
@@ -40,7 +40,9 @@ internal static class SeccompFilter
         }
 
         long[] traceUnlessFixed = [Of(Load, MapFlags), Of(IfAnyBit, Fixed, 1, 0), Of(Return, Trace)];
-        AddCase("mmap", [.. traceUnlessFixed, Of(IfAnyBit, Anonymous, 3, 0), Of(Load, MapDescriptor), .. allowIfReal]);
+        long[] traceFromOneTerabyte = [Of(Load, MapLengthHigh), Of(IfAtLeast, 256, 0, 1), Of(Return, Trace)];
+        AddCase(
+            "mmap", [.. traceFromOneTerabyte, .. traceUnlessFixed, Of(IfAnyBit, Anonymous, 3, 0), Of(Load, MapDescriptor), .. allowIfReal]);
 
         // A thread never stops at a call that the filter of a container refuses, but of two errors, that of this later filter counts.
         // The simulator makes real calls of execveat itself.

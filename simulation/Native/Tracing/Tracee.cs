@@ -183,6 +183,21 @@ internal sealed unsafe partial class Tracee(Tracer tracer, int id, int processId
         return result;
     }
 
+    /// <summary>Returns the errno with which another filter refuses a traced call, or 0. The call is not executed.</summary>
+    public int FindRefusal(long number)
+    {
+        Load(number, [0, 0, 0, 0, 0, 0]);
+        RunToCallBoundary();
+        if (Expect(Step(ContinueToCall)) != CallStop)
+        {
+            return (int)-_registers.Rax;
+        }
+
+        ChangeRegisters().Call = Registers.NoCall;
+        RunToCallBoundary();
+        return 0;
+    }
+
     /// <summary>Maps the <see cref="SharedPages"/> into a new address space.</summary>
     public void MapSharedPages(int descriptor = SharedPages.TracedDescriptor)
     {

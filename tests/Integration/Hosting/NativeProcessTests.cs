@@ -138,6 +138,22 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void The_check_of_the_machine_names_the_ordinary_calls_that_a_container_denies()
+    {
+        Assert.Null(Denying(["chroot", "personality"], Launcher.FindProblem));
+        Assert.Contains("here: statx, faccessat2.", Denying(["statx", "faccessat2"], Launcher.FindProblem), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_program_that_requires_the_addresses_of_Linux_is_no_finding()
+    {
+        Violation? violation = RunShell("perl -e 'syscall 9, 0x400000000000, 0x150000000000, 0, 0x4032, -1, 0'", seed: 1).Result.Violation;
+
+        Assert.Equal(ViolationClass.Harness, violation?.Class);
+        Assert.Contains("at the addresses of its libraries", violation!.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_run_and_its_addresses_do_not_depend_on_the_calls_that_a_container_denies()
     {
         // The last block grows into the one before it, so mremap must move it.

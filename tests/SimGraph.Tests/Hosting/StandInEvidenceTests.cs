@@ -1,5 +1,6 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
@@ -35,6 +36,20 @@ public sealed class StandInEvidenceTests
     [Fact]
     public void A_printed_error_does_not_excuse_a_flaky_test() =>
         Assert.Equal(TestVerdict.Failed, Judge("postgres:18", "Assert.Equal() Failure", NewFunction, seed: 1).Verdict);
+
+    [Theory]
+    [InlineData("u: error while loading shared libraries: libf.so: cannot open shared object file: No such file or directory", true)]
+    [InlineData("u: /lib/libc.so.6: version `GLIBC_2.38' not found (required by u)", true)]
+    [InlineData("u: error while loading shared libraries: libf.so: cannot open shared object file: Error 24", false)]
+    public void A_missing_library_is_no_finding_of_a_system(string printed, bool isOfMachine)
+    {
+        var evidence = new StandInEvidence();
+        evidence.Add([MachineCheck.NoLibrary]);
+        evidence.Observe(printed);
+        RunResult failed = new World(new WorldOptions()).Run(static (_, _) => throw new InvalidOperationException());
+
+        Assert.Equal(isOfMachine, evidence.Annotate(failed).Violation!.Name == "hosted.environment");
+    }
 
     private static TestRunResult Judge(string image, string failure, string printed, ulong seed = TestRun.QuietSeed)
     {

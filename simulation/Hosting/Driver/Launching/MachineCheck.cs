@@ -23,6 +23,15 @@ internal static class MachineCheck
         IsOfMachine = true,
     };
 
+    /// <summary>A script can start any program, so this lack shows only when the loader reports it.</summary>
+    public static ServerDifference NoLibrary { get; } = new(
+        "a library of a native program is missing or too old", "install it, or name its folder in LD_LIBRARY_PATH",
+        @"error while loading shared libraries: .*No such file or directory|version `[^']+' not found \(required by")
+    {
+        IsOfMachine = true,
+        ChangesAnswers = false,
+    };
+
     public static IEnumerable<ServerDifference> Lacks()
     {
         if (!RegionalData.HasIcu)

@@ -45,6 +45,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
            where fallback is not null
            select new ServerDifference(fallback.Value.Text, fallback.Value.Remedy, Errors: null),
         .. MachineCheck.Lacks(),
+        MachineCheck.NoLibrary,
     ];
 
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
