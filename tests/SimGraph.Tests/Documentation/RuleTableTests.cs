@@ -6,10 +6,19 @@ namespace SimGraph.Tests.Documentation;
 public sealed class RuleTableTests
 {
     [Fact]
-    public void The_guide_has_each_rule_with_its_claim()
+    public void The_reference_has_each_rule_with_its_claim_an_example_and_a_repair()
     {
-        string guide = File.ReadAllText(RepositoryFiles.Find("docs", "guide", "integration-tests.md"));
+        string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "rules.md")).ReplaceLineEndings(" ");
+        Dictionary<string, string> sections = page.Split(" ### ").Skip(1).ToDictionary(static section => section.Split(' ')[0]);
 
-        Assert.All(RequestRules.All, rule => Assert.Contains($"| `{rule.Name}` | {rule.Claim} |", guide, StringComparison.Ordinal));
+        Assert.Equal(
+            RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal),
+            sections.Keys.Order(StringComparer.Ordinal));
+        Assert.All(RequestRules.All, rule =>
+        {
+            Assert.Contains(rule.Claim, sections[rule.Name], StringComparison.Ordinal);
+            Assert.Contains("**Example:**", sections[rule.Name], StringComparison.Ordinal);
+            Assert.Contains("**Repair:**", sections[rule.Name], StringComparison.Ordinal);
+        });
     }
 }
