@@ -58,7 +58,7 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
 
     private void Write(ReportedFailure failure, ShownFailure shown)
     {
-        shown = shown.With("found by", failure.FoundBy).With("artifact", failure.Artifact ?? $"none: {failure.ArtifactProblem}");
+        shown = shown.With("found by", failure.FoundBy).With("recording", failure.Artifact ?? $"none: {failure.ArtifactProblem}");
         if (options.IsVerbose && scenario is IPlannedScenario && failure.Found is { IsRepeatable: true, Schedule: null }
             && (shown.Recording ?? failure.Artifact) is { } recording)
         {

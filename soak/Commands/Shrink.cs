@@ -55,7 +55,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
         test?.Write(
             Encoding.UTF8.GetBytes(RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile!)));
-        shown = TestRecording.WithThreads(shown, report.Smallest.Plan as HostedPlan).With("artifact", shown.Recording!);
+        shown = TestRecording.WithThreads(shown, report.Smallest.Plan as HostedPlan).With("recording", shown.Recording!);
         ReportView.Write(testFile is null ? shown : shown.With("test", testFile), terminal);
         if (IsVerbose)
         {

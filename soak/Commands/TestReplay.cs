@@ -106,7 +106,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         {
             using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
             writer.Write(RunPage.Write(recorded));
-            terminal.Out.WriteLine($"  Page: {TestText.Line(path)}");
+            ViolationView.Line(terminal, "page", TestText.Line(path));
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
@@ -13,8 +14,7 @@ internal static class ViolationView
 
     public static void WriteHead(Violation violation, Terminal terminal)
     {
-        string kind = violation.Class.ToString().ToUpperInvariant();
-        terminal.Console.MarkupLine($"[red bold]{kind}[/] [bold]{Markup.Escape(violation.Name)}[/]");
+        terminal.Console.MarkupLine($"[red bold]{Markup.Escape(Finding.HeadingOf(violation))}[/]");
         string[] lines = violation.Message.Split('\n');
         foreach (string line in lines.Take(MessageLinesMax))
         {

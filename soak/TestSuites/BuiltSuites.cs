@@ -120,7 +120,9 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                     options with { Deadline = deadline, Time = options.Time / paths.Length, CpuTime = options.CpuTime / paths.Length };
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                TestFinding[] findings = [.. one.Findings.Select(found => found with { Command = CommandOf(path, found.Run) })];
+                var sources = new SourceFiles([path]);
+                TestFinding[] findings =
+                    [.. one.Findings.Select(found => found with { Command = CommandOf(path, found.Run), Sources = sources })];
                 all = all.Plus(one with { Findings = findings });
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
@@ -44,9 +43,8 @@ internal sealed partial class EarlyFindings(FindingFiles files)
             return SourceLine.Match(finding.Result.Message) is { Success: true } line ? line.Value : finding.Test;
         }
 
-        ObservedCall? call = trial.First.Calls.Where(static one => one.Source is not null)
-            .MinBy(static one => (one.Fault is null, !one.Writes));
-        return call is null ? finding.Test : RequestStory.SourceOf(call);
+        var places = new CallPlaces(trial.First.Calls);
+        return places.Deciding is { } call ? places.TextOf(call) : finding.Test;
     }
 
     private string Save(TestFinding finding)

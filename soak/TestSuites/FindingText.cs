@@ -34,8 +34,9 @@ internal static class FindingText
             Signatures = [.. found.Signatures.Select(signature => $"{result.Verdict} {signature}")],
             Heading = $"{LabelOf(found)}: {TitleOf(found)}",
             Story = Story(found, linesMax),
+            Locations = LocationsOf(found).Distinct(),
             Command = found.Command,
-            Notes = [new("Recording", recording ?? string.Empty), new("Page", found.Page ?? string.Empty)],
+            Notes = [new("recording", recording ?? string.Empty), new("page", found.Page ?? string.Empty)],
         };
         if (found.Run.IsSimultaneous)
         {
@@ -54,13 +55,7 @@ internal static class FindingText
     public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
 
-    private static string LabelOf(TestFinding finding) => finding switch
-    {
-        { IsAccepted: true } => "accepted",
-        { Rank: FindingRank.Warning } => "warning",
-        { Rank: FindingRank.Error } => "error",
-        _ => "note",
-    };
+    public static string LabelOf(TestFinding finding) => finding.IsAccepted ? "accepted" : Finding.LabelOf(finding.Rank);
 
     public static string TitleOf(TestFinding finding) =>
         finding.Result.RequestVerdict?.Title ?? finding.Result.Stop?.Title
@@ -99,6 +94,19 @@ internal static class FindingText
 
     private static string? MarginOf(TestFinding finding) => finding.Margin is not { } margin ? null
         : $", with a margin of {(finding.Smallest is null ? "at most " : null)}{Quantity.Count((long)margin.TotalMilliseconds)} ms";
+
+    private static IEnumerable<SourceLocation> LocationsOf(TestFinding finding)
+    {
+        string?[] frames = [];
+        if (finding.Result is { RequestVerdict: not null, Requests.Trials: [var trial, ..] }
+            && new CallPlaces(trial.First.Calls) is { Deciding: { } call } places)
+        {
+            frames = [places.MainFrameOf(call), .. places.FramesOf(call)];
+        }
+
+        return frames.OfType<string>().Concat(finding.Result.Explanation).Concat(Story(finding, int.MaxValue))
+            .SelectMany(finding.Sources.In);
+    }
 
     // Selecting the events is slow, and a baseline does not read them.
     private static IEnumerable<string> Story(TestFinding finding, int linesMax)

@@ -31,7 +31,10 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>The routes that have shown it, if it is about a request.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
-    public string Heading { get; init; } = $"{Violation.Class.ToString().ToUpperInvariant()} {Violation.Name}";
+    public string Heading { get; init; } = HeadingOf(Violation, Rank);
+
+    /// <summary>Its lines in the user's code, the most relevant first. They may be computed when they are read.</summary>
+    public IEnumerable<SourceLocation> Locations { get; init; } = [];
 
     /// <summary>What has failed, and what has led to it. The lines may be computed when they are read.</summary>
     public IEnumerable<string> Story { get; init; } = [];
@@ -45,6 +48,17 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>Its name in result files and in the state of soak sessions.</summary>
     public string Name => ViolationSignature.Of(Violation);
 
+    /// <summary>The word for a rank in all outputs.</summary>
+    public static string LabelOf(FindingRank rank) => rank switch
+    {
+        FindingRank.Error => "error",
+        FindingRank.Warning => "warning",
+        _ => "note",
+    };
+
+    public static string HeadingOf(Violation violation, FindingRank rank = FindingRank.Error) =>
+        $"{LabelOf(rank)}: {violation.Class.ToString().ToUpperInvariant()} {violation.Name}";
+
     /// <summary>The finding of a scenario, before its run is analyzed.</summary>
     public static Finding Of(Violation violation, string scenario) => new(violation, FindingRank.Error) { Subject = scenario };
 
@@ -57,10 +71,9 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>The whole report. The first line is the heading.</summary>
     public IReadOnlyList<string> Lines()
     {
-        bool isOfScenario = Suite == Simulation;
-        IEnumerable<string> named = Notes.Prepend(new(isOfScenario ? "reproduce" : "Repeat", Command))
+        IEnumerable<string> named = Notes.Prepend(new("reproduce", Command))
             .Where(static line => line.Value.Length > 0)
-            .Select(line => isOfScenario ? $"{line.Key,-10} {line.Value}" : $"{line.Key}: {line.Value}");
+            .Select(static line => $"{line.Key,-10} {line.Value}");
         return [OneLine(Heading), .. Story.Concat(named.Select(OneLine)).Select(static line => $"  {line}")];
     }
 

@@ -28,7 +28,7 @@ internal static class RunPage
     /// <param name="verdict">The text below the heading.</param>
     internal static string Write(RecordedRun run, string verdict)
     {
-        string heading = run.Violation is { } found ? $"{found.Class.ToString().ToUpperInvariant()} {found.Name}" : "No violation";
+        string heading = run.Violation is { } found ? Finding.HeadingOf(found) : "No violation";
         string policy = $"default-src 'none'; script-src {ScriptSource}; style-src {SourceOf(Style)}; base-uri 'none'; "
             + "form-action 'none'; require-trusted-types-for 'script'";
         IEnumerable<string> story = (run.Violation is null ? [] : run.Story.Lines).Select(

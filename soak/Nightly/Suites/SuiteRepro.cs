@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
@@ -26,7 +27,8 @@ internal static class SuiteRepro
             return ExitCodes.Held;
         }
 
-        terminal.Out.WriteLine($"\n{violation.Class.ToString().ToUpperInvariant()} {violation.Name}\n{violation.Message}");
+        terminal.Out.WriteLine($"\n{Finding.HeadingOf(new(violation.Class, violation.Name, violation.Message))}");
+        terminal.Out.WriteLine(violation.Message);
         if (violation.Artifact is { } trace)
         {
             terminal.Out.WriteLine($"\nOnly the failing schedule: {ReproduceCommand.For(trace)}");

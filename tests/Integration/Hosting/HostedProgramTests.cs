@@ -188,7 +188,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         HostedViolationException violation = await Assert.ThrowsAsync<HostedViolationException>(
             () => world.ExploreAsync(seeds: 3, fromSeed: Seed, TestContext.Current.CancellationToken));
         Assert.Equal("hosted.exit-code", violation.Violation);
-        Assert.Matches(@"(?s)^SAFETY hosted\.exit-code\n.*\n  page +\S.*\.html", violation.Message);
+        Assert.Matches(@"(?s)^error: SAFETY hosted\.exit-code\n.*\n  page +\S.*\.html", violation.Message);
         string again = $"simgraph host --seed {violation.Seed} --profile swarm --machine \"m={Programs} exit 3\"";
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
         world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }

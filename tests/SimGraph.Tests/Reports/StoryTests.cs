@@ -168,7 +168,7 @@ public sealed class StoryTests
             """);
         run = new RecordedRun("a run", run.Events, run.Violation!.With(SectionKind.Output, "1.0 web | listening")) { Repeat = run.Repeat };
         Assert.Equal(
-            ["SAFETY a.check", "  it failed", "     at Shop.Cart.Add() in /src/Cart.cs:line 7", "  reproduce  simgraph repro 1"],
+            ["error: SAFETY a.check", "  it failed", "     at Shop.Cart.Add() in /src/Cart.cs:line 7", "  reproduce  simgraph repro 1"],
             new FailureReport(run).Lines());
     }
 

@@ -85,7 +85,7 @@ public sealed class CampaignReportTests : IDisposable
         CommandRun run = RunErrands(file);
         Assert.Equal((2, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains($"repro {ErrandScenario.FailingSeed} ", Line(run, "reproduce"), StringComparison.Ordinal);
-        Assert.StartsWith("none: ", Line(run, "artifact"), StringComparison.Ordinal);
+        Assert.StartsWith("none: ", Line(run, "recording"), StringComparison.Ordinal);
     }
 
     [Fact]

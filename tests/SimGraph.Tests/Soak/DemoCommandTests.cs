@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Soak;
 
 public sealed class DemoCommandTests
 {
-    private const string Heading = "SAFETY lock.lost-increment";
+    private const string Heading = "error: SAFETY lock.lost-increment";
 
     [Fact]
     public void The_demo_fits_on_one_screen_and_its_command_repeats_the_failure()

@@ -25,7 +25,8 @@ public sealed class SimulationTestTests
         Assert.Equal((ViolationClass.Safety, "scenario.EqualException"), (failure.Violation!.Class, failure.Violation.Name));
         string[] lines = failure.Message.Split('\n');
         Assert.Equal(
-            ["SAFETY scenario.EqualException", "  Assert.Equal() Failure: Values differ", "  Expected: 1", "  Actual:   2"], lines[..4]);
+            ["error: SAFETY scenario.EqualException", "  Assert.Equal() Failure: Values differ", "  Expected: 1", "  Actual:   2"],
+            lines[..4]);
         Assert.Matches("^ +at .*SimulationTestTests.cs:line [0-9]+$", lines[4]);
         Assert.DoesNotMatch("^ +at ", lines[5]);
     }
@@ -64,7 +65,7 @@ public sealed class SimulationTestTests
         SimulationFailedException failure = Fail(() => SimulationTest.Run(new LockScenario(fencing: false), Time));
         Assert.InRange(SummaryOf(failure.Message).Length, 5, 15);
         string[] lines = failure.Message.Split('\n');
-        Assert.Equal("SAFETY lock.lost-increment", lines[0]);
+        Assert.Equal("error: SAFETY lock.lost-increment", lines[0]);
         Assert.StartsWith("  two clients ", lines[1], StringComparison.Ordinal);
         string command = Assert.Single(lines, static line => line.StartsWith("  reproduce ", StringComparison.Ordinal));
         Assert.Matches($"SIMGRAPH_SEED='?{failure.Seed}", command);

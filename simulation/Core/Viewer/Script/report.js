@@ -25,7 +25,7 @@ export function showReport(page, run, select) {
     byId('heading').classList.toggle('failed', page.run.failed);
     showVerdict(page.strings[page.verdict]);
     byId('faults').textContent = page.strings[page.faults];
-    byId('repeat').append(...commandBlock('Repeat this run', run.repeat));
+    byId('repeat').append(...commandBlock('Reproduce', run.repeat));
     byId('story').style.setProperty('--time-width', `${seconds(run.at(run.count)).length - 0.5}ch`);
     const lines = run.story.map(({ event, at, text }, i) => {
         const button = jumpButton(

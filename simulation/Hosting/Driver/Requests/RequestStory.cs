@@ -22,6 +22,7 @@ internal sealed partial class RequestStory
     public RequestStory(TrialResult result)
     {
         _trial = result.Trial;
+        Places = new CallPlaces(result.First.Calls);
         _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
             ? _trial is { IsBackground: true, Call: not [] } : !(_trial.IsBackground && result.First.HasHostStopped))];
 
@@ -54,6 +55,8 @@ internal sealed partial class RequestStory
             MoveFaultToRedelivery(_calls[fault]);
         }
     }
+
+    public CallPlaces Places { get; }
 
     [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
     private static partial Regex Columns { get; }
@@ -96,10 +99,6 @@ internal sealed partial class RequestStory
         }
     }
 
-    // The line in a shared method, such as a repository, does not say which step of the request this is.
-    public static string SourceOf(ObservedCall call) =>
-        call.OuterSource is null ? $"{call.Source}" : $"{call.Source} ← {call.OuterSource}";
-
     private void AddGap(ObservedCall[] omitted)
     {
         if (omitted is [var first, ..])
@@ -113,7 +112,7 @@ internal sealed partial class RequestStory
         string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
         CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
         string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
-        string line = $"{Shortened(call.Text)}{outcome}    {SourceOf(call)}";
+        string line = $"{Shortened(call.Text)}{outcome}    {Places.TextOf(call)}";
         _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (fault is not null)
         {

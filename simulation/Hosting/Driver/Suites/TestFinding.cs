@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
@@ -27,6 +28,8 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>The path of <see cref="Artifact"/>; null if it was not written.</summary>
     public string? Recording { get; init; }
+
+    public SourceFiles Sources { get; init; } = new([]);
 
     public int Failures { get; init; }
 

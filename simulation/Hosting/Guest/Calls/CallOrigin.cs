@@ -8,6 +8,9 @@ namespace SimGraph.Hosting.Guest.Calls;
 /// <param name="Frames">The user's frames, innermost first.</param>
 internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
 {
+    /// <summary>The method of <see cref="ObservedCall.Handler"/>.</summary>
+    public string? Handler { get; init; }
+
     public ObservedCall AddTo(ObservedCall call)
     {
         SourceFrame? inner = Frames.Find(static frame => frame.File is not null);
@@ -18,6 +21,7 @@ internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
             File = inner?.File,
             Worker = Frames.LastOrDefault()?.Method,
             OuterSource = Frames.Find(frame => frame.File is not null && frame.File != inner?.File)?.Place,
+            Handler = Frames.Find(frame => frame.Method == Handler)?.ToString(),
             Stack = Frames is [] ? null : string.Join('\n', Frames),
         };
     }

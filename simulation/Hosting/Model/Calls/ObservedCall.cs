@@ -36,6 +36,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The innermost line in another file, which tells the callers of a shared method apart.</summary>
     public string? OuterSource { get; init; }
 
+    /// <summary>The frame of <see cref="Stack"/> that the web framework has called for the route; null outside a route.</summary>
+    public string? Handler { get; init; }
+
     /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
     public string? Stack { get; init; }
 
