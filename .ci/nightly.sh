@@ -1,11 +1,12 @@
 # The parts of `.ci/run --long`, which includes this file. Each may take 30 CPU minutes, and installs its Debian packages.
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # .ci/run sets logs, mutants, seed and simgraph.
 
 part_exploration() {
     factor=4 explore_scenarios
     explore storage 16 --scenario storage
     step "kills" env SIMGRAPH_KILLS=200 dotnet tests/Integration/bin/Release/net10.0/SimGraph.Integration.Tests.dll -class '*.KillTests'
-    step "coverage" $simgraph coverage --known properties/unexercised.txt
+    step "coverage" "${simgraph[@]}" coverage --known properties/unexercised.txt
 }
 
 part_packages() {
@@ -19,11 +20,11 @@ part_advisories() {
 }
 
 part_planted() {
-    step "planted defects compile" $mutants --compile-only
+    step "planted defects compile" "${mutants[@]}" --compile-only
 }
 
 part_stops() {
-    step "broken stops are found" $mutants --only S01,S02
+    step "broken stops are found" "${mutants[@]}" --only S01,S02
 }
 
 part_check-reverted() {
@@ -32,13 +33,13 @@ part_check-reverted() {
 
 part_known-bugs() {
     step "build KnownBugs" .ci/compile build -c Release simulation/samples/KnownBugs
-    step "known bugs" env SIMGRAPH="$simgraph" .ci/known-bugs
+    step "known bugs" env SIMGRAPH="${simgraph[*]}" .ci/known-bugs
     step "examples repeat" .ci/check-examples 10
 }
 
 part_shipped() {
-    step "explore shipped" $simgraph host --shipped --seeds 4 --from "$seed"
-    step "races of shipped" $simgraph host --shipped --races --seeds 4 --from "$seed"
+    step "explore shipped" "${simgraph[@]}" host --shipped --seeds 4 --from "$seed"
+    step "races of shipped" "${simgraph[@]}" host --shipped --races --seeds 4 --from "$seed"
 }
 
 part_locks() {

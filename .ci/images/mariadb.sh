@@ -13,7 +13,7 @@ database=${MARIADB_DATABASE:-$MYSQL_DATABASE} user=${MARIADB_USER:-$MYSQL_USER}
     for host in % localhost 127.0.0.1; do
         echo "GRANT ALL ON *.* TO root@'$host' IDENTIFIED BY '${MARIADB_ROOT_PASSWORD:-$MYSQL_ROOT_PASSWORD}' WITH GRANT OPTION;"
     done
-    [ -z "$database" ] || printf '%s `%s`;\n' 'CREATE DATABASE IF NOT EXISTS' "$database" USE "$database"
+    [ -z "$database" ] || printf "%s \`%s\`;\n" 'CREATE DATABASE IF NOT EXISTS' "$database" USE "$database"
     [ -z "$user" ] || echo "CREATE USER '$user' IDENTIFIED BY '${MARIADB_PASSWORD:-$MYSQL_PASSWORD}';"
     [ -z "$user" ] || [ -z "$database" ] || echo "GRANT ALL ON \`$database\`.* TO '$user';"
     for file in /docker-entrypoint-initdb.d/*.sql; do
