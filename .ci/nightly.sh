@@ -105,7 +105,7 @@ part_wine() {
     step "install tools for Wine" install_packages debian-archive-keyring iproute2 libunwind8 curl
     step "install Wine" .ci/install-wine "$logs/wine"
     step "commands under Wine" offline nice .ci/check-wine "$logs/wine" commands server
-    step "quick tests under Wine" offline nice .ci/check-wine "$logs/wine" tests
+    step "tests under Wine" offline nice .ci/check-wine "$logs/wine" tests
 }
 
 part_arm64() {

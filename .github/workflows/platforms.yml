@@ -12,6 +12,7 @@ jobs:
       matrix: { os: [windows-latest, macos-latest] } # x64 and arm64
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
+    env: { SIMGRAPH_TESTS: all }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-dotnet@v5
@@ -19,8 +20,11 @@ jobs:
       - id: build
         run: dotnet build -c Release
       # One failing step does not hide the results of the others.
-      - name: Quick tests
+      - name: Tests of the simulator
         run: dotnet test -c Release --no-build --project tests/SimGraph.Tests/SimGraph.Tests.csproj
+      - name: Tests of the database
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build --project tests/Database/SimGraph.Database.Tests.csproj
       - name: FsCheck properties
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project properties/Stops/SimGraph.Stops.Tests.csproj

@@ -78,7 +78,7 @@ internal static class StatesCommand
 
         string violation = result.Violation.Replace("\n", "\n# ", StringComparison.Ordinal);
         terminal.Out.WriteLine($"# Violation after {SizeOf(result)}: {violation}");
-        terminal.Out.WriteLine("# Save this in tests/SimGraph.Tests/Cluster/scenarios. UPDATE_GOLDEN=1 fills in the results.");
+        terminal.Out.WriteLine("# Save this in tests/Database/Cluster/scenarios. UPDATE_GOLDEN=1 fills in the results.");
         terminal.Out.Write(string.Join('\n', result.Script.Select(static command => $"{command}\n----\nok\n")));
         return CommandExit.CodeOf([ViolationClass.Safety]);
     }

@@ -6,7 +6,7 @@ namespace SimGraph.Tests;
 /// </summary>
 internal static class RepositoryFiles
 {
-    public static string Golden { get; } = Find("tests", "SimGraph.Tests", "Storage", "golden");
+    public static string Golden { get; } = Find("tests", "Database", "Storage", "golden");
 
     public static string Find(params string[] path)
     {

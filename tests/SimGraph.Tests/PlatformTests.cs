@@ -7,9 +7,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak;
-using SimGraph.Tests.Conformance;
 using SimGraph.Tests.Hosting;
-using SimGraph.Tests.Runtime;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -80,18 +78,13 @@ public sealed class PlatformTests
     public void The_file_name_of_a_run_has_no_forbidden_characters() =>
         Assert.Equal("shop/Cart_int___-swarm-1", RunFileName.Without([.. "<>:?/"], "shop/Cart<int>:?-swarm-1"));
 
-    [Theory]
-    [InlineData(typeof(PatchingRefusalTests), nameof(PatchingRefusalTests.A_renamed_private_field_is_reported), "hosting")]
-    [InlineData(typeof(FileSystemDiskTests), nameof(FileSystemDiskTests.A_full_device_is_reported_as_full), "/dev/full")]
-    [InlineData(typeof(RealDiskConformance), nameof(DiskConformance.An_open_file_survives_being_replaced), "Windows")]
-    [InlineData(typeof(RealDiskConformance), nameof(DiskConformance.An_open_file_survives_its_rename), null)]
-    [InlineData(typeof(SimulatedDiskConformance), nameof(DiskConformance.An_open_file_survives_being_replaced), null)]
-    public void Only_marked_tests_are_skipped_and_never_on_Linux(Type testClass, string name, string? reason)
+    [Fact]
+    public void The_tests_of_hosting_are_skipped_except_on_Linux()
     {
-        MethodInfo test = testClass.GetMethod(name)!;
+        Type testClass = typeof(PatchingRefusalTests);
+        MethodInfo test = testClass.GetMethod(nameof(PatchingRefusalTests.A_renamed_private_field_is_reported))!;
         Assert.Null(LinuxOnlyAttribute.SkipReasonOf(testClass, test, isLinux: true));
-        Assert.Matches(
-            reason is null ? "^runs$" : $"^needs Linux: .*{reason}", LinuxOnlyAttribute.SkipReasonOf(testClass, test, false) ?? "runs");
+        Assert.Matches("^needs Linux: .*hosting", LinuxOnlyAttribute.SkipReasonOf(testClass, test, isLinux: false));
     }
 
     [Fact]

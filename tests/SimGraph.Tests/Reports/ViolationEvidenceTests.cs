@@ -2,14 +2,12 @@ using System.Buffers;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Workload;
 using SimGraph.Properties.Linearizability.Models;
-using SimGraph.Properties.Storage;
 using SimGraph.Properties.Tracing;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Storage.Log;
-using SimGraph.Tests.Storage.CrashExploration;
 using Xunit;
 
 namespace SimGraph.Tests.Reports;
@@ -67,16 +65,5 @@ public sealed class ViolationEvidenceTests
 
         string message = history.WithRepeats("check", "twice", subject: string.Empty).Message;
         Assert.Contains(expected, message.Split('\n')[1], StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_storage_report_shows_the_operations_of_the_plan_without_its_options()
-    {
-        var violation = new Violation(ViolationClass.Safety, "wal.other", "broken", 1, TimeSpan.Zero);
-        violation = new StorageMessage("after power loss", new ToyWorkload(default, puts: 3)).Complete(violation);
-        Assert.Equal(
-            ["broken", "after power loss", "The workload: put 3 numbers"],
-            ViolationLines.Of(new RecordedRun("run", [], violation)));
-        Assert.Contains("toy with", violation.Message, StringComparison.Ordinal);
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
     /// <summary>The projects that have the tests of areas, the quickest first.</summary>
     public static IReadOnlyList<string> Projects { get; } =
     [
-        "tests/SimGraph.Tests/SimGraph.Tests.csproj",
+        "tests/Database/SimGraph.Database.Tests.csproj",
         "properties/Stops/SimGraph.Stops.Tests.csproj",
         "tests/Integration/SimGraph.Integration.Tests.csproj",
     ];

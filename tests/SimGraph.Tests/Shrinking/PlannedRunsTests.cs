@@ -2,11 +2,10 @@ using FsCheck;
 using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Tests.Shrinking;
 using SimGraph.Tests.Stops.Plans;
 using Xunit;
 
-namespace SimGraph.Tests.Properties.Plans;
+namespace SimGraph.Tests.Shrinking;
 
 public sealed class PlannedRunsTests
 {

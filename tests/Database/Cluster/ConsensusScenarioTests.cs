@@ -13,7 +13,7 @@ public sealed class ConsensusScenarioTests
     public static TheoryData<string> Scenarios()
     {
         TheoryData<string> names = [];
-        foreach (string path in Directory.GetFiles(RepositoryFiles.Find("tests", "SimGraph.Tests", "Cluster", "scenarios"), "*.txt")
+        foreach (string path in Directory.GetFiles(RepositoryFiles.Find("tests", "Database", "Cluster", "scenarios"), "*.txt")
             .Order(StringComparer.Ordinal))
         {
             names.Add(Path.GetFileNameWithoutExtension(path));
@@ -26,7 +26,7 @@ public sealed class ConsensusScenarioTests
     [MemberData(nameof(Scenarios))]
     public void A_scenario_matches_its_recording(string name)
     {
-        string path = Path.Combine(RepositoryFiles.Find("tests", "SimGraph.Tests", "Cluster", "scenarios"), name + ".txt");
+        string path = Path.Combine(RepositoryFiles.Find("tests", "Database", "Cluster", "scenarios"), name + ".txt");
         string recorded = File.ReadAllText(path).ReplaceLineEndings("\n");
         string actual = Replay(recorded);
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")

@@ -1,7 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Consensus.Search;
 using SimGraph.Storage.Log;
-using SimGraph.Tests.Soak;
 using Xunit;
 
 namespace SimGraph.Tests.Cluster;
@@ -32,9 +31,6 @@ public sealed class StateSearchTests
     }
 
     [Fact]
-    public void A_search_that_ends_at_its_limit_does_not_pass() => Assert.Equal(7, CommandRun.Of([], "states", "--limit", "50").ExitCode);
-
-    [Fact]
     public void Two_leaders_and_two_changes_of_four_voters_are_searched_exhaustively()
     {
         SearchResult result = SearchRounds(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });
@@ -61,14 +57,6 @@ public sealed class StateSearchTests
         static LogEntry Alone(NodeId node, LogEntry last) =>
             new(last.Index + 1, last.Term, LogEntryKind.Membership, Membership.OfVoters(node).Encode());
     }
-
-    [Theory]
-    [InlineData("--changes 1 --reads 1", 1)]
-    [InlineData("--learners 1", 1)]
-    [InlineData("--changes 2 --limit 50", 7)]
-    [InlineData("--changes 1 --nodes 1 --learners 1", 0)]
-    public void A_search_of_rounds_has_the_exit_codes_of_the_command(string arguments, int exitCode) =>
-        Assert.Equal(exitCode, CommandRun.Of([], ["states", .. arguments.Split(' ')]).ExitCode);
 
     private static SearchResult SearchRounds(SearchBounds bounds) =>
         new RoundSearch(bounds, int.MaxValue).Run(static _ => { }, TestContext.Current.CancellationToken);

@@ -124,7 +124,7 @@ public sealed class DataFolderTests
     {
         // A server built from commit b7829e1 wrote these files: an index, nodes with values of many types (one node deleted), an edge, and
         // the audit log of these requests.
-        string golden = RepositoryFiles.Find("tests", "SimGraph.Tests", "Replication", "golden", "node-of-b7829e1");
+        string golden = RepositoryFiles.Find("tests", "Database", "Replication", "golden", "node-of-b7829e1");
         foreach (string file in Directory.EnumerateFiles(golden, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
         {
             string path = Path.GetRelativePath(golden, file).Replace(Path.DirectorySeparatorChar, '/');
