@@ -11,6 +11,8 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Commands;
 
@@ -228,8 +230,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome>? repeat)
     {
         RunResult result = outcome.Result;
-        ShownFailure? failure = result.Violation is null ? null : TestRecording.WithThreads(
-            FailureAnalysis.Present(_capture, outcome, _commands, path: null), (scenario as HostedScenario)?.Plans[0]);
+        ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
+        TestFinding? ofTests = TestRecording.FindingOf(failure, (scenario as HostedScenario)?.Plans[0]);
+        failure = ofTests is null ? failure : failure! with { Run = TestRecording.Of(ofTests, failure.Run.Break) };
         RecordedRun run = failure?.Run ?? _capture.ToRun(violation: null, _commands);
         if (options.Trace is not null && _capture.IsTooLong)
         {
@@ -246,7 +249,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
         if (options.Picture is { } picture)
         {
-            WriteFile("--picture", picture, RunPage.Write(run));
+            WriteFile("--picture", picture, ofTests is null ? RunPage.Write(run) : FindingPage.HtmlOf(ofTests, run));
         }
 
         terminal.Out.WriteLine();
@@ -257,7 +260,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
         if (failure is not null)
         {
-            ReportView.Write(options.Picture is null ? failure : failure.With("page", options.Picture), terminal);
+            SuiteView.WriteReplay(options.Picture is null ? failure : failure.With("page", options.Picture), ofTests, terminal);
         }
         else
         {
@@ -266,6 +269,13 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
                 result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : passed);
         }
 
+        WriteFigures(outcome, failure);
+        return null;
+    }
+
+    private void WriteFigures(ScenarioOutcome outcome, ShownFailure? failure)
+    {
+        RunResult result = outcome.Result;
         if (options.IsVerbose && failure is not null)
         {
             ReportView.WriteDetails(failure, outcome.Options, terminal);
@@ -284,7 +294,6 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
 
         RaceView.Write(result, options.IsVerbose, terminal);
-        return null;
     }
 
     private void WriteReplayVerdict(ReplayReport report)

@@ -15,7 +15,8 @@ internal static class ReproCommand
 
     private const string Description =
         """
-        Replays one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md).
+        Reproduces one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md) and its report. For tests,
+        it prints the events only with --events.
         For a recording of `test` or `host`, it builds the projects, searches again if the code has changed, and ends with "Fixed"
         (exit code 0), "Still fails" (the code of the failure, usually 2) or "Cannot tell" (7).
         """;
@@ -90,6 +91,8 @@ internal static class ReproCommand
                 throw new UsageException("--stacks does not work with hosted programs");
             }
 
+            options = scenario is HostedScenario { Plans: [{ Test: not null }, ..] } && !options.StopsEarly
+                ? options with { Events = options.AreEventsRequested } : options;
             return new Repro(scenario, options, terminal).OfArtifact(artifact, wanted);
         });
         return command;

@@ -55,8 +55,9 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
         test?.Write(
             Encoding.UTF8.GetBytes(RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile!)));
-        shown = TestRecording.WithThreads(shown, report.Smallest.Plan as HostedPlan).With("recording", shown.Recording!);
-        ReportView.Write(testFile is null ? shown : shown.With("test", testFile), terminal);
+        TestFinding? ofTests = TestRecording.FindingOf(shown, report.Smallest.Plan as HostedPlan);
+        shown = shown.With("recording", shown.Recording!);
+        SuiteView.WriteReplay(testFile is null ? shown : shown.With("test", testFile), ofTests, terminal);
         if (IsVerbose)
         {
             ReportView.WriteDetails(shown, report.Last.Options, terminal);
@@ -82,7 +83,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         ShrinkReport report = analysis.Shrink(target.Case) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
-        string name = TestResults.Of(report.Last.Result) is { Test: { } failing } ? TestPages.NameOf(failing, report.Smallest.Seed)
+        string name = TestResults.Of(report.Last.Result) is { Test: { } failing } ? FindingFiles.NameOf(failing, report.Smallest.Seed)
             : RunFileName.Of(scenario.Name, target.Profile, report.Smallest.Seed);
         return (report, analysis.Record(report.Smallest, Path.Combine(folder, $"{name}-shrunk")));
     }

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Commands;
 
@@ -173,7 +174,8 @@ internal sealed class TestArguments
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
-            Comparisons = TestPages.PagesMax,
+            Comparisons = ReportPage.ComparisonsMax,
+            Descriptions = ReportPage.ThreadsMax,
         };
     }
 

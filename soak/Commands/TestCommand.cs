@@ -5,6 +5,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Commands;
 
@@ -15,9 +16,10 @@ internal static class TestCommand
 
     private const string Description =
         """
-        Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
-        (docs/guide/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
-        seeds, and tests that may share state run in other orders and in parallel.
+        Runs an unchanged xunit, NUnit, MSTest or TUnit suite, and writes its findings to the terminal and to artifacts/report.html.
+        With --faults, each request of integration tests meets faults and overlaps, and its committed rows are checked
+        (docs/guide/integration-tests.md). Otherwise it finds flaky tests (docs/guide/flaky-tests.md): those that use threads, clocks or
+        random numbers get further seeds, and those that may share state run in other orders and in parallel.
         Exit codes: 2 if there is an error, 5 if a seed does not repeat, and 7 if no test has passed, a project was skipped, or --faults
         could not read a database. Warnings change the code only with --fail-on.
         """;
@@ -26,15 +28,15 @@ internal static class TestCommand
 
     public static Example[] Examples { get; } =
     [
-        new("simgraph test", "the project or solution in this folder, for about a minute"),
-        new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
-        new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
-        new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
         new("simgraph test --faults", "integration tests, with every fault at each call of each request"),
         new("simgraph test --faults --route \"POST /orders*\"", "the same for some routes"),
         new("simgraph test --compose compose.yaml --faults", "the same for tests that expect servers on localhost"),
+        new("simgraph test", "flaky tests of the project or solution in this folder, for about a minute"),
+        new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
+        new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "reproduce a failure in a debugger"),
+        new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
-        new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
+        new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "reproduce a run of two tests"),
     ];
 
     public static Command Create(Terminal terminal)
@@ -128,7 +130,8 @@ internal static class TestCommand
         });
         recordings.Remove();
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
-        SuiteView.Write(report, terminal);
+        string page = shard.Count > 1 ? $"report-{shard.Number}-of-{shard.Count}" : "report";
+        SuiteView.Write(report, terminal, ReportPage.Write(report, outputs.FolderOf(parsed), page));
         return Conclude(report, SweepText.Unmatched(options.Routes, report), terminal);
     }
 

@@ -33,7 +33,7 @@ internal sealed class TestOutputs
         {
             files.Update(report.Findings.Select(FindingText.Describe), output);
             report = SuiteBaseline.Apply(files.Baseline, report);
-            report = TestPages.Write(report, recordings, output);
+            report = recordings.SaveRecordings(report, output);
             files.Write(TestOutcome.Of(report), report.Elapsed);
             return report;
         };

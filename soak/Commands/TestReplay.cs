@@ -5,6 +5,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Commands;
 
@@ -51,6 +52,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result)
         {
             Command = _suites?.CommandOf(assembly.Path, run) ?? ReproduceCommand.ForTests(assembly.Path, run),
+            Sources = new([assembly.Path]),
         };
         if (result.Verdict is TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.Excused)
         {
@@ -105,7 +107,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         if (options.Picture is { } path)
         {
             using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
-            writer.Write(RunPage.Write(recorded));
+            writer.Write(finding.Result.IsFailure ? FindingPage.HtmlOf(finding, recorded) : RunPage.Write(recorded));
             ViolationView.Line(terminal, "page", TestText.Line(path));
         }
     }

@@ -19,7 +19,7 @@ internal sealed class ViewArguments
         Description = "With --until: break into the debugger there instead of stopping. Waits until one is attached.",
     };
 
-    private readonly Option<bool> _events = new("--events") { Description = "Print the events (the default of `repro`)." };
+    private readonly Option<bool> _events = new("--events") { Description = "Print the events, as `repro` does except for tests." };
     private readonly Option<bool> _noEvents = new("--no-events") { Description = "Print only the result." };
     private readonly Option<string?> _output = new("--output") { Description = "Write the events to a file.", HelpName = "FILE" };
 

@@ -20,7 +20,7 @@ internal sealed class EarlyRecordings(string folder)
 
         try
         {
-            string name = TestPages.NameOf(finding);
+            string name = FindingFiles.NameOf(finding);
             _paths.Add(finding.Artifact!.SaveAs(Path.Join(folder, $"{name}-found{RunArtifact.Extension}")));
         }
         catch (Exception exception) when (exception is ArtifactException or ArgumentException)

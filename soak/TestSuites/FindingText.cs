@@ -36,7 +36,7 @@ internal static class FindingText
             Story = Story(found, linesMax),
             Locations = LocationsOf(found).Distinct(),
             Command = found.Command,
-            Notes = [new("recording", recording ?? string.Empty), new("page", found.Page ?? string.Empty)],
+            Notes = [new("recording", recording ?? string.Empty)],
         };
         if (found.Run.IsSimultaneous)
         {
@@ -51,6 +51,9 @@ internal static class FindingText
             Routes = found.Routes,
         };
     }
+
+    /// <summary>The lines of the report without its calls or events, which the page draws.</summary>
+    public static IEnumerable<string> Explain(TestFinding finding) => Explain(finding, int.MaxValue).Concat(Others(finding));
 
     public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
@@ -111,26 +114,32 @@ internal static class FindingText
     // Selecting the events is slow, and a baseline does not read them.
     private static IEnumerable<string> Story(TestFinding finding, int linesMax)
     {
-        string[] lines = finding switch
+        IEnumerable<string> explanation = Explain(finding, linesMax);
+        IEnumerable<string> lines = finding switch
         {
-            { Result.RequestVerdict: { } verdict } => OfRequest(finding, verdict, linesMax),
-            { Run.IsSimultaneous: true } => SimultaneousText.Story(finding),
-            _ => OfTest(finding, linesMax),
+            { Result: { RequestVerdict: not null, Requests.Trials: [var trial, ..] } } =>
+                TestText.Lines(string.Join('\n', new RequestStory(trial).Lines()), int.MaxValue).Concat(explanation),
+            { Run.IsSimultaneous: true } or { Result.Stop: not null } => explanation,
+            _ => explanation.Concat(new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines()),
         };
-        foreach (string line in lines)
+        foreach (string line in lines.Concat(Others(finding)))
         {
             yield return line;
         }
-
-        if (finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others)
-        {
-            yield return $"Also: {TestText.Line(List(others))}";
-        }
     }
+
+    private static string[] Explain(TestFinding finding, int linesMax) => finding switch
+    {
+        { Result.RequestVerdict: { } verdict } => OfRequest(finding, verdict, linesMax),
+        { Run.IsSimultaneous: true } => SimultaneousText.Story(finding),
+        _ => OfTest(finding, linesMax),
+    };
+
+    private static string[] Others(TestFinding finding) =>
+        finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others ? [$"Also: {TestText.Line(List(others))}"] : [];
 
     private static string[] OfRequest(TestFinding finding, RequestVerdict verdict, int linesMax) =>
     [
-        .. TestText.Lines(string.Join('\n', new RequestStory(finding.Result.Requests!.Trials[0]).Lines()), int.MaxValue),
         .. TestText.Lines(verdict.Explanation, linesMax),
         .. verdict.Advice,
         .. finding.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
@@ -143,9 +152,7 @@ internal static class FindingText
         .. TestText.Lines(finding.Result.Message, finding.Result.IsDeadlock ? int.MaxValue : linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
-        .. finding.Result.Stop is null
-            ? new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines()
-            : TestText.Lines($"Test: {finding.Test}", 1),
+        .. finding.Result.Stop is null ? [] : TestText.Lines($"Test: {finding.Test}", 1),
     ];
 
     private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)

@@ -16,7 +16,7 @@ internal static class SuiteBaseline
         List<string> notes = report.IsInterrupted ? [] : baseline.DescribeUnused(unused.Where(line => Concerns(line, report)));
         if (notes is not [] && report.Sweep is not null && (report.IsShard || report.IsFiltered || report.Remainder is not null))
         {
-            notes.Add("This sweep has not had all requests, so another one may need such a line.");
+            notes.Add("This command has not tried all requests, so another one may need such a line.");
         }
 
         return report with

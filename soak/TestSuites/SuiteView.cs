@@ -11,10 +11,9 @@ internal static class SuiteView
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
 
-    public static void Write(SuiteReport report, Terminal terminal)
+    public static void Write(SuiteReport report, Terminal terminal, string? page = null)
     {
-        ILookup<FindingRank, TestFinding> ranks = WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor))
-            .ToLookup(static one => one.Rank);
+        ILookup<FindingRank, TestFinding> ranks = RanksOf(report);
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
             WriteFinding(finding, terminal);
@@ -22,21 +21,22 @@ internal static class SuiteView
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
         WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
-        WriteSkipped(report, terminal.Out);
-        WriteSummary(report, ranks, terminal);
-        if (report.Shortcoming is { } shortcoming)
+        WriteCoverage(report, terminal.Out);
+        if (page is not null)
         {
-            terminal.Out.WriteLine($"Inconclusive: {shortcoming}.");
-        }
-        else if (report is { CallsDatabase: true, Sweep: null, IsInterrupted: false })
-        {
-            terminal.Out.WriteLine("These tests use a database. Add --faults to see what each request leaves behind if a call fails.");
+            terminal.Out.WriteLine($"Page: {TestText.Line(page)}");
         }
 
-        if (SweepText.Incomplete(report) is { } last)
-        {
-            terminal.Out.WriteLine(last);
-        }
+        WriteVerdict(report, terminal.Out);
+    }
+
+    /// <summary>The totals, followed by what was and was not checked.</summary>
+    public static string[] Summary(SuiteReport report)
+    {
+        using var text = new StringWriter();
+        WriteVerdict(report, text);
+        WriteCoverage(report, text);
+        return text.ToString().Split(text.NewLine, StringSplitOptions.RemoveEmptyEntries);
     }
 
     public static void WriteFinding(TestFinding finding, Terminal terminal)
@@ -52,12 +52,40 @@ internal static class SuiteView
         ReportView.Write(FindingText.Describe(finding) with { Command = string.Empty }, terminal);
     }
 
-    private static void WriteSummary(SuiteReport report, ILookup<FindingRank, TestFinding> ranks, Terminal terminal)
+    /// <summary>Prints a replayed failure. One of tests looks as it does in the report of its campaign.</summary>
+    public static void WriteReplay(ShownFailure shown, TestFinding? ofTests, Terminal terminal) => ReportView.Write(
+        ofTests is null ? shown.ToReport().ToFinding() : FindingText.Describe(ofTests) with { Notes = shown.Notes }, terminal);
+
+    private static ILookup<FindingRank, TestFinding> RanksOf(SuiteReport report) =>
+        WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor)).ToLookup(static one => one.Rank);
+
+    private static IEnumerable<TestFinding> MinorOf(SuiteReport report) =>
+        report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, Routes: not [] });
+
+    private static void WriteVerdict(SuiteReport report, TextWriter output)
     {
-        TestFinding[] minor = [.. report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, Routes: not [] })];
+        output.WriteLine(TotalsOf(report));
+        if (report.Shortcoming is { } shortcoming)
+        {
+            output.WriteLine($"Inconclusive: {shortcoming}.");
+        }
+        else if (report is { CallsDatabase: true, Sweep: null, IsInterrupted: false })
+        {
+            output.WriteLine("These tests use a database. Add --faults to see what each request leaves behind if a call fails.");
+        }
+
+        if (SweepText.Incomplete(report) is { } last)
+        {
+            output.WriteLine(last);
+        }
+    }
+
+    private static string TotalsOf(SuiteReport report)
+    {
+        ILookup<FindingRank, TestFinding> ranks = RanksOf(report);
         (long Count, string Text)[] extras =
         [
-            (minor.Length, "minor"),
+            (MinorOf(report).Count(), "minor"),
             (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
             (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
@@ -67,25 +95,29 @@ internal static class SuiteView
             (report.Unfinished.Count(static test => test.IsSlow), "set aside"),
             (report.Unfinished.Count(static test => !test.IsSlow), "not reached"),
         ];
-        string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
+        string start = report.IsInterrupted ? "Interrupted after " : string.Empty;
         long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Sweep?.Runs ?? 0);
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
-        terminal.Out.WriteLine();
+        return $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
+            + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
+            + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.";
+    }
+
+    private static void WriteCoverage(SuiteReport report, TextWriter output)
+    {
+        WriteSkipped(report, output);
+        output.WriteLine();
         string[] exercised = report.IsOnlySwept ? [] : ExerciseText.Sentences(report.Counters);
-        Array.ForEach([.. exercised, .. SweepText.Lines(report)], terminal.Out.WriteLine);
-        WriteFaults(report.Tests, terminal.Out);
-        WriteNotes(report, terminal.Out);
-        if (minor.SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
+        Array.ForEach([.. exercised, .. SweepText.Lines(report)], output.WriteLine);
+        WriteFaults(report.Tests, output);
+        WriteNotes(report, output);
+        if (MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
         {
             string list = TestText.Line(FindingText.List(routes));
-            terminal.Out.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");
+            output.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");
         }
 
-        report.BaselineNotes.ToList().ForEach(terminal.Out.WriteLine);
-        terminal.Out.WriteLine(
-            $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
-            + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
-            + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
+        report.BaselineNotes.ToList().ForEach(output.WriteLine);
     }
 
     private static void WriteNotes(SuiteReport report, TextWriter output)
@@ -144,7 +176,7 @@ internal static class SuiteView
     }
 
     /// <summary>One object that is never disposed can outlive every test of a class.</summary>
-    private static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
+    public static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
         .GroupBy(
             static one => (one.Item.Assembly, one.Item.Result.Signature, one.Item.Result.Verdict == TestVerdict.Leak ? -1 : one.Index),
             static one => one.Item)

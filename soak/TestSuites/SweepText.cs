@@ -46,7 +46,7 @@ internal static class SweepText
 
     /// <summary>The last line of a sweep that a limit has ended; otherwise null.</summary>
     public static string? Incomplete(SuiteReport report) => report is { Sweep: not null, IsInterrupted: false, Remainder: { } remainder }
-        ? $"Incomplete: a limit ended the sweep before {remainder}." : null;
+        ? $"Incomplete: a limit ended the trials before {remainder}." : null;
 
     public static string Describe(CoverageGap gap) => $"{gap.Reason} {gap.Remedy}".TrimEnd();
 

@@ -44,7 +44,7 @@ internal sealed class VerifyBackupCommand : Command
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"the trial restore cannot create a folder in '{Path.GetTempPath()}': set TMPDIR to a writable folder", exception);
+                $"the test restore cannot create a folder in '{Path.GetTempPath()}': set TMPDIR to a writable folder", exception);
         }
     }
 }

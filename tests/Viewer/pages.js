@@ -1,7 +1,7 @@
 // Lets the built simgraph write the pages that the tests open.
 
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,7 +10,7 @@ const programOf = name => join(ROOT, `tests/Programs/${name}/bin/Release/net10.0
 
 /** A cluster with faults and elections, which passes. */
 export function writeCluster(folder) {
-    return simgraph(folder, 'cluster.html', 0, 'repro', '7');
+    return picture(folder, 'cluster.html', 0, 'repro', '7');
 }
 
 /** A client that fails when its eleventh answer is lost. Its messages, spans, log, exception and stack contain markup. */
@@ -25,7 +25,7 @@ export async function writeLostAnswer(folder) {
             workload: 'buyer', faults: [], script: [{ after: { request: 11, from: 'buyer', to: 'shop' }, fault: 'drop-answer' }],
         },
     }));
-    return simgraph(folder, 'lost-answer.html', 6, 'host', 'compose.yaml', '--seed', '1');
+    return picture(folder, 'lost-answer.html', 6, 'host', 'compose.yaml', '--seed', '1');
 }
 
 /** A read that misses an earlier write. The name of a machine and the written value are markup. */
@@ -35,11 +35,28 @@ export function writeStaleRead(folder) {
         "{'process':1,'type':'invoke','f':'read'}", "{'process':1,'type':'ok','f':'read'}",
     ];
     const machine = `<b>name<b>=${programOf('CheckedPrograms')} once ${history.map(line => `"${line}"`).join(' ')}`;
-    return simgraph(folder, 'stale-read.html', 2, 'host', '--machine', machine, '--history', 'register', '--seed', '1');
+    return picture(folder, 'stale-read.html', 2, 'host', '--machine', machine, '--history', 'register', '--seed', '1');
+}
+
+/** The sample Tickets, with markup in its route and its code, with middleware, and with a route that no test reaches. */
+export async function writeReport(folder) {
+    const sample = join(folder, 'Tickets'), isSource = path => !/\/(bin|obj)$/.test(path);
+    await cp(join(ROOT, 'simulation/samples/Tickets'), sample, { recursive: true, filter: isSource });
+    const path = join(sample, 'Api/Program.cs');
+    await writeFile(path, (await readFile(path, 'utf8')).replace(/app.MapPost.*/, `
+        app.Use(async (context, next) => await next(context));
+        app.MapGet("/<b>", () => "<img src=x onerror=alert(1)>");
+        app.MapPost("/shows/{id}/tickets", async (int id, TicketsDb db) => await Sell(id, db));
+        static async Task<IResult> Sell(int id, TicketsDb db) => await BoxOffice.SellAsync(id, db);`));
+    return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults');
+}
+
+function picture(folder, page, exitCode, ...command) {
+    return simgraph(folder, page, exitCode, ...command, '--picture', page);
 }
 
 function simgraph(folder, page, exitCode, ...command) {
-    const all = [join(ROOT, 'soak/bin/Release/net10.0/simgraph.dll'), ...command, '--picture', page];
+    const all = [join(ROOT, 'soak/bin/Release/net10.0/simgraph.dll'), ...command];
     return new Promise((resolve, reject) => execFile('dotnet', all, { cwd: folder }, (error, output, errors) => {
         const code = error ? error.code : 0;
         if (code === exitCode) resolve(join(folder, page));

@@ -6,15 +6,16 @@ import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
-import { writeCluster, writeLostAnswer, writeStaleRead } from './pages.js';
+import { writeCluster, writeLostAnswer, writeReport, writeStaleRead } from './pages.js';
 
-let folder, browser, cluster, lostAnswer, staleRead;
+let folder, browser, cluster, lostAnswer, staleRead, report;
 
 before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'simgraph-viewer-'));
     [cluster, [lostAnswer, staleRead]] = await Promise.all([
         writeCluster(folder), (async () => [await writeLostAnswer(folder), await writeStaleRead(folder)])(),
     ]);
+    report = await writeReport(folder);
     browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
 });
 
@@ -47,7 +48,7 @@ async function inPage(file, act, options = {}) {
     await page.addInitScript(recordLabels);
     try {
         await page.goto(url);
-        await page.locator('#page').waitFor();
+        await page.locator('#page:visible, #suite:visible').waitFor();
         await act(page);
         await assertNoMarkup(page);
     } finally {
@@ -232,4 +233,39 @@ test('conflicting operations are intervals, and markup in names and values stays
     assert.match(await page.textContent('#details h2'), /on <b>name<b>$/);
     await page.click('#show-events');
     assert.match((await rowsOf(page)).join(), /<b>name<b>/);
+}));
+
+const textsOf = (page, selector) => page.locator(selector).allTextContents();
+
+test('the report of tests has the state of each route under each fault', () => inPage(report, async page => {
+    const columns = await textsOf(page, '.routes th');
+    const cell = (route, column) => page.locator('.routes tr', { hasText: route }).locator('td').nth(columns.indexOf(column)).textContent();
+    assert.match(await page.textContent('#content h1'), /1 error, 0 warnings/);
+    assert.equal(await cell('POST /shows', 'overlap'), 'error');
+    assert.equal(await cell('POST /shows', 'transient error'), 'passed');
+    assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not reached']);
+}));
+
+test('a finding shows its requests, the rows that differ, and its code', () => inPage(report, async page => {
+    await page.click('.routes a');
+    await page.locator('.sequence').waitFor();
+    assert.deepEqual(await textsOf(page, '.lane strong'), ['client', 'first request', 'second request', 'sqlite']);
+    assert.deepEqual(await textsOf(page, '.rows td'), ['Shows 1', 'FreeSeats', '-1', '-2']);
+    assert.match((await textsOf(page, '.drawing')).join('\n'), /^POST.*SELECT.*is delayed.*POST.*SELECT.*UPDATE.*200.*UPDATE.*200$/s);
+    const marked = (await textsOf(page, '.marked')).join('\n');
+    assert.match(marked, /FindAsync\(id\).*SaveChangesAsync.*app.MapPost/s);
+    assert.doesNotMatch(marked, /app.Use/);
+    assert.match(await page.textContent('#content'), /<img src=x/);
+    assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));
+}));
+
+test('the threads of a finding are one click deeper, and the way back works', () => inPage(report, async page => {
+    await page.click('#findings a >> text=lost update');
+    for (const leave of [() => page.click('text=Back to the finding'), () => page.goBack()]) {
+        await page.click('text=Threads and events');
+        await page.locator('#page').waitFor();
+        assert.ok((await textsOf(page, '#machine option')).includes('thread A'));
+        await leave();
+        await page.locator('.sequence').waitFor();
+    }
 }));

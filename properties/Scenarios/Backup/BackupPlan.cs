@@ -32,7 +32,7 @@ public sealed record BackupPlan
     /// <summary>Whether the restored members get different priorities, and their logs another folder.</summary>
     public bool RestoresOtherLayout { get; init; }
 
-    /// <summary>The memtable size of restores and trial restores. A small one makes them write several tables.</summary>
+    /// <summary>The memtable size of restores and test restores. A small one makes them write several tables.</summary>
     public int RestoreMemtableBytes { get; init; } = 4 << 20;
 
     /// <summary>The size at which a file of entries is closed.</summary>

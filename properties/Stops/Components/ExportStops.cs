@@ -8,7 +8,7 @@ using SimGraph.Transfer.Exporting;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Cancels an export, or the trial restore of its backup. Each opens a state machine of its own.</summary>
+/// <summary>Cancels an export, or the test restore of its backup. Each opens a state machine of its own.</summary>
 internal sealed class ExportStops : StopSubject
 {
     public override string Name => "GraphExporter, BackupVerification";

@@ -16,17 +16,20 @@ internal sealed class PageData(Utf8JsonWriter json)
     private const int DetailLengthMin = 80;
     private readonly PageStrings _strings = new();
 
-    /// <summary>Returns JSON, compressed with gzip, in Base64.</summary>
-    public static string Encode(RecordedRun run, string heading, string verdict)
+    public static byte[] Encode(RecordedRun run, string heading, string verdict) =>
+        Compress(json => new PageData(json).WritePage(run, heading, verdict));
+
+    /// <summary>Returns JSON, compressed with gzip.</summary>
+    public static byte[] Compress(Action<Utf8JsonWriter> write)
     {
         using var bytes = new MemoryStream();
         using (var gzip = new GZipStream(bytes, CompressionLevel.Optimal, leaveOpen: true))
         using (var json = new Utf8JsonWriter(gzip))
         {
-            new PageData(json).WritePage(run, heading, verdict);
+            write(json);
         }
 
-        return Convert.ToBase64String(bytes.ToArray());
+        return bytes.ToArray();
     }
 
     private static string TextOf(TraceRecord record) => record switch

@@ -13,8 +13,11 @@ namespace SimGraph.Simulation.Viewer;
 /// <summary>Writes a run as one HTML page that works offline.</summary>
 internal static class RunPage
 {
+    /// <summary>Distinguishes these pages from those of other tools.</summary>
+    internal const string Generator = """<meta name="generator" content="SimGraph">""";
+
     private const string Prefix = "Viewer/";
-    private static readonly string Style = Read("page.css");
+    private static readonly string Style = Read("page.css") + Read("suite.css");
     private static readonly string Body = Read("page.html");
     private static readonly string Script = JoinModules();
 
@@ -29,20 +32,28 @@ internal static class RunPage
     internal static string Write(RecordedRun run, string verdict)
     {
         string heading = run.Violation is { } found ? Finding.HeadingOf(found) : "No violation";
-        string policy = $"default-src 'none'; script-src {ScriptSource}; style-src {SourceOf(Style)}; base-uri 'none'; "
-            + "form-action 'none'; require-trusted-types-for 'script'";
         IEnumerable<string> story = (run.Violation is null ? [] : run.Story.Lines).Select(
             static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000}  {line.Text}"));
-        string[] plain = [run.Title, heading, verdict, .. story, run.Repeat];
+        return Write(run.Title, [run.Title, heading, verdict, .. story, run.Repeat], PageData.Encode(run, heading, verdict));
+    }
+
+    /// <param name="title">The name of the browser's tab.</param>
+    /// <param name="plain">The lines for a browser without scripts.</param>
+    /// <param name="data">The result of <see cref="PageData.Compress"/>.</param>
+    internal static string Write(string title, IEnumerable<string> plain, byte[] data)
+    {
+        string policy = $"default-src 'none'; script-src {ScriptSource}; style-src {SourceOf(Style)}; base-uri 'none'; "
+            + "form-action 'none'; require-trusted-types-for 'script'";
         return $"""
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8">
             <meta http-equiv="Content-Security-Policy" content="{policy}">
             <meta name="viewport" content="width=device-width">
-            <title>{Escape(run.Title)}</title>
+            {Generator}
+            <title>{Escape(title)}</title>
             <style>{Style}</style></head><body>
             <pre id="plain">{string.Join('\n', plain.Select(Escape))}</pre>
-            {Body}<script id="data" type="application/octet-stream">{PageData.Encode(run, heading, verdict)}</script>
+            {Body}<script id="data" type="application/octet-stream">{Convert.ToBase64String(data)}</script>
             <script type="module">{Script}</script>
             </body></html>
 

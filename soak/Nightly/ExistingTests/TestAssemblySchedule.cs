@@ -5,6 +5,7 @@ using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Nightly.ExistingTests;
 
@@ -139,7 +140,7 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         (ulong seed, bool sweeps) = (part.FromSeed, part.InjectsFaults);
         var early = new EarlyRecordings(options.Folder);
         SuiteOptions campaign = part with { Jobs = options.Jobs, Confirmations = 0, Found = early.Save, Confirmed = early.Save };
-        campaign = sweeps ? campaign with { Seeds = 0, Comparisons = TestPages.PagesMax } : campaign;
+        campaign = sweeps ? campaign with { Seeds = 0, Descriptions = ReportPage.ComparisonsMax } : campaign;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, terminal.Interrupted);
         SuiteReport report = suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, either.Token);
 
@@ -149,7 +150,13 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         // The blocks of a fleet meet their premises together.
         report = report with { IsShard = block is null && report.Sweep is { OfOtherShards: not [] } };
         report = SuiteBaseline.Apply(options.Baseline, report);
-        report = sweeps ? TestPages.Write(report, new FindingFiles(options.Folder), terminal.Out) : report;
+        report = sweeps ? new FindingFiles(options.Folder).SaveRecordings(report, terminal.Out) : report;
+        if (sweeps && report.Findings.FirstOrDefault(static one => !one.IsAccepted) is { } first)
+        {
+            // The campaigns of several assemblies and blocks share the folder.
+            terminal.Out.WriteLine(TestText.Line($"Page: {ReportPage.Write(report, options.Folder, FindingFiles.NameOf(first))}"));
+        }
+
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns, block);
         early.Remove();

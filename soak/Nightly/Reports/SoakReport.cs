@@ -84,7 +84,10 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         string command = failure.ToCommand(scenarios) ?? $"there is no scenario {failure.Scenario} any more";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)
             ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
-        if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
+
+        // The reports of earlier releases begin without a rank.
+        string[] headings = [$"error: {failure.Class} ", $"{failure.Class} "];
+        if (failure.Diagnosis?.Events is { } report && headings.Any(one => report.StartsWith(one, StringComparison.OrdinalIgnoreCase)))
         {
             // The report is that of the first failing run, whose files may be gone in a later session.
             return SafeText.Of(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");

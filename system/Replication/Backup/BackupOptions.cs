@@ -49,7 +49,7 @@ public sealed record BackupOptions
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
     /// <summary>
-    /// The state machine for the trial restore that checks a member when the backup or the member has no cluster UID. It must remember as
+    /// The state machine for the test restore that checks a member when the backup or the member has no cluster UID. It must remember as
     /// many sessions as the cluster does. The folder of its tree is ignored.
     /// </summary>
     public StateMachineOptions State { get; init; } = new();

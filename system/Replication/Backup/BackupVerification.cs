@@ -55,7 +55,7 @@ public static class BackupVerification
         ArgumentNullException.ThrowIfNull(state);
         if ((await platform.Disk.ListAsync(state.Tree.Folder, cancellationToken)).Count > 0)
         {
-            throw new ArgumentException($"'{state.Tree.Folder}' is not empty, so it cannot hold a trial restore", nameof(state));
+            throw new ArgumentException($"'{state.Tree.Folder}' is not empty, so it cannot hold a test restore", nameof(state));
         }
 
         var files = new BackupFolder(backupDisk, backupFolder);

@@ -29,7 +29,22 @@
  * @property {string[]} strings
  */
 
-/** @param {string} base64 @returns {Promise<PageData>} */
+// The format of SuitePage.cs, in which each text stands for itself.
+
+/**
+ * @typedef {{name: string, role: string}} Lane
+ * @typedef {{text: string, from: ?Lane, to: ?Lane, answer: ?string, place: ?string, frames: ?string}
+ *     & Record<'isAnswer' | 'isFault' | 'isError' | 'isLost', boolean>} Step
+ * @typedef {Record<'name' | 'column' | 'actual' | 'expected', string>} Row
+ * @typedef {{actual: string, expected: string, rows: Row[], omitted: number}} RowTable
+ * @typedef {{path: string, lines: {number: number, parts: string[], steps: ?number[]}[]}} Excerpt
+ * @typedef {Record<'id' | 'rank' | 'title' | 'command', string>
+ *     & {explanation: string[], steps: Step[], rows: ?RowTable, sources: Excerpt[], threads: ?string}} Finding
+ * @typedef {{name: string, state: string, gaps: string[], cells: {fault: string, state: string, finding: ?string}[]}} Route
+ * @typedef {{title: string, summary: string[], findings: Finding[], faults: string[], routes: Route[]}} SuiteData
+ */
+
+/** @template Data @param {string} base64 @returns {Promise<Data>} */
 export function decode(base64) {
     const characters = atob(base64);
     const bytes = new Uint8Array(characters.length);

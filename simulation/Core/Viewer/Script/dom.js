@@ -18,6 +18,20 @@ export function element(tag, className, ...children) {
     return created;
 }
 
+/** A link within the page. @param {string} address @param {string} className @param {...(string | Node)} children */
+export function linkTo(address, className, ...children) {
+    const link = element('a', className, ...children);
+    link.href = `#${address}`;
+    return link;
+}
+
+/** @param {string} className @param {string[]} headings @param {(string | Node)[][]} rows */
+export function tableOf(className, headings, rows) {
+    const head = element('tr', '', ...headings.map(heading => element('th', '', heading)));
+    const body = rows.map(cells => element('tr', '', ...cells.map(cell => element('td', '', cell))));
+    return element('table', className, element('thead', '', head), element('tbody', '', ...body));
+}
+
 /** Lets long names and paths wrap between their parts. @param {string} text */
 export function breakable(text) {
     return text.split(/(?<=\S{6}[./_,])(?=[^\s:]{4})/).flatMap((part, i) => i > 0 ? [element('wbr', ''), part] : [part]);

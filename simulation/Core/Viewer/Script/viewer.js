@@ -8,8 +8,14 @@ import { RunView } from './view.js';
 
 const TABS = /** @type {const} */ (['events', 'conflict', 'beside']);
 
+/** @param {import('./data.js').PageData} page */
+export function openRun(page) {
+    byId('page').hidden = false;
+    new Viewer(page).open();
+}
+
 /** Connects the parts of the page. */
-export class Viewer {
+class Viewer {
     /** @param {import('./data.js').PageData} page */
     constructor(page) {
         this.page = page;

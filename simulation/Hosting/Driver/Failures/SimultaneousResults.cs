@@ -21,6 +21,7 @@ internal static class SimultaneousResults
                 Verdict = TestVerdict.DataRace,
                 Test = run.Tests[^1].Name,
                 Signature = aimed.Subject,
+                Race = aimed,
                 Message = string.Join('\n', aimed.Lines()),
                 ExceptionType = null,
                 Explanation = [],

@@ -3,4 +3,5 @@ namespace SimGraph.Hosting.Driver.Requests;
 /// <summary>One cause, whichever requests have shown it.</summary>
 /// <param name="Shown">The run that has confirmed it.</param>
 /// <param name="Sweeps">The sweeps that have found it.</param>
-internal sealed record RequestFinding(SweepRun Shown, IReadOnlyList<SweepLog> Sweeps);
+/// <param name="Causes">The signatures of all runs that it explains.</param>
+internal sealed record RequestFinding(SweepRun Shown, IReadOnlyList<SweepLog> Sweeps, IReadOnlyList<string> Causes);

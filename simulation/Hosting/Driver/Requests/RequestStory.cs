@@ -10,8 +10,8 @@ namespace SimGraph.Hosting.Driver.Requests;
 /// <summary>The calls of a trial around its fault, with their source lines.</summary>
 internal sealed partial class RequestStory
 {
-    private const string FaultLabel = "FAULT";
-    private const int CallsMax = 12;
+    public const string FaultLabel = "FAULT", GapLabel = "…", AnswerLabel = "api → client";
+
     private const int TextLengthMax = 140;
     private const int AnswerLengthMax = 50;
 
@@ -19,7 +19,7 @@ internal sealed partial class RequestStory
     private readonly RequestTrial _trial;
     private readonly ObservedCall[] _calls;
 
-    public RequestStory(TrialResult result)
+    public RequestStory(TrialResult result, int callsMax = 12)
     {
         _trial = result.Trial;
         Places = new CallPlaces(result.First.Calls);
@@ -33,7 +33,7 @@ internal sealed partial class RequestStory
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
             .OrderBy(index => (Math.Abs(index - fault) > 1, !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
-            .Take(CallsMax).Order())
+            .Take(callsMax).Order())
         {
             AddGap(_calls[(previous + 1)..index]);
             Add(_calls[previous = index]);
@@ -43,7 +43,7 @@ internal sealed partial class RequestStory
         if (_trial.ReplacesHost && fault < 0)
         {
             var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
-            _lines.Add((answer, "api → client", $"{result.First.Status}"));
+            _lines.Add((answer, AnswerLabel, $"{result.First.Status}"));
             _lines.Add((answer, FaultLabel, FaultAt(answer, CallFault.Of(_trial.Fault!.Value))));
         }
         else if (_trial is { Kind: TrialKind.Overlap, Part: CallPart.Request } && fault >= 0)
@@ -58,7 +58,9 @@ internal sealed partial class RequestStory
 
     public CallPlaces Places { get; }
 
-    [GeneratedRegex("(?<=SELECT )[^;]{30,}?(?= FROM )")]
+    public IReadOnlyList<(ObservedCall Call, string Label, string Text)> Entries => _lines;
+
+    [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
     private static partial Regex Columns { get; }
 
     public IEnumerable<string> Lines() =>
@@ -74,8 +76,8 @@ internal sealed partial class RequestStory
     }
 
     // The tables and the conditions of a query matter more than its columns.
-    private static string Shortened(string text) =>
-        StoryText.Printable(text.Length <= TextLengthMax ? text : Columns.Replace(text, "…"), TextLengthMax);
+    public static string Shortened(string text, int lengthMax = TextLengthMax) =>
+        StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
 
     private static bool IsIdle(ObservedCall call) =>
         call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
@@ -103,7 +105,7 @@ internal sealed partial class RequestStory
     {
         if (omitted is [var first, ..])
         {
-            _lines.Add((first, "…", omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
+            _lines.Add((first, GapLabel, omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
         }
     }
 

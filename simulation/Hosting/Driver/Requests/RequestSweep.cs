@@ -178,7 +178,10 @@ internal sealed class RequestSweep(RequestTarget target, RequestTarget[] partner
         let first = cause.First().Run
         group cause by (first.Result.RequestVerdict?.Site ?? cause.Key, first.IsError) into site
         let all = site.SelectMany(static cause => cause)
-        select new RequestFinding(all.First().Run, [.. all.Select(static one => one.Sweep.Log).Distinct()]);
+        let explained = confirmed.Where(run => all.Any(one => one.Run == run || Implies(one.Run, run) || Explains(one.Run, run)))
+        select new RequestFinding(
+            all.First().Run, [.. all.Select(static one => one.Sweep.Log).Distinct()],
+            [.. explained.Select(static run => run.Result.Signature).Distinct()]);
 
     // A request that is wrong on one host is wrong on two.
     private static bool Explains(SweepRun wider, SweepRun run) => (wider.IsError || !run.IsError)

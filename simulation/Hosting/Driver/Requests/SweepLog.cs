@@ -33,6 +33,7 @@ internal sealed class SweepLog(string route)
     {
         IsReached = true,
         Trials = _causes.Count,
+        Outcomes = [.. _causes.Select(static one => (TrialText.NameOf(one.Key), one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && _causes.Count == 0 ? [RequestGaps.NoCalls] : _gaps,
         Generated = [.. _generated],
     };

@@ -27,6 +27,7 @@ internal static class SuiteFindings
         Verdict = TestVerdict.DataRace,
         Test = run.Tests[^1].Name,
         Signature = race.Subject,
+        Race = race,
         IsHarmless = race.Kind == RaceKind.LazyInitialization,
         Message = string.Join('\n', race.Lines()),
     });

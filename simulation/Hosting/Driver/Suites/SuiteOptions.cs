@@ -81,6 +81,9 @@ internal sealed record SuiteOptions
     /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
     public int Comparisons { get; init; }
 
+    /// <summary>How many findings of requests run again, to collect the events of their threads.</summary>
+    public int Descriptions { get; init; }
+
     /// <summary>Receives each failure of a test with its recording as soon as it is found, before its rank is known.</summary>
     public Action<TestFinding>? Found { get; init; }
 

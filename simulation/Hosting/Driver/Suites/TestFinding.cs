@@ -20,9 +20,6 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>A run like <see cref="Smallest"/> that passes; null if none was searched for or found.</summary>
     public PassingTestRun? Passing { get; init; }
 
-    /// <summary>The path of its page; null if none was written.</summary>
-    public string? Page { get; init; }
-
     /// <summary>The recording of the run that <see cref="Result"/> describes, for an error or a warning.</summary>
     public RunArtifact? Artifact { get; init; }
 
@@ -46,6 +43,9 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>The routes whose sweeps have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>The causes of the failed trials that it explains.</summary>
+    public IReadOnlyList<string> Causes { get; init; } = [];
 
     /// <summary>The further rules that other requests have broken with the same signature and rank.</summary>
     public IReadOnlyList<string> OtherRules { get; init; } = [];

@@ -15,16 +15,21 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <summary>Turns a finding into the form from which reports and pages of all runs are computed.</summary>
 internal static class TestRecording
 {
-    /// <summary>Adds what the threads did to a failure of tests. Any other failure is returned unchanged.</summary>
-    public static ShownFailure WithThreads(ShownFailure shown, HostedPlan? plan)
+    /// <summary>Returns the finding of a replayed run; null unless its tests have failed.</summary>
+    public static TestFinding? FindingOf(ShownFailure? shown, HostedPlan? plan)
     {
-        if (plan?.Test is null || TestResults.Of(shown.Outcome?.Result) is not { IsFailure: true } result)
+        if (plan?.Test is null || TestResults.Of(shown?.Outcome?.Result) is not { IsFailure: true } result)
         {
-            return shown;
+            return null;
         }
 
-        var finding = new TestFinding(FindingRank.Error, string.Empty, TestPlan.RunOf(plan), result) { Command = shown.Run.Repeat };
-        return shown with { Run = Of(finding, shown.Run.Break) };
+        TestRun run = TestPlan.RunOf(plan);
+        FindingRank rank = FindingReview.RankOf(run, result, TestEnvironment.Of(run).Scheduling.IsLowOnMemory);
+        return new TestFinding(rank, string.Empty, run, result)
+        {
+            Command = shown!.Run.Repeat,
+            Sources = new(TestPlan.AssemblyOf(plan) is { } assembly ? [assembly] : []),
+        };
     }
 
     /// <summary>The run has no events and no story unless the finding has a described result.</summary>

@@ -9,6 +9,9 @@ internal sealed record RouteCoverage(string Route)
     /// <summary>The number of trials whose fault has struck.</summary>
     public int Trials { get; init; }
 
+    /// <summary>Each kind of fault that has struck, with each cause of a failure under it; null for a pass.</summary>
+    public IReadOnlyList<(string Fault, string? Cause)> Outcomes { get; init; } = [];
+
     public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 
     /// <summary>The columns and members whose values differ in each execution, and which are therefore not compared in full.</summary>
@@ -26,6 +29,7 @@ internal sealed record RouteCoverage(string Route)
            {
                IsReached = route.Any(static one => one.IsReached),
                Trials = trials,
+               Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(trials > 0 ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
                Generated = [.. route.SelectMany(static one => one.Generated).Distinct().Order(StringComparer.Ordinal)],
            },

@@ -49,6 +49,13 @@ internal sealed class Effect(IEnumerable<EffectPart> parts)
     /// <summary>Returns the parts that are in only one of the effects.</summary>
     public Effect DifferenceTo(Effect other) => Without(other).Plus(other.Without(this));
 
+    /// <summary>Returns the parts that each of the others has equally often.</summary>
+    public Effect CommonWith(params IEnumerable<Effect> others)
+    {
+        var differing = new Effect(others.SelectMany(other => DifferenceTo(other).Parts));
+        return Where(part => !differing.Contains(part));
+    }
+
     /// <summary>Returns the parts for which the other effect has no counterpart, even with another value.</summary>
     public Effect Beyond(Effect other) => Without(other).Subtract(other.Without(this), static part => (part.Place, string.Empty));
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Model.Rows;
 using SimGraph.Simulation.Trace.Messages;
+using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Model.Effects;
 
@@ -33,6 +34,24 @@ internal static class EffectText
     /// <summary>Lists cells in parentheses, after a space. Those that differ from the others come first.</summary>
     public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others, bool hidesText = false) =>
         Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => Describe(cell, others, hidesText)));
+
+    /// <summary>Describes one place at which two effects differ.</summary>
+    public static RowTable.Row RowOf(EffectPart place, Effect actual, Effect expected)
+    {
+        string name = place.IsUpdate || place.IsDeletion ? $"{place.Subject} {KeyOf(place.Row!)}".TrimEnd() : place.Subject;
+        return new(name, place.IsUpdate ? place.Cells[0].Path : string.Empty, ChangeIn(actual, expected), ChangeIn(expected, actual));
+
+        string ChangeIn(Effect effect, Effect other) => effect.At(place).ToArray() switch
+        {
+            [] when place.IsUpdate && effect.Has(one => one.IsDeletion && IsSameRow(one.Row!, place.Row!)) => "deleted",
+            [] => place.IsUpdate ? "unchanged" : place.IsDeletion ? "kept" : "none",
+            [{ IsUpdate: true } part] => ChangeOf(part.Cells[0], CellsAt(part, other), MentionsSecret(part)),
+            [{ IsDeletion: true }] => "deleted",
+            var parts => Of(new Effect(parts), other),
+        };
+    }
+
+    private static bool IsSameRow(RowChange one, RowChange other) => (one.Table, one.Key) == (other.Table, other.Key);
 
     private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>
         others.Any(other => other.Path == cell.Path && other.Compared == cell.Compared);
@@ -83,11 +102,14 @@ internal static class EffectText
         _ => MessageText.Line(row.Key),
     };
 
-    private static string Describe(Cell cell, IReadOnlyList<Cell> others, bool hidesText)
+    private static string Describe(Cell cell, IReadOnlyList<Cell> others, bool hidesText) =>
+        $"{cell.Path} {ChangeOf(cell, others, hidesText)}";
+
+    private static string ChangeOf(Cell cell, IReadOnlyList<Cell> others, bool hidesText)
     {
         if (cell.New is not { } value)
         {
-            return $"{cell.Path} cleared";
+            return "cleared";
         }
 
         // The growth of a secret number reveals it only if it began at zero.
@@ -95,16 +117,16 @@ internal static class EffectText
         bool revealsSecret = isSecret && Values.NumberOf(cell.Old) == 0 && value.Length > CellsMax;
         if (Values.NumberOf(value) is not null && Values.GrowthOf(cell) is { } growth && !revealsSecret)
         {
-            return string.Create(CultureInfo.InvariantCulture, $"{cell.Path} {(growth < 0 ? null : "+")}{growth}");
+            return string.Create(CultureInfo.InvariantCulture, $"{(growth < 0 ? null : "+")}{growth}");
         }
 
         if (isSecret || cell.Compared == Masks.Apply(Mask.All, value))
         {
-            return $"{cell.Path} set";
+            return "set";
         }
 
         Cell? other = others.FirstOrDefault(one => one.Path == cell.Path && one.Compared != cell.Compared);
-        return $"{cell.Path} = {Excerpt(Secrets.Hide(cell.Compared!), Secrets.Hide(other?.Compared ?? string.Empty))}";
+        return $"= {Excerpt(Secrets.Hide(cell.Compared!), Secrets.Hide(other?.Compared ?? string.Empty))}";
     }
 
     /// <summary>Shortens a value to the part in which it begins to differ from another.</summary>

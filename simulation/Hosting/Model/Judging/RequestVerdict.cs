@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Judging.Rules;
+using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Model.Judging;
 
@@ -35,6 +36,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 
     /// <summary>The answers and the committed rows, with and without the fault.</summary>
     public string Explanation { get; init; } = string.Empty;
+
+    /// <summary>Null unless wrong rows or calls are its reason.</summary>
+    public RowTable? Rows { get; init; }
 
     /// <summary>The lines that name its rule and its repair.</summary>
     public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Rule.Repair}"];

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Effects;
 using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Model.Judging;
 
@@ -56,6 +57,7 @@ internal sealed class VerdictText(Evidence evidence)
             OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],
             Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
+            Rows = CompareRows(rule, judgement),
             IsMinor = judgement.IsMinor,
             Tables = tables,
             DoubtfulTable = judgement.DoubtfulTable,
@@ -107,22 +109,66 @@ internal sealed class VerdictText(Evidence evidence)
 
         if (evidence.Overlap is { } overlap)
         {
-            string committed = EffectText.Of(Committed, overlap.Nearest);
-            return string.Join('\n', [$"{answer} Committed: {committed}.", .. Expected.Orders.Select(DescribeOrder)]);
+            Effect shared = OmissibleBeside([.. Expected.Orders.Select(order => Expected.Reader.Read(order.Second!))]);
+            string committed = EffectText.Of(Committed.Without(shared), overlap.Nearest.Without(shared));
+            IEnumerable<string> orders = Expected.Orders.Select(order => DescribeOrder(order, shared));
+            return string.Join('\n', [$"{answer} Committed: {committed}.", .. orders]) + DescribeOmitted(shared);
         }
 
-        string usual = Committed.Is(Expected.Once) ? "the same" : EffectText.Of(Expected.Once, Committed);
-        return $"{answer} Committed: {EffectText.Of(Committed, Expected.Once)}. Without the fault: {usual}.";
+        if (!Committed.IsEmpty && Committed.Without(Expected.Once).IsEmpty)
+        {
+            Effect missing = Expected.Once.Without(Committed);
+            string rest = missing.IsEmpty ? "Without the fault: the same" : $"Missing: {EffectText.Of(missing, Committed)}";
+            return $"{answer} Committed: {EffectText.Of(Committed, missing)}. {rest}.";
+        }
+
+        return $"{answer} Committed: {CompareWithUsual(Committed)}";
     }
 
-    private string DescribeOrder(TrialResult order)
+    // If nothing differs, the changes themselves say what the request does.
+    private Effect OmissibleBeside(Effect[] others) => others.All(Committed.Is) ? Effect.None : Committed.CommonWith(others);
+
+    private string CompareWithUsual(Effect effect)
+    {
+        Effect shared = effect.CommonWith(Expected.Once), actual = effect.Without(shared), usual = Expected.Once.Without(shared);
+        return $"{EffectText.Of(actual, usual)}. Without the fault: {EffectText.Of(usual, actual)}.{DescribeOmitted(shared)}";
+    }
+
+    private static string? DescribeOmitted(Effect shared) => shared.Parts.Count switch
+    {
+        0 => null,
+        1 => " 1 other change is the same.",
+        var count => $" {count} other changes are the same.",
+    };
+
+    private RowTable? CompareRows(RequestRule rule, Judgement judgement)
+    {
+        const int RowsMax = 30;
+        if (judgement.Difference.IsEmpty || !Expected.CanCompare(Trial))
+        {
+            return null;
+        }
+
+        Effect expected = evidence.Overlap?.Nearest ?? Expected.Once;
+        bool showsRetry = rule.ShowsRetry && Trial.Second is not null && (Committed.IsEmpty || Committed.Is(expected));
+        Effect actual = showsRetry ? Expected.Reader.Read(Trial.Second!) : Committed;
+        Effect shared = actual.CommonWith(expected);
+        (actual, expected) = (actual.Without(shared), expected.Without(shared));
+        EffectPart[] places = [.. actual.Plus(expected).Parts.DistinctBy(static part => part.Place)];
+        return places is [] ? null : new RowTable(
+            showsRetry ? "Committed, with the retry" : "Committed", evidence.Overlap is null ? "Without the fault" : "Without the overlap",
+            [.. places.Take(RowsMax).Select(place => EffectText.RowOf(place, actual, expected))], Math.Max(0, places.Length - RowsMax));
+    }
+
+    private string DescribeOrder(TrialResult order, Effect shared)
     {
         RequestOutcome second = order.Second!;
         Effect effect = Expected.Reader.Read(second);
         string answers = order.Trial.Kind == TrialKind.PartnerFirst
             ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
             : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
-        return $"{answers}, with {(effect.Is(Committed) ? "the same effect" : EffectText.Of(effect, Committed))}.";
+        string changes = effect.Is(Committed) ? "the same effect" : EffectText.Of(effect.Without(shared), Committed.Without(shared));
+        return $"{answers}, with {changes}.";
     }
 
     private string? DescribeLaterWork(Judgement judgement)
@@ -163,7 +209,7 @@ internal sealed class VerdictText(Evidence evidence)
             { Status: RequestOutcome.Hung } => $"A retry without a fault has no answer after {RequestOutcome.PatienceSeconds} s.",
             _ when both.Is(Committed) => $"{answer}, and changes nothing.",
             _ when both.Is(Expected.Once) => $"{answer}, and completes it.",
-            _ => $"{answer}. Committed by both: {EffectText.Of(both, Expected.Once)}.",
+            _ => $"{answer}. Committed by both: {CompareWithUsual(both)}",
         };
     }
 }

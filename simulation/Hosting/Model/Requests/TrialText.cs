@@ -1,3 +1,4 @@
+using System.Text.Json;
 using SimGraph.Hosting.Model.Calls;
 
 namespace SimGraph.Hosting.Model.Requests;
@@ -5,6 +6,16 @@ namespace SimGraph.Hosting.Model.Requests;
 /// <summary>Describes the fault of a trial.</summary>
 internal static class TrialText
 {
+    /// <summary>Returns the column of a trial in the table of routes and faults.</summary>
+    public static string NameOf(RequestTrial trial) => trial switch
+    {
+        { ChecksCache: true } => "cached read",
+        { HasReplica: true } => "second replica",
+        { Kind: TrialKind.Delay } => "slow call",
+        { Kind: TrialKind.Simultaneous } => "simultaneous copies",
+        _ => JsonNamingPolicy.KebabCaseLower.ConvertName(trial.Name).Replace('-', ' '),
+    };
+
     /// <summary>Returns a clause that follows "if".</summary>
     public static string ConditionOf(RequestTrial trial, ObservedCall? struck, string other) => trial switch
     {

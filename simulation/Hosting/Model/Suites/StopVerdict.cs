@@ -6,6 +6,8 @@ namespace SimGraph.Hosting.Model.Suites;
 /// <param name="IsError">False if the stop cannot wait, or if the test may be the cause.</param>
 internal sealed record StopVerdict(string Title, string Method, bool IsError)
 {
+    public IReadOnlyList<StopStep> Steps { get; init; } = [];
+
     /// <summary>The signatures of the leaks of the test, under which a baseline may list it.</summary>
     public IReadOnlyList<string> OtherSignatures { get; init; } = [];
 }

@@ -25,7 +25,7 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     /// <summary>The folder's path, for use in messages.</summary>
     public string DisplayPath => folder.Length == 0 ? "." : folder;
 
-    /// <summary>Path of the folder for the temporary files of a trial restore.</summary>
+    /// <summary>Path of the folder for the temporary files of a test restore.</summary>
     public string TrialPath => DiskPath.Join(folder, "trial");
 
     /// <summary>Path of the file with the base state.</summary>

@@ -27,7 +27,7 @@ internal static class TrialRestore
         }
         catch (LsmException exception)
         {
-            throw new BackupException($"the trial restore could not use its temporary files: {exception.Message}", exception);
+            throw new BackupException($"the test restore could not use its temporary files: {exception.Message}", exception);
         }
         finally
         {

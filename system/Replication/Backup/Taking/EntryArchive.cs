@@ -89,7 +89,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
             files.Add(Record(writer));
         }
 
-        // Unconfirmed entries are flushed only for a trial restore, and still have to be published.
+        // Unconfirmed entries are flushed only for a test restore, and still have to be published.
         HasUnpublished &= IsUnconfirmed;
         return before with { Files = files, EndDigest = EndDigest, ClusterUid = ClusterUid };
     }

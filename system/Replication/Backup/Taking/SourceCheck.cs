@@ -1,6 +1,6 @@
 // Index and term identify an entry only within one cluster: a cluster that is founded again under the same name reuses them. So each
-// connection that continues a backup first compares the cluster's UID. If the manifest has none, a trial restore finds it in the state. If
-// the UID cannot decide, the member's entries are applied in a trial restore, and count only if the result equals the member's state.
+// connection that continues a backup first compares the cluster's UID. If the manifest has none, a test restore finds it in the state. If
+// the UID cannot decide, the member's entries are applied in a test restore, and count only if the result equals the member's state.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Files;

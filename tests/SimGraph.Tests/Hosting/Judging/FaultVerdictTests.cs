@@ -167,10 +167,22 @@ public sealed class FaultVerdictTests
 
         Assert.Equal("POST /checkout leaves a partial write if the database connection breaks", verdict.Title);
         Assert.Equal(
-            """
-            The answer is 500. Committed: accounts 1 balance -30. Without the fault: accounts 1 balance -30, accounts 2 balance +30.
-            A retry gets 200. Committed by both: accounts 1 balance -60, accounts 2 balance +30.
-            """,
+            "The answer is 500. Committed: accounts 1 balance -30. Missing: accounts 2 balance +30.\nA retry gets 200. "
+                + "Committed by both: accounts 1 balance -60. Without the fault: accounts 1 balance -30. 1 other change is the same.",
             verdict.Explanation);
+        Assert.Equal([new("accounts 2", "balance", "unchanged", "+30")], verdict.Rows!.Rows);
+    }
+
+    [Fact]
+    public void Of_many_rows_only_those_that_differ_are_shown()
+    {
+        string others = string.Join(' ', Enumerable.Range(10, 40).Select(static key => $"accounts#{key}:balance=0>1"));
+
+        RequestVerdict verdict = new JudgedRequest($"200 {others} {Transfer}").Judge.Judge(Trial($"200 {others} {DebitedTwice}"))!;
+
+        Assert.EndsWith(
+            "Committed: accounts 1 balance -60. Without the fault: accounts 1 balance -30. 41 other changes are the same.",
+            verdict.Explanation, StringComparison.Ordinal);
+        Assert.Equal([new("accounts 1", "balance", "-60", "-30")], verdict.Rows!.Rows);
     }
 }

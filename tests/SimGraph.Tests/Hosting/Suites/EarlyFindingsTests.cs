@@ -26,7 +26,7 @@ public sealed class EarlyFindingsTests
             then = (ScreeningsOf(suite).Count(), Directory.GetFiles(folder.Path).Length);
         }
 
-        SuiteReport report = TestPages.Write(suite.Explore(Sweep with { Confirmed = Announce }), files, TextWriter.Null);
+        SuiteReport report = files.SaveRecordings(suite.Explore(Sweep with { Confirmed = Announce }), TextWriter.Null);
 
         Assert.Equal((1, 1), then);
         Assert.Matches($"^Found an error at Bank.cs:7 ← Api.cs:3: {A} leaves a partial write", lines[0]);

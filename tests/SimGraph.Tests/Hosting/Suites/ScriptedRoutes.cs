@@ -54,7 +54,8 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
     private RequestReport Usual(TestRun run)
     {
         RequestOutcome outcome = Faulty.Contains(run.Requests!.Route) ? RequestSweepTests.Half : Nothing;
-        outcome = outcome with { Calls = [.. outcome.Calls.Select(static call => call with { OuterSource = "Api.cs:3" })] };
+        const string Stack = "Bank.Move (Bank.cs:7)\nApi.Post (Api.cs:3)";
+        outcome = outcome with { Calls = [.. outcome.Calls.Select(static call => call with { OuterSource = "Api.cs:3", Stack = Stack })] };
         return Suite(outcome, outcome).Run(run with { Requests = run.Requests with { Route = "POST /transfers" } }, default).Requests!;
     }
 }

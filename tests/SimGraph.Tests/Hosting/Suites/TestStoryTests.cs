@@ -3,9 +3,10 @@ using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
-using SimGraph.Tests.Simulation;
+using SimGraph.Soak.TestSuites.Pages;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;
@@ -40,16 +41,17 @@ public sealed class TestStoryTests
     }
 
     [Fact]
-    public void Report_files_have_the_story_and_only_the_first_new_errors_get_pages()
+    public void Report_files_and_the_page_have_the_story()
     {
-        using var folder = new TemporaryFolder();
         TestFinding error = LostUpdate(noise: 0);
-        var report = new SuiteReport([], [error with { IsAccepted = true }, error, error, error, error], TimeSpan.Zero);
+        var report = new SuiteReport([], [error with { IsAccepted = true }, error], TimeSpan.Zero);
 
-        report = TestPages.Write(report, new FindingFiles(folder.Path), TextWriter.Null);
+        SuitePage page = ReportPage.Of(report);
 
-        Assert.Equal([false, true, true, true, false], report.Findings.Select(static finding => File.Exists(finding.Page)));
-        Assert.Equal(3, Directory.GetFiles(folder.Path).Length);
+        Assert.Equal(["error", "accepted"], page.Findings.Select(static finding => finding.Rank));
+        Assert.Distinct(page.Findings.Select(static finding => finding.Id));
+        Assert.Contains(page.Findings[0].Steps, static step => step is { From.Name: "thread B", Text: [.., ':', '1', '2'] });
+        Assert.NotNull(page.Findings[0].Threads);
         Assert.Contains(
             "0.000 s  thread B writes `count` at Cart.cs:12\n", JUnitReport.Write(TestOutcome.Of(report)), StringComparison.Ordinal);
     }

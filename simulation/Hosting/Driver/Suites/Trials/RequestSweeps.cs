@@ -116,6 +116,7 @@ internal sealed class RequestSweeps
             Failures = found.Sweeps.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
             Runs = found.Sweeps.Sum(static log => log.Tried.Count),
             Routes = [.. found.Sweeps.Select(static log => log.Route).Distinct()],
+            Causes = found.Causes,
             OtherRules = [.. OtherRulesOf(found).Distinct()],
         };
 

@@ -55,7 +55,8 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
         return Compose(stop, work, $"{work.Name} does not end after {stop.Name}", isError, repair, Waiting(work));
     }
 
-    private (StopVerdict, string) Compose(ObservedStop stop, StartedWork work, string title, bool isError, string repair, Line? last = null)
+    private (StopVerdict, string) Compose(
+        ObservedStop stop, StartedWork work, string title, bool isError, string repair, StopStep? last = null)
     {
         string starter = work.Call switch
         {
@@ -64,21 +65,21 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
             _ => work.Call.Method,
         };
         string? moved = process.Tests?.Run.Stop is { Wait: not null } ? ", earlier than in the test" : null;
-        Line?[] all =
+        StopStep?[] all =
         [
             new(work.At, $"{starter} starts {work.Name}", PlaceIn(work.Stack)),
             new(stop.Began, $"{stop.Call.Method} is called{moved}", PlaceIn(stop.Stack)),
             stop.Ended is { } end ? new(end, $"{stop.Call.Method} {(stop.HasTimedOut ? "times out" : "returns")}", null) : null,
-            stop.Activity is { } late ? new(late.At, $"{late.Work.Name} {late.Action}", late.Place) : null,
-            last,
+            stop.Activity is { } late ? new(late.At, $"{late.Work.Name} {late.Action}", late.Place) { IsOfWork = true } : null,
+            last is null ? null : last with { IsOfWork = true },
         ];
-        Line[] lines = [.. all.OfType<Line>().OrderBy(static line => line.At)];
+        StopStep[] lines = [.. all.OfType<StopStep>().OrderBy(static line => line.At)];
         int width = lines.Max(static line => line.Text.Length);
         IEnumerable<string> story = lines.Select(line => string.Create(
             CultureInfo.InvariantCulture, $"{(line.At - lines[0].At).TotalSeconds,7:0.000} s  {line.Text.PadRight(width)}  {line.Place}"));
 
         // All applications have the same host, so its work identifies the finding.
-        var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError);
+        var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError) { Steps = lines };
         repair = stop.Owner.IsHost ? (work.IsTimer ? DisposeTimer : UseService) : repair;
         return (verdict, string.Join('\n', story.Select(static line => line.TrimEnd()).Append($"Repair: {repair}")));
     }
@@ -92,12 +93,10 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
             : null;
     }
 
-    private Line Waiting(StartedWork work) => new(Now, $"{work.Name} {(work.IsTimer ? "is still set" : "still waits")}", AwaitOf(work));
+    private StopStep Waiting(StartedWork work) => new(Now, $"{work.Name} {(work.IsTimer ? "is still set" : "still waits")}", AwaitOf(work));
 
     public string? PlaceIn(StackTrace? stack) =>
         stack?.GetFrames().FirstOrDefault(frame => frame.GetFileLineNumber() > 0 && own.Contains(frame.GetMethod())) is { } first
             ? $"{Path.GetFileName(first.GetFileName())}:{first.GetFileLineNumber()}"
             : null;
-
-    private sealed record Line(TimeSpan At, string Text, string? Place);
 }

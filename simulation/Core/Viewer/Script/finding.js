@@ -1,0 +1,48 @@
+import { breakable, commandBlock, element, linkTo, tableOf } from './dom.js';
+import { sequenceDiagram } from './sequence.js';
+
+/** @param {import('./data.js').Finding} finding */
+export function findingView(finding) {
+    const { id, rank, steps, rows, sources, command, threads } = finding;
+    /** @type {HTMLElement[]} */
+    const parts = [element('h1', '', element('span', `state ${rank}`, rank), ' ', ...breakable(finding.title))];
+    parts.push(...finding.explanation.map(explanationLine));
+    if (rows) parts.push(element('h2', '', 'Rows that differ'), ...differingRows(rows));
+    if (steps.length > 0 || threads) {
+        parts.push(element('h2', '', 'What happened', threads ? linkTo(`${id}/threads`, 'deeper', 'Threads and events') : ''));
+        parts.push(sequenceDiagram(steps, showSourceOf));
+    }
+    if (sources.length > 0) parts.push(element('h2', '', 'Your code'), ...sources.map(excerptView));
+    parts.push(...commandBlock('Reproduce', command));
+    if (command && !threads) parts.push(element('p', 'quiet', 'Add --picture run.html to see the threads of this run.'));
+    return parts;
+}
+
+/** @param {string} line */
+function explanationLine(line) {
+    const label = /^[A-Z][a-z]+:/.exec(line)?.[0] ?? '';
+    return element('p', 'lines', element('strong', '', label), line.slice(label.length));
+}
+
+/** @param {import('./data.js').RowTable} table */
+function differingRows({ actual, expected, rows, omitted }) {
+    const cells = rows.map(row => [row.name, row.column, row.actual, row.expected]);
+    return [tableOf('rows', ['Row', 'Column', actual, expected], cells), element('p', 'quiet', omitted > 0 ? `and ${omitted} more` : '')];
+}
+
+/** @param {import('./data.js').Excerpt} excerpt */
+function excerptView({ path, lines }) {
+    const rows = lines.map(({ number, parts, steps }, i) => {
+        const marks = element('span', 'marks', ...(steps ?? []).map(step => element('span', `mark of-step-${step}`, String(step))));
+        const row = element('div', steps ? 'marked' : '', element('span', 'quiet', String(number)), element('pre', '', ...parts), marks);
+        row.classList.toggle('after-gap', i > 0 && lines[i - 1].number !== number - 1);
+        return row;
+    });
+    const caption = lines.length > 0 ? path : `${path} has changed since it was built.`;
+    return element('figure', 'source', element('figcaption', '', caption), ...rows);
+}
+
+/** @param {number} step */
+function showSourceOf(step) {
+    document.querySelector(`.of-step-${step}`)?.scrollIntoView({ block: 'center' });
+}

@@ -1,0 +1,22 @@
+namespace SimGraph.Simulation.Viewer.Suites;
+
+/// <summary>A finding as the page shows it.</summary>
+/// <param name="Id">Its address within the page.</param>
+/// <param name="Rank">Such as "error" or "accepted".</param>
+/// <param name="Title">One sentence.</param>
+internal sealed record PageFinding(string Id, string Rank, string Title)
+{
+    /// <summary>The lines of its report, without the story.</summary>
+    public IReadOnlyList<string> Explanation { get; init; } = [];
+
+    public IReadOnlyList<SequenceStep> Steps { get; init; } = [];
+
+    public RowTable? Rows { get; init; }
+
+    public IReadOnlyList<SourceExcerpt> Sources { get; init; } = [];
+
+    public string Command { get; init; } = string.Empty;
+
+    /// <summary>The <see cref="PageData"/> of its run; null if the events have not been collected.</summary>
+    public byte[]? Threads { get; init; }
+}

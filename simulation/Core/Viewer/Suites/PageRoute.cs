@@ -1,0 +1,18 @@
+namespace SimGraph.Simulation.Viewer.Suites;
+
+/// <summary>A row of the table of routes and faults.</summary>
+/// <param name="Name">Such as <c>POST /orders</c>.</param>
+/// <param name="State">Such as "partly checked".</param>
+internal sealed record PageRoute(string Name, string State)
+{
+    /// <summary>What was not checked.</summary>
+    public IReadOnlyList<string> Gaps { get; init; } = [];
+
+    /// <summary>One for each fault that has been tried.</summary>
+    public IReadOnlyList<Cell> Cells { get; init; } = [];
+
+    /// <param name="Fault">One of <see cref="SuitePage.Faults"/>.</param>
+    /// <param name="State">"passed", "unconfirmed", or the rank of the finding.</param>
+    /// <param name="Finding">The <see cref="PageFinding.Id"/> of the worst finding; null if there is none.</param>
+    internal sealed record Cell(string Fault, string State, string? Finding);
+}

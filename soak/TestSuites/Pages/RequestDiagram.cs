@@ -1,0 +1,113 @@
+using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Viewer.Suites;
+using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
+
+namespace SimGraph.Soak.TestSuites.Pages;
+
+/// <summary>Draws the story of a trial, with the requests and the answers of its client.</summary>
+internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
+{
+    private const int CallsMax = 40, TextLengthMax = 260;
+
+    private readonly RequestStory _story = new(result, CallsMax);
+    private readonly List<(ObservedCall? Call, SequenceStep Step)> _rows = [];
+    private readonly Lane _client = new(plan.IsDirect || plan.IsHandler ? "test" : "client", LaneRole.Client);
+
+    private RequestOutcome Outcome => result.First;
+
+    private bool HasOther => Outcome.OtherStatus is not null || Outcome.Calls.Any(static call => call.Owner == CallOwners.Other);
+
+    private Lane First => new(HasOther ? "first request" : "request", LaneRole.Host);
+
+    private Lane Second => new("second request", result.Trial.HasReplica ? LaneRole.Replica : LaneRole.Host);
+
+    public List<SequenceStep> Steps(bool showsRetry)
+    {
+        _rows.Add((null, new(plan.Route, _client, First)));
+        foreach ((ObservedCall call, string label, string text) in _story.Entries)
+        {
+            if (label is RequestStory.FaultLabel or RequestStory.GapLabel)
+            {
+                _rows.Add((call, new(text) { IsFault = label == RequestStory.FaultLabel }));
+            }
+            else if (label != RequestStory.AnswerLabel)
+            {
+                _rows.Add((call, StepOf(call, LaneOf(call), _story.Places)));
+            }
+        }
+
+        if (HasOther)
+        {
+            AddOther();
+        }
+
+        int last = _rows.FindLastIndex(row => row.Call is { } call && PrecedesAnswer(call));
+        _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
+        List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
+        return (showsRetry || result.Trial.ChecksCache) && result.Second is { } next ? [.. steps, .. StepsOfNext(next)] : steps;
+    }
+
+    private static SequenceStep StepOf(ObservedCall call, Lane caller, CallPlaces places)
+    {
+        var server = new Lane(call.Server, LaneRole.Server);
+        CallPart? lost = call.Fault is { } kind && CallFault.Of(kind) is { Action: CallAction.Lose } fault ? fault.Part : null;
+        (Lane from, Lane to) = call.IsDelivery() ? (server, caller) : (caller, server);
+        return new(RequestStory.Shortened(call.Text, TextLengthMax), from, to)
+        {
+            Answer = lost == CallPart.Request ? null : call.Answer ?? (lost is null ? null : "the answer"),
+            IsError = call.IsError,
+            IsLost = lost is not null,
+            Place = places.TextOf(call),
+            Frames = string.Join('\n', places.FramesOf(call)),
+        };
+    }
+
+    private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
+    {
+        CallOwners.Request => true,
+        CallOwners.Other => result.Trial is { Kind: TrialKind.Overlap or TrialKind.Delay, IsBackground: false },
+        _ => false,
+    };
+
+    private void AddOther()
+    {
+        static bool IsOfOther((ObservedCall? Call, SequenceStep Step) row) => row.Call?.Owner == CallOwners.Other;
+        int afterFault = _rows.FindIndex(static row => row.Step.IsFault) + 1;
+        int start = _rows.Exists(IsOfOther) ? _rows.FindIndex(IsOfOther) : afterFault > 0 ? afterFault : _rows.Count;
+        string route = result.Trial.Partner is { } partner ? plan.Partners[partner].Route : plan.Route;
+        _rows.Insert(start, (null, new(route, _client, Second)));
+        if (Outcome.OtherStatus is { } status)
+        {
+            int last = Math.Max(start, _rows.FindLastIndex(IsOfOther));
+            _rows.Insert(last + 1, (_rows[last].Call, AnswerOf(Second, status)));
+        }
+    }
+
+    private IEnumerable<SequenceStep> StepsOfNext(RequestOutcome next)
+    {
+        var lane = new Lane(result.Trial.ChecksCache ? "next request" : "retry", LaneRole.Host);
+        ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
+        var places = new CallPlaces(calls);
+        SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
+        IEnumerable<SequenceStep> steps = calls.Take(CallsMax).Select(call => StepOf(call, lane, places));
+        return [new(plan.Route, _client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];
+    }
+
+    private Lane LaneOf(ObservedCall call) => call.Owner switch
+    {
+        CallOwners.Background => new("background work", call.IsOfReplica ? LaneRole.Replica : LaneRole.Host),
+        CallOwners.Other => Second,
+        _ => First,
+    };
+
+    private SequenceStep AnswerOf(Lane lane, int status)
+    {
+        bool isLost = status is RequestOutcome.Hung or RequestOutcome.Cancelled
+            || (status == RequestOutcome.Dropped && result.Trial.ReplacesHost);
+        string ofMethod = Statuses.IsSuccess(status) ? "returns" : "throws";
+        string text = plan.IsDirect || plan.IsHandler ? ofMethod : $"{status}";
+        return new(isLost ? "no answer" : text, lane, _client) { IsAnswer = true, IsLost = isLost, IsError = !Statuses.IsSuccess(status) };
+    }
+}

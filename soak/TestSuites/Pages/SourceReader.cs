@@ -1,0 +1,28 @@
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Viewer.Suites;
+using static SimGraph.Simulation.Viewer.Suites.SourceExcerpt;
+
+namespace SimGraph.Soak.TestSuites.Pages;
+
+/// <summary>Reads the user's code around the places of a finding.</summary>
+internal static partial class SourceReader
+{
+    private const int FilesMax = 8, LinesBefore = 6, LinesAfter = 4;
+
+    // In `token = await Find()`, the right side is no secret. Secrets are hidden in each part by itself.
+    [GeneratedRegex(@"( (?:==?|=>) (?![@$]*[""'0-9]))", RegexOptions.CultureInvariant)]
+    private static partial Regex BeforeExpression { get; }
+
+    /// <param name="places">The most relevant first, each with the number of its step in the diagram, or 0.</param>
+    public static IEnumerable<SourceExcerpt> ExcerptsOf(IEnumerable<(SourceLocation Location, int Step)> places) =>
+        from file in places.GroupBy(static place => place.Location.Path).Take(FilesMax)
+        let steps = file.ToLookup(static place => place.Location.Line, static place => place.Step)
+        select new SourceExcerpt(Path.GetRelativePath(".", file.Key), file.First().Location.IsOutdated ? [] : [.. Read(file.Key, steps)]);
+
+    private static IEnumerable<Line> Read(string path, ILookup<int, int> steps) =>
+        from line in File.ReadLines(path).Index()
+        let number = line.Index + 1
+        where steps.Any(place => number >= place.Key - LinesBefore && number <= place.Key + LinesAfter)
+        select new Line(number, BeforeExpression.Split(line.Item), steps.Contains(number) ? [.. steps[number].Except([0])] : null);
+}

@@ -1,0 +1,57 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Simulation.Viewer.Suites;
+using SimGraph.Soak.TestSuites.Pages;
+using SimGraph.Tests.Simulation;
+using Xunit;
+using static SimGraph.Tests.Hosting.Suites.ScriptedRoutes;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class ReportPageTests
+{
+    private static readonly SuiteOptions Faults = new() { InjectsFaults = true, Seeds = 0 };
+
+    [Fact]
+    public void Each_failed_cell_leads_to_the_finding_that_explains_it()
+    {
+        SuitePage page = ReportPage.Of(new ScriptedRoutes(B, C).ToSuite().Explore(Faults));
+
+        string id = Assert.Single(page.Findings).Id;
+        Assert.Equal([B, C, A], page.Routes.Select(static route => route.Name));
+        Assert.All(page.Routes.Take(2), route => Assert.Contains(new("request lost", "error", id), route.Cells));
+        Assert.Contains(new("request lost", "passed", null), page.Routes[2].Cells);
+        Assert.Contains(new("restart", "passed", null), page.Routes[0].Cells);
+    }
+
+    [Fact]
+    public void A_failed_trial_without_a_finding_is_no_pass()
+    {
+        SuitePage page = ReportPage.Of(new ScriptedRoutes(A).ToSuite().Explore(Faults) with { Findings = [] });
+
+        Assert.Contains(new("request lost", "unconfirmed", null), page.Routes[0].Cells);
+    }
+
+    [Fact]
+    public void The_diagram_leads_from_the_request_through_the_fault_to_the_answer()
+    {
+        SequenceStep[] steps = [.. ReportPage.Of(new ScriptedRoutes(A).ToSuite().Explore(Faults)).Findings[0].Steps.Take(5)];
+
+        Assert.Equal([A, "UPDATE accounts", "the connection is reset", "UPDATE accounts", "500"], steps.Select(static step => step.Text));
+        Assert.Equal([false, false, false, true, false], steps.Select(static step => step.IsLost));
+    }
+
+    [Fact]
+    public void A_page_replaces_an_earlier_one_but_not_the_report_of_another_tool()
+    {
+        using var folder = new TemporaryFolder();
+        var report = new SuiteReport([], [], TimeSpan.Zero);
+        string path = ReportPage.Write(report, folder.Path, "report");
+        Assert.Equal(path, ReportPage.Write(report, folder.Path, "report"));
+
+        File.WriteAllText(path, "coverage");
+
+        Assert.Equal(Path.Join(folder.Path, "simgraph-report.html"), ReportPage.Write(report, folder.Path, "report"));
+        Assert.StartsWith("none: ", ReportPage.Write(report, path, "report"), StringComparison.Ordinal);
+        Assert.Equal("coverage", File.ReadAllText(path));
+    }
+}

@@ -1,0 +1,55 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Viewer;
+using SimGraph.Soak.TestSuites.Pages;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class SourceLineTests
+{
+    [Fact]
+    public void A_name_with_a_line_leads_to_the_file_of_this_build()
+    {
+        int line = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        var files = new SourceFiles([typeof(SourceLineTests).Assembly.Location]);
+
+        SourceLocation found = Assert.Single(files.In($"Unknown.cs:3 ← SourceLineTests.cs:{line} ← SourceLineTests.cs:9999"));
+
+        Assert.False(found.IsOutdated);
+        Assert.Contains("new StackFrame", File.ReadLines(found.Path).ElementAt(found.Line - 1), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_call_is_located_by_its_step_and_its_handler_but_not_by_middleware()
+    {
+        static ObservedCall At(int line) => new("UPDATE", "UPDATE")
+        {
+            Stack = $"Db.Run (Db.cs:5)\nRepo.Save (Repo.cs:8)\nBank.Pay (Bank.cs:{line})\nApi.Post (Api.cs:3)\nLog.Invoke (Log.cs:9)",
+            OuterSource = "Repo.cs:8",
+            Handler = "Api.Post (Api.cs:3)",
+        };
+        var places = new CallPlaces([At(13), At(14)]);
+
+        Assert.Equal("Db.cs:5 ← Bank.cs:14 ← Api.cs:3", places.TextOf(At(14)));
+        Assert.Equal("Bank.Pay (Bank.cs:14)", places.MainFrameOf(At(14)));
+    }
+
+    [Theory]
+    [InlineData("var token = await FindAsync(id);", "var token = await FindAsync(id);")]
+    [InlineData("var password = \"hunter2\";", "var password = \"***\";")]
+    [InlineData("var db = Open(\"Host=db;Password=hunter2;\");", "var db = Open(\"Host=db;Password=***;\");")]
+    public void An_excerpt_hides_secrets_but_not_code(string line, string expected)
+    {
+        using var folder = new TemporaryFolder();
+        var place = new SourceLocation(Path.Join(folder.Path, "Api.cs"), 1);
+        File.WriteAllText(place.Path, line);
+
+        Assert.Equal(expected, string.Concat(SourceReader.ExcerptsOf([(place, 1)]).Single().Lines[0].Parts.Select(PageStrings.Clean)));
+        Assert.Empty(SourceReader.ExcerptsOf([(place with { IsOutdated = true }, 1)]).Single().Lines);
+    }
+}
