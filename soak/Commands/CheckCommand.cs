@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Properties.Linearizability;
+using SimGraph.Properties;
 using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Soak.Commands;
@@ -29,12 +29,12 @@ internal static class CheckCommand
 
     public static Command Create(Terminal terminal)
     {
-        string names = string.Join('|', HistoryModels.All.Select(static model => model.Name));
+        string names = string.Join('|', HistoryCatalog.All.Select(static model => model.Name));
         var files = new Argument<string[]>("FILE") { Description = "Histories.", Arity = ArgumentArity.OneOrMore };
         var model = new Option<string>("--model")
         {
             Description = $"What the objects are: "
-                + $"{string.Join("; ", HistoryModels.All.Select(static model => $"{model.Name} ({model.Description})"))}.",
+                + $"{string.Join("; ", HistoryCatalog.All.Select(static model => $"{model.Name} ({model.Description})"))}.",
             HelpName = names,
             Required = true,
         };
@@ -61,7 +61,7 @@ internal static class CheckCommand
         command.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(model);
-            HistoryModel found = HistoryModels.All.FirstOrDefault(known => known.Name == wanted)
+            HistoryModel found = HistoryCatalog.All.FirstOrDefault(known => known.Name == wanted)
                 ?? throw new UsageException(
                     $"--model: there is no '{wanted}'; there are: {names.Replace("|", ", ", StringComparison.Ordinal)}");
             Parsing.RequireWritable((picture.Name, parsed.GetValue(picture)));

@@ -26,12 +26,16 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)
     {
         ArgumentNullException.ThrowIfNull(request);
+        return RunWithHistory(request.ToWorldOptions(), plan, request.HistoryListener);
+    }
+
+    internal ScenarioOutcome RunWithHistory(WorldOptions options, ClusterPlan plan, Action<string>? historyListener)
+    {
         ClusterRun? run = null;
-        ScenarioOutcome outcome = Run(
-            request.ToWorldOptions(), plan, (world, harness) => (run = new ClusterRun(world, harness, plan)).RunAsync());
-        foreach (string line in request.HistoryListener is null ? [] : run?.History.Lines() ?? [])
+        ScenarioOutcome outcome = Run(options, plan, (world, harness) => (run = new ClusterRun(world, harness, plan)).RunAsync());
+        foreach (string line in historyListener is null ? [] : run?.History.Lines() ?? [])
         {
-            request.HistoryListener!(line);
+            historyListener!(line);
         }
 
         return outcome;

@@ -1,4 +1,4 @@
-using SimGraph.Properties.Linearizability;
+using SimGraph.Properties;
 using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Tests.Linearizability;
@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Linearizability;
 /// <summary>Loads the recorded histories in the Histories folder, and finds models by name.</summary>
 internal static class HistoryFiles
 {
-    public static HistoryModel Model(string name) => HistoryModels.All.Single(model => model.Name == name);
+    public static HistoryModel Model(string name) => HistoryCatalog.All.Single(model => model.Name == name);
 
     public static string Folder { get; } = RepositoryFiles.Find("tests", "SimGraph.Tests", "Linearizability", "Histories");
 

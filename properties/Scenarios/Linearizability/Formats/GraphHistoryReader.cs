@@ -30,7 +30,7 @@ internal static class GraphHistoryReader
 
         return number > 0 && !history.IsEmpty
             ? history.Build(static action => action.Kind is GraphActionKind.Get or GraphActionKind.Neighbours)
-            : throw new HistoryFormatException(
+            : throw new Simulation.Linearizability.Formats.HistoryFormatException(
                 Math.Max(1, number), number > 0 ? "the history has no operation" : $"a graph history begins with '{GraphFormat.Header}'");
     }
 

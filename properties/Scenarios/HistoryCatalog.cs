@@ -2,10 +2,10 @@ using SimGraph.Properties.Linearizability.Formats;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Linearizability;
 
-namespace SimGraph.Properties.Linearizability;
+namespace SimGraph.Properties;
 
 /// <summary>The kinds of histories that can be checked (docs/reference/histories.md).</summary>
-internal static class HistoryModels
+internal static class HistoryCatalog
 {
     public static IReadOnlyList<HistoryModel> All { get; } =
     [

@@ -1,0 +1,9 @@
+namespace SimGraph.Properties.Linearizability;
+
+[Obsolete(HistoryModels.Advice)]
+public enum Verdict
+{
+    Linearizable,
+    NotLinearizable,
+    Unknown,
+}
