@@ -3,6 +3,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -10,8 +11,7 @@ namespace SimGraph.Soak.Commands;
 internal sealed class CampaignSession(ResultFiles files, string? summaryPath, ReportOptions reporting, Terminal terminal) : IDisposable
 {
     private readonly FileStream? _summary = Parsing.Create("--summary", summaryPath);
-    private readonly List<ResultRow> _rows = [];
-    private TimeSpan _elapsed;
+    private SearchResults _results = new([], TimeSpan.Zero);
     private CampaignReport? _decisive;
 
     public bool IsVerbose => reporting.IsVerbose;
@@ -50,13 +50,31 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         IEnumerable<BaselineLine> unused = files.Baseline.Unused(known, usedTables: [])
             .Where(line => line.Suite == Finding.Simulation && (line.Subject == scenario.Name || line.Subject == Finding.AnySubject));
         files.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
-        _rows.Add(RowOf(report, failures));
-        _elapsed += report.WallTime;
-        files.Write(_rows, _elapsed);
+        AddResults(scenario, report, failures, accepted: known.Length - report.Races.Count);
+        files.Write(_results);
         return report;
     }
 
     public void Dispose() => _summary?.Dispose();
+
+    private void AddResults(IScenario scenario, CampaignReport report, IReadOnlyList<Finding> failures, int accepted)
+    {
+        IEnumerable<Finding> races = report.Races.Select(static seen => Finding.Of(seen.Race) with
+        {
+            Heading = $"warning: {seen.Race.Machine} has a data race on {seen.Race.Subject}",
+            Story = [.. seen.Race.Lines(), $"First in {seen.First.Describe()}."],
+        });
+        string runs = $"{report.Scenario}, profile {report.Profile}: {Quantity.Count(report.Runs + report.Sweeps, "run")}.";
+        string[] missed = report.RequiredProbesMissed.Count == 0 ? []
+            : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
+        _results = new SearchResults([.. _results.Rows, RowOf(report, failures)], _results.Elapsed + report.WallTime)
+        {
+            Findings = [.. _results.Findings, .. failures.Concat(races).Select(new ScenarioSources(scenario).Locate)],
+            Accepted = _results.Accepted + accepted,
+            Shortcoming = _decisive!.Interrupted ? "interrupted" : _decisive.Shortcoming,
+            Summary = [.. _results.Summary, runs, .. ExerciseText.Sentences(report.CountersAndFaults()), .. missed],
+        };
+    }
 
     private ResultRow RowOf(CampaignReport report, IReadOnlyList<Finding> failures)
     {

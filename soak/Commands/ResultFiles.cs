@@ -7,16 +7,15 @@ namespace SimGraph.Soak.Commands;
 internal sealed class ResultFiles
 {
     private readonly string? _updatedPath;
-    private readonly string? _junit;
-    private readonly string? _trx;
+    private readonly IReadOnlyDictionary<ResultFormat, string?> _paths;
 
     /// <exception cref="UsageException">A file cannot be read or written, or the baseline is malformed.</exception>
-    public ResultFiles(string? baseline, bool updatesBaseline, string? junit, string? trx)
+    public ResultFiles(string? baseline, bool updatesBaseline, IReadOnlyDictionary<ResultFormat, string?> paths)
     {
         Baseline = OpenBaseline(baseline, updatesBaseline);
-        (_updatedPath, _junit, _trx) = (updatesBaseline ? baseline : null, junit, trx);
-        Write("--junit", junit, static () => string.Empty);
-        Write("--trx", trx, static () => string.Empty);
+        _updatedPath = updatesBaseline ? baseline : null;
+        _paths = paths;
+        WriteAll(static _ => string.Empty);
     }
 
     public Baseline Baseline { get; }
@@ -34,11 +33,7 @@ internal sealed class ResultFiles
         }
     }
 
-    public void Write(IReadOnlyList<ResultRow> rows, TimeSpan elapsed)
-    {
-        Write("--junit", _junit, () => JUnitReport.Write(rows));
-        Write("--trx", _trx, () => TrxReport.Write(rows, elapsed, DateTimeOffset.UtcNow));
-    }
+    public void Write(SearchResults results) => WriteAll(format => format.Write(results));
 
     /// <exception cref="UsageException">The file is missing or malformed.</exception>
     public static Baseline OpenBaseline(string? path, bool updates)
@@ -46,6 +41,11 @@ internal sealed class ResultFiles
         if (path is null)
         {
             return updates ? throw new UsageException("--update-baseline needs --baseline FILE") : new Baseline();
+        }
+
+        if (path.Length == 0)
+        {
+            throw new UsageException("--baseline: the name is empty");
         }
 
         if (!Path.Exists(path))
@@ -57,12 +57,15 @@ internal sealed class ResultFiles
         return Baseline.Parse(Parsing.Read(path), path);
     }
 
-    private static void Write(string option, string? path, Func<string> text)
+    private void WriteAll(Func<ResultFormat, string> textOf)
     {
-        if (Parsing.Create(option, path) is { } file)
+        foreach ((ResultFormat format, string? path) in _paths)
         {
-            using var writer = new StreamWriter(file);
-            writer.Write(text());
+            if (Parsing.Create(format.Option, path) is { } file)
+            {
+                using var writer = new StreamWriter(file);
+                writer.Write(textOf(format));
+            }
         }
     }
 }

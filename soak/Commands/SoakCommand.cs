@@ -142,6 +142,7 @@ internal static class SoakCommand
         return new SoakReport(state.History, scenarios, options, isComplete)
         {
             Routes = tests.Sweep?.Coverage ?? [],
+            TestFindings = TestOutcome.FindingsOf(tests),
             Exercised =
             [
                 .. tests.IsOnlySwept ? [] : ExerciseText.Sentences(state.Counters),

@@ -11,9 +11,10 @@ internal sealed class SoakReportFiles
     private readonly (Option<string?> Option, Func<SoakReport, string> Format)[] _files =
     [
         (FileOption("--html", "Write a page with failures, their pictures, and trends."), HtmlReport.Write),
-        (FileOption("--markdown", "Write a summary for a CI service, such as $GITHUB_STEP_SUMMARY."), TextReport.Markdown),
-        (FileOption("--junit", "Write JUnit XML."), static report => JUnitReport.Write(SoakRows.Of(report))),
-        (FileOption("--trx", "Write a TRX file."), static report => TrxOf(SoakRows.Of(report))),
+
+        // A session's summary also has the history of each failure.
+        (FileOption(ResultFormat.Markdown.Option, ResultFormat.Markdown.Description), TextReport.Markdown),
+        .. ResultFormat.All.Except([ResultFormat.Markdown]).Select(FileOf),
     ];
 
     public void AddTo(Command command)
@@ -28,6 +29,9 @@ internal sealed class SoakReportFiles
     /// <exception cref="UsageException">A file cannot be written.</exception>
     public Action<SoakReport> Open(ParseResult parsed)
     {
+        RequireOwnFiles(
+            [.. _files.Select(file => (file.Option.Name, parsed.GetValue(file.Option)))],
+            parsed.GetValue<string>("--state"), parsed.GetValue<string>("--baseline"));
         Action<SoakReport> write = static _ => { };
         foreach ((Option<string?> option, Func<SoakReport, string> format) in _files)
         {
@@ -44,5 +48,6 @@ internal sealed class SoakReportFiles
         return write;
     }
 
-    private static string TrxOf(ResultRow[] rows) => TrxReport.Write(rows, rows.Max(static row => row.Elapsed), DateTimeOffset.UtcNow);
+    private static (Option<string?>, Func<SoakReport, string>) FileOf(ResultFormat format) =>
+        (FileOption(format.Option, format.Description), report => format.Write(SoakResults.Of(report)));
 }

@@ -10,7 +10,7 @@ internal sealed class TestOutputs
 {
     private readonly ResultArguments _results = new("run only its part of the test classes, and of the routes of --faults");
     private readonly LoggerArguments _loggers = new();
-    private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, and pages of the first errors.");
+    private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings and report.html.");
 
     public IEnumerable<Option> Options => [.. _results.Options, .. _loggers.Options, _artifacts];
 
@@ -34,7 +34,7 @@ internal sealed class TestOutputs
             files.Update(report.Findings.Select(FindingText.Describe), output);
             report = SuiteBaseline.Apply(files.Baseline, report);
             report = recordings.SaveRecordings(report, output);
-            files.Write(TestOutcome.Of(report), report.Elapsed);
+            files.Write(TestOutcome.ResultsOf(report));
             return report;
         };
     }

@@ -13,6 +13,9 @@ internal sealed record ResultRow(string Suite, string Class, string Name, TimeSp
     /// <summary>Warnings and accepted findings.</summary>
     public string Notes { get; init; } = string.Empty;
 
+    /// <summary>Its name in a text.</summary>
+    public string Title { get; init; } = $"{Class}.{Name}";
+
     public bool HasFailed => Failures.Count > 0;
 
     public bool IsSkipped => !HasFailed && SkipReason is not null;

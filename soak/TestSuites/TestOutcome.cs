@@ -13,6 +13,22 @@ internal static class TestOutcome
 {
     private const string Routes = "routes";
 
+    public static SearchResults ResultsOf(SuiteReport report) => new(Of(report), report.Elapsed)
+    {
+        Findings = FindingsOf(report),
+        Accepted = report.Findings.Count(static one => one.IsAccepted),
+        Shortcoming = report.IsInterrupted ? "interrupted" : report.Shortcoming,
+        Summary = [.. SummaryOf(report), .. report.BaselineNotes],
+    };
+
+    /// <summary>See <see cref="SearchResults.Findings"/>.</summary>
+    public static Finding[] FindingsOf(SuiteReport report) =>
+    [
+        .. from found in report.Findings
+           where found is { FailsCommand: true } or { Rank: FindingRank.Warning, IsAccepted: false, IsMinor: false }
+           select FindingText.Describe(found) with { Rank = found.FailsCommand ? FindingRank.Error : FindingRank.Warning },
+    ];
+
     /// <summary>A finding that belongs to no listed test gets a row of its own, so that no report hides it.</summary>
     public static ResultRow[] Of(SuiteReport report)
     {
@@ -30,12 +46,16 @@ internal static class TestOutcome
             .. unlisted,
             .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
             .. from route in report.Sweep?.Unselected ?? []
-               select new ResultRow(Routes, Routes, route, default) { SkipReason = "not selected by --route" },
+               select new ResultRow(Routes, Routes, route, default) { Title = route, SkipReason = "not selected by --route" },
             .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
             {
                 SkipReason = one.IsSlow ? "set aside as slow" : "not reached",
             }),
-            .. report.Skipped.Select(static one => new ResultRow(one.Name, one.Name, "all tests", default) { SkipReason = one.Reason }),
+            .. report.Skipped.Select(static one => new ResultRow(one.Name, one.Name, "all tests", default)
+            {
+                Title = one.Name,
+                SkipReason = one.Reason,
+            }),
         ];
         var campaign = new ResultRow(Finding.Simulation, "campaign", "conclusive", TimeSpan.Zero);
         return report.Shortcoming is { } reason ? [.. rows, campaign with { Failures = [new("inconclusive", reason, reason)] }] : rows;
@@ -48,6 +68,7 @@ internal static class TestOutcome
         string[] generated = route.Generated is [] ? [] : [$"Generated, and not compared in full: {string.Join(", ", route.Generated)}"];
         return new ResultRow(Routes, Routes, route.Route, TimeSpan.Zero)
         {
+            Title = route.Route,
             SkipReason = route.State switch
             {
                 RouteState.NotReached => "not reached: no test has sent it a request",
@@ -56,6 +77,33 @@ internal static class TestOutcome
             },
             Notes = string.Join('\n', [Quantity.Count(route.Trials, "trial"), .. gaps, .. generated]),
         };
+    }
+
+    private static IEnumerable<string> SummaryOf(SuiteReport report)
+    {
+        yield return $"{Quantity.Count(report.Tests.Count, "test")} in {Quantity.Time(report.Elapsed)}.";
+        if (report.Sweep is { } tried)
+        {
+            int complete = tried.Coverage.Count(static route => route.State == RouteState.Checked);
+            yield return $"{complete} of {Quantity.Count(tried.Coverage.Count, "route")} fully checked, "
+                + $"with {Quantity.Count(tried.Trials, "trial")}.";
+        }
+
+        int minor = report.Findings.Count(static one => one is { IsMinor: true, IsAccepted: false });
+        int once = report.Tests.Count(static test => test.LacksSeeds || test.IsSetAside);
+        (bool Applies, string Text)[] notes =
+        [
+            (report is { Sweep: null, CallsDatabase: true }, "No request was checked under faults. Add --faults for that."),
+            (report.IsShard || report.IsFiltered, "Only the part that --filter or --shard selects was checked."),
+            (report.Remainder is not null, $"Incomplete: the command ended before {report.Remainder}."),
+            (once > 0, $"There was no time for further seeds of {Quantity.Count(once, "test")}."),
+            (minor > 0, $"Not shown: {Quantity.Count(minor, "minor finding")}, which --junit lists."),
+            (report.Findings.Any(static one => one is { IsForbidden: true, IsAccepted: false }), "Errors include what --fail-on names."),
+        ];
+        foreach ((_, string text) in notes.Where(static note => note.Applies))
+        {
+            yield return text;
+        }
     }
 
     private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)

@@ -43,7 +43,7 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     /// <exception cref="UsageException">The tests do not build.</exception>
     public BuiltSuites Build() => BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
 
-    /// <summary>Returns the reports of the first campaign of each assembly, which have the sweeps.</summary>
+    /// <summary>Returns the reports of the first campaign of each assembly, which have the trials, with all findings.</summary>
     /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
     public async Task<SuiteReport> RunAsync()
     {
@@ -62,7 +62,10 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
             bool sweeps = options.InjectsFaults && unexplored > 0;
             var time = new TimeSpan(Math.Clamp(share, 1, sweeps ? long.MaxValue : CampaignMax.Ticks));
             SuiteReport report = Explore(next, time, sweeps);
-            first = unexplored > 0 ? first.Plus(report) : first;
+            first = unexplored > 0 ? first.Plus(report) : first with
+            {
+                Findings = [.. first.Findings.UnionBy(report.Findings, static one => (one.Assembly, one.Test, one.Key))],
+            };
 
             // A campaign ends early if no run is left that could show anything.
             if (report.Elapsed >= time || sweeps)

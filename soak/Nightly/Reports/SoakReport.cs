@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
@@ -38,6 +39,11 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
 
     /// <summary>The routes that the session has swept.</summary>
     public IReadOnlyList<RouteCoverage> Routes { get; init; } = [];
+
+    /// <summary>What this process has found in tests. Unlike the state, they have rules, source lines and warnings.</summary>
+    public IReadOnlyList<Finding> TestFindings { get; init; } = [];
+
+    public IReadOnlyList<IScenario> Scenarios => scenarios;
 
     public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
 

@@ -1,17 +1,16 @@
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
 /// <summary>A report for the terminal, or in Markdown for the summary of a CI job.</summary>
 internal static class TextReport
 {
-    private const string MarkdownSigns = "\\`*_{}[]<>()#+!|&~$";
-
     public static string Plain(SoakReport report) => Write(report, static (_, text) => text, static text => text);
 
     public static string Markdown(SoakReport report) =>
-        Write(report, static (level, text) => $"{new string('#', level)} {Escape(text)}", Escape);
+        Write(report, static (level, text) => $"{new string('#', level)} {MarkdownReport.Escape(text)}", MarkdownReport.Escape);
 
     private static string Write(SoakReport report, Func<int, string, string> heading, Func<string, string> paragraph)
     {
@@ -21,14 +20,10 @@ internal static class TextReport
             blocks.AddRange(heading(3, SoakReport.TitleOf(failure)), paragraph(SoakReport.HistoryOf(failure)));
             if (failure.Occurred)
             {
-                // Unlike a fence, indentation cannot be ended by the text itself.
-                blocks.Add($"    {report.DetailsOf(failure).ReplaceLineEndings("\n    ")}");
+                blocks.Add(MarkdownReport.CodeBlock(report.DetailsOf(failure)));
             }
         }
 
         return SafeText.Of($"{string.Join("\n\n", blocks)}\n");
     }
-
-    private static string Escape(string text) =>
-        string.Concat(text.ReplaceLineEndings(" ").Select(static letter => MarkdownSigns.Contains(letter) ? $"\\{letter}" : $"{letter}"));
 }

@@ -1,0 +1,23 @@
+using SimGraph.Simulation.Reports;
+
+namespace SimGraph.Soak.Results;
+
+/// <summary>What every command that searches passes to its result files.</summary>
+internal sealed record SearchResults(IReadOnlyList<ResultRow> Rows, TimeSpan Elapsed)
+{
+    /// <summary>The errors, and then the warnings, without accepted ones. Whatever fails the command is an error here.</summary>
+    public IReadOnlyList<Finding> Findings
+    {
+        get;
+        init => field = [.. value.OrderBy(static finding => finding.Rank).DistinctBy(Fingerprint.Of)];
+    } = [];
+
+    /// <summary>The findings that the baseline lists.</summary>
+    public int Accepted { get; init; }
+
+    /// <summary>Why the absence of further findings proves too little; null if it does not.</summary>
+    public string? Shortcoming { get; init; }
+
+    /// <summary>Sentences about what has run.</summary>
+    public IReadOnlyList<string> Summary { get; init; } = [];
+}

@@ -1,0 +1,137 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Results;
+using SimGraph.Soak.TestSuites;
+using SimGraph.Tests.Simulation;
+using SimGraph.Tests.Soak.TestSuites;
+using Xunit;
+
+namespace SimGraph.Tests.Soak;
+
+/// <summary>Tests <c>--sarif</c> and <c>--markdown</c>. .ci/check-action validates real output against the schema.</summary>
+public sealed class PullRequestFileTests : IDisposable
+{
+    private static readonly Finding Lost = Finding.Of(new Violation(ViolationClass.Safety, "lost", "gone"), "shop");
+    private static readonly IScenario[] Scenarios = [new ExplorationScenario("throws", static (_, _) => throw new FormatException("odd"))];
+
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void Only_open_findings_are_results_and_the_summary_counts_the_rest()
+    {
+        SuiteReport report = TestOutputsTests.Report(
+            TestOutputsTests.Finding("Late", FindingRank.Warning),
+            TestOutputsTests.Finding("Races"),
+            TestOutputsTests.Finding("Forbidden", FindingRank.Warning) with { IsForbidden = true },
+            TestOutputsTests.Finding("Old") with { IsAccepted = true });
+        SearchResults results = TestOutcome.ResultsOf(report);
+
+        Assert.Equal(["error", "error", "warning"], RunOf(results)["results"]!.AsArray().Select(static one => $"{one!["level"]}"));
+        Assert.StartsWith("## SimGraph: failed (2 errors, 1 warning, 1 accepted)", MarkdownOf(results), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_search_that_has_checked_nothing_does_not_pass()
+    {
+        SearchResults results =
+            TestOutcome.ResultsOf(new SuiteReport([new("Shop", new("Cart", "A|B"), TestVerdict.Skipped, 1, default)], [], default));
+
+        Assert.False((bool)RunOf(results)["invocations"]![0]!["executionSuccessful"]!);
+        Assert.Matches(@"(?s)^## SimGraph: inconclusive.*no test passed.*Not checked.*\| Cart.A\\\|B \| Skipped \|", MarkdownOf(results));
+    }
+
+    [Fact]
+    public void A_fingerprint_depends_only_on_what_a_baseline_lists()
+    {
+        Finding again = Finding.Of(Lost.Violation with { Message = "other", Step = 9 }, "shop") with
+        {
+            Rank = FindingRank.Warning,
+            Locations = [new("/Cart.cs", 3)],
+        };
+
+        Assert.Equal("b523fd03a8809953d739243b0adc474e1bd57d248bc10f0f354e13b2971ac9c0", Fingerprint.Of(again));
+        Assert.Equal(2, With(Lost, again, Lost with { Subject = "bank" }).Findings.Count);
+    }
+
+    [Fact]
+    public void Paths_begin_at_the_root_of_the_repository()
+    {
+        Directory.CreateDirectory(PathOf(".git"));
+        Directory.CreateDirectory(PathOf("a module/.git"));
+        SearchResults results = With(Lost with { Locations = [new(PathOf("a module/C#.cs"), 12)] }, Lost with { Subject = "nowhere" });
+
+        IEnumerable<string> places = RunOf(results)["results"]!.AsArray().Select(static one => one!["locations"]![0]!["physicalLocation"]!)
+            .Select(static place => $"{place["artifactLocation"]!["uri"]}:{place["region"]?["startLine"]}");
+        Assert.Equal(["a%20module/C%23.cs:12", "tests:"], places);
+        Assert.Contains(@"At a module/C\#.cs:12", MarkdownOf(results), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Text_of_the_user_stays_text_and_loses_its_secrets()
+    {
+        const string Text = "<b>[a](1) {0}\r```\n# Password=hunter2abc";
+        SearchResults results = With(Lost with { Heading = Text, Story = [Text] });
+        string message = $"{RunOf(results)["results"]![0]!["message"]!["text"]}";
+
+        Assert.Contains("[a] (1) {{0}}", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2abc", message + MarkdownOf(results), StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"(?m)^(?!    ).*(?<!\\)[<\[`]|^# ", MarkdownOf(results));
+    }
+
+    [Fact]
+    public void A_summary_of_many_long_findings_fits_the_limit_of_GitHub()
+    {
+        Finding large = Lost with { Story = [new string('→', 9000)], Command = "simgraph repro 7" };
+        string markdown = MarkdownOf(With([.. Enumerable.Range(0, 60).Select(index => large with { Subject = $"{index}" })]));
+
+        Assert.InRange(Encoding.UTF8.GetByteCount(markdown), 1, 1 << 20);
+        Assert.Matches(@"simgraph repro 7\n\nAnd \d+ more", markdown);
+    }
+
+    [Fact]
+    public void The_failure_of_a_scenario_is_at_its_line_and_has_one_fingerprint_for_all_seeds()
+    {
+        JsonNode Run(string seed)
+        {
+            CommandRun.Of(
+                Scenarios, "run", "--scenario", "throws", "--seeds", "1", "--from", seed, "--shrink-time", "0", "--artifacts", _folder.Path,
+                "--sarif", PathOf("s"), "--markdown", PathOf("m"));
+            return Assert.Single(JsonNode.Parse(File.ReadAllText(PathOf("s")))!["runs"]![0]!["results"]!.AsArray())!;
+        }
+
+        Assert.Equal($"{Run("1")["partialFingerprints"]![Fingerprint.Version]}", (string?)Run("9")["partialFingerprints"]![0]);
+        Assert.Matches(@"At \S*PullRequestFileTests.cs:\d+", File.ReadAllText(PathOf("m")));
+    }
+
+    [Theory]
+    [InlineData("run", "--baseline", "kept")]
+    [InlineData("run", "--markdown", "kept")]
+    [InlineData("run", "--markdown", "no/folder")]
+    [InlineData("soak", "--markdown", "kept")]
+    [InlineData("soak", "--markdown", "state")]
+    public void A_bad_path_is_refused_before_any_file_is_emptied(string command, string option, string sarif)
+    {
+        File.WriteAllText(PathOf("kept"), "text");
+        string[] state = command == "soak" ? ["--state", PathOf("state")] : [];
+
+        CommandRun.Of(Scenarios, [command, "--scenario", "throws", option, PathOf("kept"), "--sarif", PathOf(sarif), .. state])
+            .AssertIsUsageError("--sarif");
+
+        Assert.Equal("text", File.ReadAllText(PathOf("kept")));
+    }
+
+    private static SearchResults With(params Finding[] findings) => new([], default) { Findings = findings };
+
+    private string PathOf(string name) => Path.Join(_folder.Path, name);
+
+    private JsonNode RunOf(SearchResults results) => JsonNode.Parse(new SarifReport(new(PathOf("tests"))).Write(results))!["runs"]![0]!;
+
+    private string MarkdownOf(SearchResults results) => new MarkdownReport(new(PathOf("tests"))).Write(results);
+}
