@@ -4,13 +4,15 @@ using System.CommandLine.Invocation;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Prints the overview for <c>simgraph --help</c>, and the standard help followed by examples for a command.</summary>
+/// <summary>Prints the overview for <c>simgraph --help</c>, and the options followed by examples for a command.</summary>
 internal sealed class HelpWithExamples : SynchronousCommandLineAction
 {
-    private readonly SynchronousCommandLineAction _help;
+    private const int WidthMax = 140;
+
+    private readonly HelpAction _help;
     private readonly Dictionary<string, Example[]> _examples;
 
-    private HelpWithExamples(SynchronousCommandLineAction help, Dictionary<string, Example[]> examples)
+    private HelpWithExamples(HelpAction help, Dictionary<string, Example[]> examples)
     {
         _help = help;
         _examples = examples;
@@ -21,21 +23,30 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
     public static void AddTo(RootCommand root, Dictionary<string, Example[]> examples)
     {
         HelpOption option = root.Options.OfType<HelpOption>().Single();
-        option.Action = new HelpWithExamples((SynchronousCommandLineAction)option.Action!, examples);
+        option.Action = new HelpWithExamples((HelpAction)option.Action!, examples);
     }
 
     public override int Invoke(ParseResult parseResult)
     {
-        if (parseResult.CommandResult.Command is RootCommand root)
+        Command command = parseResult.CommandResult.Command;
+        TextWriter output = parseResult.InvocationConfiguration.Output;
+        if (command is RootCommand)
         {
-            Overview.Write(root, parseResult.InvocationConfiguration.Output);
+            Overview.Write(command, output);
             return ExitCodes.Held;
         }
 
-        int exitCode = _help.Invoke(parseResult);
-        if (_examples.TryGetValue(parseResult.CommandResult.Command.Name, out Example[]? examples))
+        if (OptionGroups.Has(command))
         {
-            TextWriter output = parseResult.InvocationConfiguration.Output;
+            new GroupedHelp(output, Math.Min(_help.MaxWidth, WidthMax)).Write(command);
+        }
+        else
+        {
+            _help.Invoke(parseResult);
+        }
+
+        if (_examples.TryGetValue(command.Name, out Example[]? examples))
+        {
             output.WriteLine("Examples:");
             foreach (Example example in examples)
             {
@@ -46,6 +57,6 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
             output.WriteLine();
         }
 
-        return exitCode;
+        return ExitCodes.Held;
     }
 }

@@ -8,10 +8,10 @@ internal static class Overview
     private static readonly (string Name, string Summary)[] MainCommands =
     [
         (DemoCommand.Name, "Find, shrink and explain a planted bug, in a few seconds"),
-        (TestCommand.Name, "Find the flaky tests of an existing suite, and replay them"),
+        (TestCommand.Name, "Run existing tests under faults (--faults), or find the flaky ones"),
         (RunCommand.Name, "Explore seeds of a scenario until a check fails"),
         (HostCommand.Name, "Test a Compose file, an AppHost or .NET programs under faults"),
-        (ReproCommand.Name, "Replay a seed or a recording, and print its events"),
+        (ReproCommand.Name, "Reproduce a failure, or check that it is fixed"),
         (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
         (CauseCommand.Name, "Find the faults and choices that a failure needs"),
         (SoakCommand.Name, "Explore for hours, and track new, known and fixed failures"),
@@ -25,6 +25,9 @@ internal static class Overview
         output.WriteLine(
             $"""
             Tests distributed .NET systems in virtual time, with faults that a seed repeats.
+
+            Start in the folder of your integration tests:   simgraph test --faults
+            It makes each call of each request fail, and checks what the database keeps.
 
             Usage: simgraph COMMAND [options]   simgraph COMMAND --help   simgraph --version
 

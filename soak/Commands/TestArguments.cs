@@ -51,7 +51,7 @@ internal sealed class TestArguments
 
     private readonly Option<bool> _faults = new("--faults")
     {
-        Description = "Repeat each distinct request with every fault at each of its calls, and check what it has committed. "
+        Description = "Try each distinct request with every fault at each of its calls, and check what it has committed. "
             + "This runs to its end and replaces the seeds, unless you set a limit.",
     };
 
@@ -68,7 +68,7 @@ internal sealed class TestArguments
 
     private readonly Option<ulong?> _seed = new("--seed")
     {
-        Description = "Repeat one run in a new process, print its output, and explain its failure. Seed 0 has no interruptions.",
+        Description = "Reproduce one run in a new process, print its output, and explain its failure. Seed 0 has no interruptions.",
         HelpName = "SEED",
         CustomParser = static result => Parsing.Number<ulong>(result, "--seed", 0, ulong.MaxValue),
     };
