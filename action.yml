@@ -1,0 +1,52 @@
+name: SimGraph
+description: Runs .NET integration tests under faults, and shows the findings at their lines and in the job's summary.
+inputs:
+  arguments:
+    description: The arguments of simgraph, beginning with test, host or soak. Quotes group words, and nothing is expanded.
+    default: test --faults
+  packages:
+    description: The apt packages of the servers that the tests use, such as postgresql and redis-server, separated by spaces.
+    default: ""
+  working-directory:
+    description: The folder in which simgraph runs.
+    default: .
+  artifact-name:
+    description: The name of the artifact with the pages and recordings. Each job of a workflow needs its own.
+    default: simgraph
+outputs:
+  sarif:
+    description: The path of the SARIF file. It is empty if simgraph has ended without results.
+    value: ${{ steps.run.outputs.sarif }}
+runs:
+  using: composite
+  steps:
+    - uses: actions/setup-dotnet@v5
+      with: { dotnet-version: 10.0.x }
+    - id: prepare
+      run: '"$GITHUB_ACTION_PATH/.ci/action" prepare'
+      shell: bash
+    - id: cache
+      uses: actions/cache/restore@v5
+      with: { path: "${{ steps.prepare.outputs.folders }}", key: "${{ steps.prepare.outputs.key }}" }
+    - run: '"$GITHUB_ACTION_PATH/.ci/action" install "$PACKAGES"'
+      shell: bash
+      env: { PACKAGES: "${{ inputs.packages }}" }
+    - id: run
+      run: '"$GITHUB_ACTION_PATH/.ci/action" run "$ARGUMENTS"'
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      env: { ARGUMENTS: "${{ inputs.arguments }}" }
+    # actions/cache alone saves nothing after a finding has failed the job.
+    - uses: actions/cache/save@v5
+      if: always() && steps.run.outputs.sarif != '' && steps.cache.outputs.cache-hit != 'true'
+      with: { path: "${{ steps.prepare.outputs.folders }}", key: "${{ steps.prepare.outputs.key }}" }
+    - uses: actions/upload-artifact@v6
+      if: always() && steps.run.outputs.artifacts != ''
+      with:
+        name: ${{ inputs.artifact-name }}
+        overwrite: true
+        # A project with UseArtifactsOutput builds into the same folder.
+        path: |
+          ${{ steps.run.outputs.artifacts }}
+          !${{ steps.run.outputs.artifacts }}/bin
+          !${{ steps.run.outputs.artifacts }}/obj
