@@ -8,12 +8,12 @@ internal static class StrategyBenchCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var trials = new Option<int>("--trials")
+        var trials = new Option<int>("--campaigns", "--trials")
         {
             Description = "Campaigns for each strategy and bug, each with seeds of its own; the median is reported.",
             HelpName = "N",
             DefaultValueFactory = static _ => 20,
-            CustomParser = static result => Parsing.Number(result, "--trials", 1, 1_000),
+            CustomParser = static result => Parsing.Number(result, "--campaigns", 1, 1_000),
         };
         var schedules = new Option<long>("--schedules")
         {

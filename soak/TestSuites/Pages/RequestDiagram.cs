@@ -54,9 +54,10 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         var server = new Lane(call.Server, LaneRole.Server);
         CallPart? lost = call.Fault is { } kind && CallFault.Of(kind) is { Action: CallAction.Lose } fault ? fault.Part : null;
         (Lane from, Lane to) = call.IsDelivery() ? (server, caller) : (caller, server);
+        string? answer = call.Answer ?? (lost is null ? null : "the answer");
         return new(RequestStory.Shortened(call.Text, TextLengthMax), from, to)
         {
-            Answer = lost == CallPart.Request ? null : call.Answer ?? (lost is null ? null : "the answer"),
+            Answer = lost == CallPart.Request || answer is null ? null : RequestStory.Shortened(answer, TextLengthMax),
             IsError = call.IsError,
             IsLost = lost is not null,
             Place = places.TextOf(call),
@@ -89,7 +90,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
     {
         var lane = new Lane(result.Trial.ChecksCache ? "next request" : "retry", LaneRole.Host);
         ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
-        var places = new CallPlaces(calls);
+        var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
         IEnumerable<SequenceStep> steps = calls.Take(CallsMax).Select(call => StepOf(call, lane, places));
         return [new(plan.Route, _client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];

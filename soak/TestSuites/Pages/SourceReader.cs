@@ -8,7 +8,7 @@ namespace SimGraph.Soak.TestSuites.Pages;
 /// <summary>Reads the user's code around the places of a finding.</summary>
 internal static partial class SourceReader
 {
-    private const int FilesMax = 8, LinesBefore = 6, LinesAfter = 4;
+    private const int FilesMax = 8, LinesBefore = 6, LinesAfter = 4, LinesBetween = 40;
 
     // In `token = await Find()`, the right side is no secret. Secrets are hidden in each part by itself.
     [GeneratedRegex(@"( (?:==?|=>) (?![@$]*[""'0-9]))", RegexOptions.CultureInvariant)]
@@ -20,9 +20,12 @@ internal static partial class SourceReader
         let steps = file.ToLookup(static place => place.Location.Line, static place => place.Step)
         select new SourceExcerpt(Path.GetRelativePath(".", file.Key), file.First().Location.IsOutdated ? [] : [.. Read(file.Key, steps)]);
 
+    // The mistake is often between two calls.
     private static IEnumerable<Line> Read(string path, ILookup<int, int> steps) =>
         from line in File.ReadLines(path).Index()
         let number = line.Index + 1
-        where steps.Any(place => number >= place.Key - LinesBefore && number <= place.Key + LinesAfter)
+        let previous = steps.Where(place => place.Key <= number).Max(static place => (int?)place.Key)
+        let next = steps.Where(place => place.Key >= number).Min(static place => (int?)place.Key)
+        where next - number <= LinesBefore || number - previous <= LinesAfter || next - previous <= LinesBetween
         select new Line(number, BeforeExpression.Split(line.Item), steps.Contains(number) ? [.. steps[number].Except([0])] : null);
 }

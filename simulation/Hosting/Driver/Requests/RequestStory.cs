@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Requests;
 
@@ -63,6 +64,9 @@ internal sealed partial class RequestStory
     [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
     private static partial Regex Columns { get; }
 
+    [GeneratedRegex("(?<=')[0-9a-f]{8}(-[0-9a-f]{4}){4}(?=[0-9a-f]{8}')", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex StartOfGuid { get; }
+
     public IEnumerable<string> Lines() =>
         _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
 
@@ -75,9 +79,12 @@ internal sealed partial class RequestStory
         return new Story(lines, lines.ElementAtOrDefault(_lines.FindIndex(static line => line.Label == FaultLabel))?.Event ?? 0);
     }
 
-    // The tables and the conditions of a query matter more than its columns.
-    public static string Shortened(string text, int lengthMax = TextLengthMax) =>
-        StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
+    // The tables and the conditions of a query matter more than its columns. A GUID looks as it does in the key of a row.
+    public static string Shortened(string text, int lengthMax = TextLengthMax)
+    {
+        text = StartOfGuid.Replace(SafeText.Of(text), "…");
+        return StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
+    }
 
     private static bool IsIdle(ObservedCall call) =>
         call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
@@ -111,7 +118,7 @@ internal sealed partial class RequestStory
 
     private void Add(ObservedCall call)
     {
-        string answer = call.Answer is [_, ..] text ? $" ⇒ {StoryText.Printable(text, AnswerLengthMax)}" : string.Empty;
+        string answer = call.Answer is [_, ..] text ? $" ⇒ {Shortened(text, AnswerLengthMax)}" : string.Empty;
         CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
         string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
         string line = $"{Shortened(call.Text)}{outcome}    {Places.TextOf(call)}";
