@@ -1,6 +1,6 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Trials;
+using SimGraph.Hosting.Driver.Suites.Series;
 
 namespace SimGraph.Soak.Commands;
 
@@ -32,7 +32,7 @@ internal sealed class FailOnArgument
         ["leak"] => policy with { Leaks = true },
         ["always-fails"] => policy with { AlwaysFailing = true },
         ["incomplete"] => policy with { Incomplete = true },
-        ["margin"] => policy with { Margin = MarginTrial.StallMax },
+        ["margin"] => policy with { Margin = MarginSeries.StallMax },
         ["margin", [.., 's'] text] when Parsing.TryDuration(text) is { } margin && margin <= MarginMax => policy with { Margin = margin },
         ["margin", var text] => throw new UsageException($"--fail-on: '{text}' is not a margin; write 20ms or 1s (at most 10s)"),
         _ => throw new UsageException($"--fail-on: there is no '{kind}'; write {Kinds}"),

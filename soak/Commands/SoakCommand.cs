@@ -141,14 +141,14 @@ internal static class SoakCommand
 
         return new SoakReport(state.History, scenarios, options, isComplete)
         {
-            Routes = tests.Sweep?.Coverage ?? [],
+            Routes = tests.Search?.Coverage ?? [],
             TestFindings = TestOutcome.FindingsOf(tests),
             Exercised =
             [
-                .. tests.IsOnlySwept ? [] : ExerciseText.Sentences(state.Counters),
+                .. tests.HasOnlyTrials ? [] : ExerciseText.Sentences(state.Counters),
                 .. SessionWarnings.Sentences(state.Counters),
                 .. tests.BaselineNotes,
-                .. SweepText.Lines(tests).Append(SweepText.Incomplete(tests)).OfType<string>(),
+                .. RouteText.Lines(tests).Append(RouteText.Incomplete(tests)).OfType<string>(),
             ],
         };
     }

@@ -169,7 +169,7 @@ internal sealed class TestArguments
             IsTimeChosen = hasLimit,
             CpuTime = parsed.GetValue(_cpuTime),
             InjectsFaults = parsed.GetValue(_faults),
-            OnlySweeps = parsed.GetValue(_faults) && !hasLimit,
+            OnlyTrials = parsed.GetValue(_faults) && !hasLimit,
             Routes = routes,
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),

@@ -132,7 +132,7 @@ internal static class TestCommand
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
         string page = shard.Count > 1 ? $"report-{shard.Number}-of-{shard.Count}" : "report";
         SuiteView.Write(report, terminal, ReportPage.Write(report, outputs.FolderOf(parsed), page));
-        return Conclude(report, SweepText.Unmatched(options.Routes, report), terminal);
+        return Conclude(report, RouteText.Unmatched(options.Routes, report), terminal);
     }
 
     // A mistake in one pattern must not hide the errors of the other routes.

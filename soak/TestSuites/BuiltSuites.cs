@@ -97,7 +97,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
-        SuiteDeadline? deadline = options is { StopsSlowRuns: true, OnlySweeps: false, Time: { } time }
+        SuiteDeadline? deadline = options is { StopsSlowRuns: true, OnlyTrials: false, Time: { } time }
             ? new(time, TimeProvider.System) { Preparation = Preparation, CountsPreparation = options.IsTimeChosen } : null;
 
         // An assembly that earlier commands have not reached comes first.

@@ -7,7 +7,7 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Announces the findings of a sweep before its report. No line begins like one of the report, which scripts count.</summary>
+/// <summary>Announces the findings of a search before its report. No line begins like one of the report, which scripts count.</summary>
 internal sealed partial class EarlyFindings(FindingFiles files)
 {
     private readonly List<TestFinding> _announced = [];

@@ -12,9 +12,9 @@ internal static class SuiteBaseline
     public static SuiteReport Apply(Baseline baseline, SuiteReport report)
     {
         Finding[] findings = [.. report.Findings.Select(FindingText.Describe)];
-        IEnumerable<BaselineLine> unused = baseline.Unused(findings, report.Sweep?.UsedAcceptedTables ?? []);
+        IEnumerable<BaselineLine> unused = baseline.Unused(findings, report.Search?.UsedAcceptedTables ?? []);
         List<string> notes = report.IsInterrupted ? [] : baseline.DescribeUnused(unused.Where(line => Concerns(line, report)));
-        if (notes is not [] && report.Sweep is not null && (report.IsShard || report.IsFiltered || report.Remainder is not null))
+        if (notes is not [] && report.Search is not null && (report.IsShard || report.IsFiltered || report.Remainder is not null))
         {
             notes.Add("This command has not tried all requests, so another one may need such a line.");
         }
@@ -33,8 +33,8 @@ internal static class SuiteBaseline
         if (line.Suite is null || line.Kind == nameof(TestVerdict.Request) || isOfCopies)
         {
             // Any other line may be needed by a route that was left out.
-            return report.Sweep is { Unselected: [], OfOtherShards: [] }
-                || report.Sweep?.Coverage.Any(route => line.Names(route.Route)) == true;
+            return report.Search is { Unselected: [], OfOtherShards: [] }
+                || report.Search?.Coverage.Any(route => line.Names(route.Route)) == true;
         }
 
         if (report.IsShard || report.IsFiltered)

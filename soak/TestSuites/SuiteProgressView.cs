@@ -5,7 +5,7 @@ using Spectre.Console;
 namespace SimGraph.Soak.TestSuites;
 
 /// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a line now and then.</summary>
-internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, bool sweeps)
+internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, bool searches)
 {
     private const int SlowLinesMax = 10;
     private const string EraseRestOfLine = "\e[K";
@@ -35,7 +35,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
         }
 
         // A campaign reports nothing while it lists its tests or reviews its findings.
-        using ITimer? timer = sweeps ? clock.CreateTimer(_ => OnTimer(), null, FirstLine, SweepInterval) : null;
+        using ITimer? timer = searches ? clock.CreateTimer(_ => OnTimer(), null, FirstLine, SweepInterval) : null;
         try
         {
             return explore(OnProgress);
@@ -84,7 +84,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
     {
         Update(assembly, progress, terminal.Error.WriteLine);
         bool hasNewName = _named.Count < SlowLinesMax && progress.Slow.Any(_named.Add);
-        if ((!sweeps && _schedule.TryTake(clock.GetElapsedTime(_start))) || hasNewName)
+        if ((!searches && _schedule.TryTake(clock.GetElapsedTime(_start))) || hasNewName)
         {
             Print(Status);
         }
@@ -102,23 +102,23 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
         }
     }
 
-    private static string Describe(SweepProgress sweep)
+    private static string Describe(RouteProgress search)
     {
-        string? begun = sweep.Begun > 0 ? $", {Quantity.Count(sweep.Begun)} begun" : null;
-        string bound = sweep.IsLimit ? "at most" : "about";
-        string? left = sweep.Left switch
+        string? begun = search.Begun > 0 ? $", {Quantity.Count(search.Begun)} begun" : null;
+        string bound = search.IsLimit ? "at most" : "about";
+        string? left = search.Left switch
         {
             null => null,
             { TotalMinutes: < 1 } time => $", {bound} {Math.Max(1, (int)time.TotalSeconds)} s left",
             { } time => $", {bound} {Quantity.Time(time)} left",
         };
-        return $"{Quantity.Count(sweep.Done)} of {Quantity.Count(sweep.Routes, "route")} done{begun}{left}";
+        return $"{Quantity.Count(search.Done)} of {Quantity.Count(search.Routes, "route")} done{begun}{left}";
     }
 
     private static string Describe(SuiteProgress progress) => progress switch
     {
         { IsExplaining: true } => "shrinking and confirming the findings",
-        { Sweep: { } sweep } => Describe(sweep),
+        { Search: { } search } => Describe(search),
         _ when progress.Runs <= progress.Tests =>
             $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
         _ => $"{Quantity.Count(progress.Runs, "run")}, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",

@@ -69,12 +69,12 @@ internal static class SuiteView
         {
             output.WriteLine($"Inconclusive: {shortcoming}.");
         }
-        else if (report is { CallsDatabase: true, Sweep: null, IsInterrupted: false })
+        else if (report is { CallsDatabase: true, Search: null, IsInterrupted: false })
         {
             output.WriteLine("These tests use a database. Add --faults to see what each request leaves behind if a call fails.");
         }
 
-        if (SweepText.Incomplete(report) is { } last)
+        if (RouteText.Incomplete(report) is { } last)
         {
             output.WriteLine(last);
         }
@@ -96,7 +96,7 @@ internal static class SuiteView
             (report.Unfinished.Count(static test => !test.IsSlow), "not reached"),
         ];
         string start = report.IsInterrupted ? "Interrupted after " : string.Empty;
-        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Sweep?.Runs ?? 0);
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Search?.Runs ?? 0);
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         return $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
             + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
@@ -107,8 +107,8 @@ internal static class SuiteView
     {
         WriteSkipped(report, output);
         output.WriteLine();
-        string[] exercised = report.IsOnlySwept ? [] : ExerciseText.Sentences(report.Counters);
-        Array.ForEach([.. exercised, .. SweepText.Lines(report)], output.WriteLine);
+        string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
+        Array.ForEach([.. exercised, .. RouteText.Lines(report)], output.WriteLine);
         WriteFaults(report.Tests, output);
         WriteNotes(report, output);
         if (MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)

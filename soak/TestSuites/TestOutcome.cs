@@ -32,7 +32,7 @@ internal static class TestOutcome
     /// <summary>A finding that belongs to no listed test gets a row of its own, so that no report hides it.</summary>
     public static ResultRow[] Of(SuiteReport report)
     {
-        IReadOnlyList<RouteCoverage> routes = report.Sweep?.Coverage ?? [];
+        IReadOnlyList<RouteCoverage> routes = report.Search?.Coverage ?? [];
         ILookup<(string Assembly, string Test), TestFinding> findings = report.Findings
             .Where(one => !routes.Any(route => one.Routes.Contains(route.Route)))
             .ToLookup(static one => (one.Assembly, one.Test));
@@ -45,7 +45,7 @@ internal static class TestOutcome
             .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
             .. unlisted,
             .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
-            .. from route in report.Sweep?.Unselected ?? []
+            .. from route in report.Search?.Unselected ?? []
                select new ResultRow(Routes, Routes, route, default) { Title = route, SkipReason = "not selected by --route" },
             .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
             {
@@ -64,7 +64,7 @@ internal static class TestOutcome
     /// <summary>The row of a route without its findings. Only a route that is fully checked passes.</summary>
     public static ResultRow RowOf(RouteCoverage route)
     {
-        string[] gaps = [.. route.Gaps.Select(SweepText.Describe)];
+        string[] gaps = [.. route.Gaps.Select(RouteText.Describe)];
         string[] generated = route.Generated is [] ? [] : [$"Generated, and not compared in full: {string.Join(", ", route.Generated)}"];
         return new ResultRow(Routes, Routes, route.Route, TimeSpan.Zero)
         {
@@ -82,7 +82,7 @@ internal static class TestOutcome
     private static IEnumerable<string> SummaryOf(SuiteReport report)
     {
         yield return $"{Quantity.Count(report.Tests.Count, "test")} in {Quantity.Time(report.Elapsed)}.";
-        if (report.Sweep is { } tried)
+        if (report.Search is { } tried)
         {
             int complete = tried.Coverage.Count(static route => route.State == RouteState.Checked);
             yield return $"{complete} of {Quantity.Count(tried.Coverage.Count, "route")} fully checked, "
@@ -93,7 +93,7 @@ internal static class TestOutcome
         int once = report.Tests.Count(static test => test.LacksSeeds || test.IsSetAside);
         (bool Applies, string Text)[] notes =
         [
-            (report is { Sweep: null, CallsDatabase: true }, "No request was checked under faults. Add --faults for that."),
+            (report is { Search: null, CallsDatabase: true }, "No request was checked under faults. Add --faults for that."),
             (report.IsShard || report.IsFiltered, "Only the part that --filter or --shard selects was checked."),
             (report.Remainder is not null, $"Incomplete: the command ended before {report.Remainder}."),
             (once > 0, $"There was no time for further seeds of {Quantity.Count(once, "test")}."),

@@ -58,17 +58,17 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
             long share = (options.Time - before - clock.Elapsed).Ticks / (unexplored > 0 ? unexplored : waiting.Count);
             BuiltSuites next = waiting.Dequeue();
 
-            // A sweep has the same runs every time, so a session needs one, and must not cut it into campaigns.
-            bool sweeps = options.InjectsFaults && unexplored > 0;
-            var time = new TimeSpan(Math.Clamp(share, 1, sweeps ? long.MaxValue : CampaignMax.Ticks));
-            SuiteReport report = Explore(next, time, sweeps);
+            // A search has the same runs every time, so a session needs one, and must not cut it into campaigns.
+            bool searches = options.InjectsFaults && unexplored > 0;
+            var time = new TimeSpan(Math.Clamp(share, 1, searches ? long.MaxValue : CampaignMax.Ticks));
+            SuiteReport report = Explore(next, time, searches);
             first = unexplored > 0 ? first.Plus(report) : first with
             {
                 Findings = [.. first.Findings.UnionBy(report.Findings, static one => (one.Assembly, one.Test, one.Key))],
             };
 
             // A campaign ends early if no run is left that could show anything.
-            if (report.Elapsed >= time || sweeps)
+            if (report.Elapsed >= time || searches)
             {
                 waiting.Enqueue(next);
             }
@@ -128,11 +128,11 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         }
     }
 
-    private SuiteReport Explore(BuiltSuites suite, TimeSpan time, bool sweeps)
+    private SuiteReport Explore(BuiltSuites suite, TimeSpan time, bool searches)
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
         ulong seed = state.History.NextSeed(scenario, profile: null, options.FirstSeed, options.LastSeed);
-        var part = new SuiteOptions { FromSeed = seed, Time = time, InjectsFaults = sweeps, RouteShard = options.Shard.Includes };
+        var part = new SuiteOptions { FromSeed = seed, Time = time, InjectsFaults = searches, RouteShard = options.Shard.Includes };
         return Explore(suite, part, block: null, terminal.Interrupted);
     }
 
@@ -140,10 +140,10 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
     public SuiteReport Explore(BuiltSuites suite, SuiteOptions part, int? block, CancellationToken cancellation)
     {
         string scenario = StoredTestRun.ScenarioOf(suite.Assemblies.Single());
-        (ulong seed, bool sweeps) = (part.FromSeed, part.InjectsFaults);
+        (ulong seed, bool searches) = (part.FromSeed, part.InjectsFaults);
         var early = new EarlyRecordings(options.Folder);
         SuiteOptions campaign = part with { Jobs = options.Jobs, Confirmations = 0, Found = early.Save, Confirmed = early.Save };
-        campaign = sweeps ? campaign with { Seeds = 0, Descriptions = ReportPage.ComparisonsMax } : campaign;
+        campaign = searches ? campaign with { Seeds = 0, Descriptions = ReportPage.ComparisonsMax } : campaign;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, terminal.Interrupted);
         SuiteReport report = suite.Explore(campaign with { AcceptedTables = options.Baseline.Tables }, progress: null, either.Token);
 
@@ -151,10 +151,10 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         either.Token.ThrowIfCancellationRequested();
 
         // The blocks of a fleet meet their premises together.
-        report = report with { IsShard = block is null && report.Sweep is { OfOtherShards: not [] } };
+        report = report with { IsShard = block is null && report.Search is { OfOtherShards: not [] } };
         report = SuiteBaseline.Apply(options.Baseline, report);
-        report = sweeps ? new FindingFiles(options.Folder).SaveRecordings(report, terminal.Out) : report;
-        if (sweeps && report.Findings.FirstOrDefault(static one => !one.IsAccepted) is { } first)
+        report = searches ? new FindingFiles(options.Folder).SaveRecordings(report, terminal.Out) : report;
+        if (searches && report.Findings.FirstOrDefault(static one => !one.IsAccepted) is { } first)
         {
             // The campaigns of several assemblies and blocks share the folder.
             terminal.Out.WriteLine(TestText.Line($"Page: {ReportPage.Write(report, options.Folder, FindingFiles.NameOf(first))}"));

@@ -10,7 +10,7 @@ internal static class TestTurns
     /// <summary>The profile of shuffled orders and parallel pairs.</summary>
     public const string Together = "several tests";
 
-    /// <summary>The profile of the sweep of requests.</summary>
+    /// <summary>The profile of the search of requests.</summary>
     public const string Requests = "requests";
 
     public static List<(Turn Turn, TurnResult Result)> Of(SuiteReport report, string scenario, ulong fromSeed)
@@ -31,7 +31,7 @@ internal static class TestTurns
         (Turn together, TurnResult combined) = TurnOf(Together, report.CombinedRuns, TimeSpan.Zero);
         return
         [
-            .. report.Sweep is { } sweep ? new[] { TurnOf(Requests, sweep.Trials, sweep.Elapsed) } : [],
+            .. report.Search is { } search ? new[] { TurnOf(Requests, search.Trials, search.Elapsed) } : [],
             .. report.Tests.Select(test => TurnOf(test.Test.Name, test.Runs, test.Elapsed)),
             (together, combined with { Counters = Premises.Sum(report.CountersWithPremises().Concat(SessionWarnings.Of(report))) }),
         ];

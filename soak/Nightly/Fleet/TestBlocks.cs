@@ -25,11 +25,11 @@ internal sealed class TestBlocks : IFleetWork
             throw new UsageException($"--postgres needs all projects of --tests, but {skipped.Name} is skipped: {skipped.Reason}");
         }
 
-        var sweep = new SuiteOptions { InjectsFaults = true, OnlySweeps = true, FromSeed = seeds[0].First };
+        var search = new SuiteOptions { InjectsFaults = true, OnlyTrials = true, FromSeed = seeds[0].First };
         SuiteOptions[] parts =
         [
             .. Enumerable.Range(1, injectsFaults ? RouteBlocks : 0)
-                .Select(number => sweep with { RouteShard = new Shard(number, RouteBlocks).Includes }),
+                .Select(number => search with { RouteShard = new Shard(number, RouteBlocks).Includes }),
             .. seeds.Select(static range => new SuiteOptions { FromSeed = range.First, Seeds = range.Count }),
         ];
         BuiltSuites[] assemblies = [.. _suites.Split().OrderBy(static one => one.Assemblies.Single(), StringComparer.Ordinal)];
@@ -41,9 +41,9 @@ internal sealed class TestBlocks : IFleetWork
     /// <summary>The sweeps of this machine.</summary>
     public SuiteReport Swept
     {
-        get => field.Sweep is not { } sweep ? field : field with
+        get => field.Search is not { } search ? field : field with
         {
-            Sweep = sweep with { OfOtherShards = [.. sweep.OfOtherShards.Except(sweep.Coverage.Select(static one => one.Route))] },
+            Search = search with { OfOtherShards = [.. search.OfOtherShards.Except(search.Coverage.Select(static one => one.Route))] },
         };
         private set;
     } = new([], [], TimeSpan.Zero);
@@ -56,7 +56,7 @@ internal sealed class TestBlocks : IFleetWork
         }
 
         SuiteReport report = _tests.Explore(_blocks[block].Suite, _blocks[block].Part, block, cancellation);
-        Swept = report.Sweep is null ? Swept : Swept.Plus(report);
+        Swept = report.Search is null ? Swept : Swept.Plus(report);
         return Task.CompletedTask;
     }
 }

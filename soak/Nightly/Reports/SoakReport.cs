@@ -101,7 +101,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
 
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
-        return SafeText.Of($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}{schedule}");
+        return SafeText.Of($"{failure.Class}: {failure.Message}\n\n{events}Reproduce: {command}{schedule}");
     }
 
     private string SummaryOf(TestSuite suite)

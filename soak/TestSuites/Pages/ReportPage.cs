@@ -41,14 +41,14 @@ internal static class ReportPage
             .OrderBy(static one => (one.IsAccepted, one.IsMinor, one.Rank));
         (TestFinding Found, PageFinding Shown)[] findings =
             [.. ranked.Select((one, index) => (one, FindingPage.Of(one, ids.Take(one), TestRecording.Of(one), index < ThreadsMax)))];
-        SweepTotals sweep = report.Sweep ?? new();
+        RouteTotals search = report.Search ?? new();
         PageRoute[] routes =
         [
-            .. sweep.Coverage.Select(route => RowOf(route, sweep, findings))
+            .. search.Coverage.Select(route => RowOf(route, search, findings))
                 .OrderBy(route => route.Cells.Min(cell => PositionOf(cell.Finding)) ?? findings.Length)
                 .ThenBy(static route => route.Cells is []).ThenBy(static route => route.Name, StringComparer.Ordinal),
-            .. sweep.Unselected.Select(static route => new PageRoute(route, "not selected")),
-            .. sweep.OfOtherShards.Select(static route => new PageRoute(route, "in another shard")),
+            .. search.Unselected.Select(static route => new PageRoute(route, "not selected")),
+            .. search.OfOtherShards.Select(static route => new PageRoute(route, "in another shard")),
         ];
         string title = FindingText.List([.. report.Tests.Select(static test => test.Assembly).Distinct()]);
         return new SuitePage(title, SuiteView.Summary(report), [.. findings.Select(static one => one.Shown)])
@@ -60,7 +60,7 @@ internal static class ReportPage
         int? PositionOf(string? id) => id is null ? null : Array.FindIndex(findings, one => one.Shown.Id == id);
     }
 
-    private static PageRoute RowOf(RouteCoverage route, SweepTotals sweep, (TestFinding Found, PageFinding Shown)[] findings)
+    private static PageRoute RowOf(RouteCoverage route, RouteTotals search, (TestFinding Found, PageFinding Shown)[] findings)
     {
         List<PageRoute.Cell> cells = [];
         foreach (IGrouping<string, string?> causes in route.Outcomes.GroupBy(static one => one.Fault, static one => one.Cause))
@@ -69,7 +69,7 @@ internal static class ReportPage
             Add(causes.Key, finding => finding.Causes.Intersect(causes).Any(), hasPassed ? "passed" : "unconfirmed");
         }
 
-        if (sweep.SimultaneousRoutes.Contains(route.Route))
+        if (search.SimultaneousRoutes.Contains(route.Route))
         {
             Add(TrialText.NameOf(new(TrialKind.Simultaneous)), one => one.Run.IsSimultaneous && one.Routes.Contains(route.Route), "passed");
         }
@@ -80,7 +80,7 @@ internal static class ReportPage
             RouteState.PartlyChecked => "partly checked",
             _ => "not reached",
         };
-        return new PageRoute(route.Route, state) { Cells = cells, Gaps = [.. route.Gaps.Select(SweepText.Describe)] };
+        return new PageRoute(route.Route, state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
 
         void Add(string fault, Predicate<TestFinding> explains, string otherwise)
         {

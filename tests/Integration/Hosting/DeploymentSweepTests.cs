@@ -22,7 +22,7 @@ public sealed class DeploymentSweepTests(PatchingFixture fixture)
         InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Depot.Tests"), fixture.Runtime, cancellation);
-        var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlySweeps = true };
+        var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
 
@@ -31,7 +31,7 @@ public sealed class DeploymentSweepTests(PatchingFixture fixture)
             Findings,
             swept.Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict!.Rule.Name} {found.Rank}")
                 .Order(StringComparer.Ordinal));
-        var gaps = report.Sweep!.Coverage.ToDictionary(static route => route.Route, static route => route.Gaps);
+        var gaps = report.Search!.Coverage.ToDictionary(static route => route.Route, static route => route.Gaps);
         Assert.Empty(gaps["POST /lease"]);
         Assert.Equal([RequestGaps.StartChangesData], gaps["POST /reset"]);
         Assert.Equal([RequestGaps.StaticState("Depot.Stock.StaticGate")], gaps["POST /static"]);

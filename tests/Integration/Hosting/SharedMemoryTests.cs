@@ -5,7 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The races and deadlocks of tests/Programs/HandlerTests/Club.Tests/SharedMemory.cs. No seed is needed for any.</summary>
-[Collection(HandlerSweepTests.Project)]
+[Collection(HandlerSearchTests.Project)]
 public sealed class SharedMemoryTests(PatchingFixture fixture)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };
@@ -14,9 +14,9 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
     public async Task Copies_and_steered_runs_show_what_the_application_shares_and_not_what_its_test_does()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync(HandlerSweepTests.Project), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(HandlerSearchTests.Project), fixture.Runtime, cancellation);
 
-        SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlySweeps = true }, "Routes");
+        SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlyTrials = true }, "Routes");
         Assert.Equal(
             [
                 "error: GET /door deadlocks", "error: GET /groups uses a collection without synchronization",
@@ -25,7 +25,7 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
             ],
             HeadingsOf(routes));
         Assert.All(routes.Findings, static found => Assert.Single(found.Routes));
-        Assert.Contains("GET /sound/guests", routes.Sweep!.SimultaneousRoutes);
+        Assert.Contains("GET /sound/guests", routes.Search!.SimultaneousRoutes);
         TestFinding deadlock = routes.Findings.Single(static found => found.Result.IsDeadlock);
         Assert.Matches(@"(?s)Lobby\.Close.*Lobby\.Open", deadlock.Result.Message);
         Assert.Equal(deadlock.Result.Hash, assembly.Run(deadlock.Run, cancellation).Hash);

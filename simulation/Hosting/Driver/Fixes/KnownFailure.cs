@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Driver.Fixes;
 /// <param name="Context">What its search has seen around it.</param>
 internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, FindingContext Context)
 {
-    /// <summary>Whether a sweep of requests has found it.</summary>
+    /// <summary>Whether a search of requests has found it.</summary>
     public bool IsSwept { get; init; }
 
     /// <summary>The failing run, if it is known. Its tests are those of an earlier build.</summary>
@@ -20,10 +20,10 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
     public static KnownFailure Of(HostedPlan recorded, Violation violation)
     {
         TestRun run = TestPlan.RunOf(recorded);
-        bool isSwept = run.Requests?.Trial is not null;
-        string name = (isSwept ? violation.Detail : null) ?? ViolationSignature.Of(violation);
+        bool isSearched = run.Requests?.Trial is not null;
+        string name = (isSearched ? violation.Detail : null) ?? ViolationSignature.Of(violation);
         string[] tests = [.. run.NeededTests()];
-        return new KnownFailure(name, tests, recorded.Context ?? FindingContext.Of(run)) { IsSwept = isSwept, Run = run };
+        return new KnownFailure(name, tests, recorded.Context ?? FindingContext.Of(run)) { IsSwept = isSearched, Run = run };
     }
 
     /// <summary>Whether a finding is this failure, at any rank.</summary>

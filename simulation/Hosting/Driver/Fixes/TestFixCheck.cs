@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Driver.Fixes;
 
 /// <summary>
 /// Decides whether a finding of tests is fixed. An edit moves the calls and switch points to which a recorded run is tied, so this
-/// sweeps the request or explores the tests again.
+/// searches the request or explores the tests again.
 /// </summary>
 /// <param name="known">The finding.</param>
 /// <param name="assembly">The current build of its tests.</param>
@@ -55,21 +55,21 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private FixAnswer SweepRequest(ILookup<string, TestMethod> listed, CancellationToken cancellation)
     {
-        SuiteOptions sweep = options with { InjectsFaults = true, OnlySweeps = true, Seeds = 0, Routes = _before.Routes };
+        SuiteOptions search = options with { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = _before.Routes };
         string[] tests = [.. known.Tests.Union(_before.Senders)];
-        SuiteReport report = Explore(sweep, _before.NeedsOtherTests ? null : tests, cancellation);
+        SuiteReport report = Explore(search, _before.NeedsOtherTests ? null : tests, cancellation);
 
         // A further sender may have a new name, or need the data of other tests.
         if (!_before.NeedsOtherTests && JudgeTests(report, tests.Except(known.Tests)) is not null)
         {
-            report = Explore(sweep, tests: null, cancellation);
+            report = Explore(search, tests: null, cancellation);
         }
 
-        IReadOnlyList<RouteCoverage> coverage = report.Sweep!.Coverage;
+        IReadOnlyList<RouteCoverage> coverage = report.Search!.Coverage;
         IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
         FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
-            ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Sweep) : JudgeCoverage(routes, coverage));
+            ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Search) : JudgeCoverage(routes, coverage));
         return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
     }
 
@@ -172,8 +172,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         return null;
     }
 
-    private static FixAnswer JudgeCopies(IReadOnlyList<string> routes, SweepTotals sweep) =>
-        routes.Except(sweep.SimultaneousRoutes).FirstOrDefault() is { } untried
+    private static FixAnswer JudgeCopies(IReadOnlyList<string> routes, RouteTotals search) =>
+        routes.Except(search.SimultaneousRoutes).FirstOrDefault() is { } untried
             ? FixAnswer.CannotTell($"no simultaneous copy of {untried} has succeeded.")
             : FixAnswer.Fixed($"simultaneous copies of {string.Join(" and ", routes)} no longer show it.");
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Driver.Requests;
 
-/// <summary>Derives the urgency of routes from earlier campaigns. A route stays urgent until a sweep of it is complete.</summary>
+/// <summary>Derives the urgency of routes from earlier campaigns. A route stays urgent until a search of it is complete.</summary>
 internal sealed class RouteHistory(Dictionary<string, RouteMemory> routes)
 {
     private readonly bool _isFirst = routes.Count == 0;

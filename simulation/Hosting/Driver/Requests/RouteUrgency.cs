@@ -1,15 +1,15 @@
 namespace SimGraph.Hosting.Driver.Requests;
 
-/// <summary>Why a route is swept before others, the strongest reason first.</summary>
+/// <summary>Why a route is searched before others, the strongest reason first.</summary>
 internal enum RouteUrgency
 {
-    /// <summary>Its latest sweep has failed the command.</summary>
+    /// <summary>Its latest search has failed the command.</summary>
     Failed,
 
     /// <summary>Its simultaneous copies have.</summary>
     Raced,
 
-    /// <summary>It is new, or its code has changed since its latest complete sweep.</summary>
+    /// <summary>It is new, or its code has changed since its latest complete search.</summary>
     Changed,
 
     Usual,

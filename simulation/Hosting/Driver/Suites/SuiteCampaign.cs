@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites.Trials;
+using SimGraph.Hosting.Driver.Suites.Series;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Suites;
@@ -8,7 +8,7 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
-/// <summary>Explores the tests of one assembly: runs their trials as a campaign, and turns the failures into findings.</summary>
+/// <summary>Explores the tests of one assembly: runs their series as a campaign, and turns the failures into findings.</summary>
 /// <param name="assembly">Executes the runs.</param>
 /// <param name="options">What to explore.</param>
 /// <param name="clock">Measures the cost of runs.</param>
@@ -52,8 +52,8 @@ internal sealed class SuiteCampaign(
 
         Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
         IEnumerable<TestMethod> running = _options.RouteShard is null ? listed.Where(_options.Selects) : listed;
-        SoloTrial[] tests = [.. running.Select(test => new SoloTrial(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
-        var source = new TrialSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
+        SoloSeries[] tests = [.. running.Select(test => new SoloSeries(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
+        var source = new SeriesSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
         {
             Progressed = progress,
             Failed = Keep,
@@ -74,28 +74,28 @@ internal sealed class SuiteCampaign(
         source.IncludeVariants();
         Remember(listed, tests, known);
         TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
-        source.Sweeps.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
+        source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
         return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
-            CombinedRuns = source.Further.Where(static trial => trial is not FaultTrial).Sum(static trial => (long)trial.Runs),
+            CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
             Counters = explored.CountersAndFaults(),
-            Sweep = _options.InjectsFaults ? source.Sweeps.Totals() : null,
+            Search = _options.InjectsFaults ? source.Searches.Totals() : null,
             CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };
     }
 
-    private TestFinding[] FindingsOf(SoloTrial[] tests, TrialSource source)
+    private TestFinding[] FindingsOf(SoloSeries[] tests, SeriesSource source)
     {
         TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further, source.Fields);
         TestFinding[] ofAllShards = [.. ofTests, .. SuiteFindings.Of(Name, [.. tests.Except(source.OwnTests)], [], [])];
-        return [.. source.Sweeps.Findings(Name).Where(swept => !ofAllShards.Any(own => ShowsStop(own, swept))), .. ofTests];
+        return [.. source.Searches.Findings(Name).Where(searched => !ofAllShards.Any(own => ShowsStop(own, searched))), .. ofTests];
     }
 
-    private TestTotals[] TotalsOf(TrialSource source)
+    private TestTotals[] TotalsOf(SeriesSource source)
     {
-        var faults = source.Further.OfType<FaultTrial>().ToDictionary(static trial => trial.Test, static trial => trial.Totals);
-        TestTotals Of(SoloTrial one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
+        var faults = source.Further.OfType<FaultSeries>().ToDictionary(static series => series.Test, static series => series.Totals);
+        TestTotals Of(SoloSeries one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
         {
             Faults = faults.GetValueOrDefault(one.Test),
             IsSetAside = one.IsSlow,
@@ -104,7 +104,7 @@ internal sealed class SuiteCampaign(
         return [.. source.OwnTests.Where(static test => test.Quiet is not null).Select(Of)];
     }
 
-    private void Remember(IReadOnlyList<TestMethod> listed, SoloTrial[] tests, Dictionary<string, TestMemory> known)
+    private void Remember(IReadOnlyList<TestMethod> listed, SoloSeries[] tests, Dictionary<string, TestMemory> known)
     {
         long campaign = SuiteMemory.CampaignsOf(known) + 1;
         Array.ForEach(tests, test => known[test.Test.Name] = test.MemoryAfter(campaign));
@@ -129,9 +129,9 @@ internal sealed class SuiteCampaign(
     private void Keep(TestRun run, TestRunResult result) =>
         _options.Found?.Invoke(Recorded(new TestFinding(FindingRank.Error, Name, run, result)));
 
-    private void Announce(RequestSweeps sweeps)
+    private void Announce(RequestSearches searches)
     {
-        foreach (TestFinding found in sweeps.Findings(Name).Select(one => one with { IsForbidden = _options.FailOn.Forbids(one) }))
+        foreach (TestFinding found in searches.Findings(Name).Select(one => one with { IsForbidden = _options.FailOn.Forbids(one) }))
         {
             if (found.IsMinor || _options.Accepts(found))
             {
@@ -144,7 +144,7 @@ internal sealed class SuiteCampaign(
             if (!_announced.Overlaps(keys))
             {
                 // The other findings of its routes are still unknown.
-                TestFinding placed = found.Among([], sweeps.Totals().Coverage, sweeps.SendersOf);
+                TestFinding placed = found.Among([], searches.Totals().Coverage, searches.SendersOf);
                 _options.Confirmed!(Recorded(placed with { Context = placed.Context! with { Others = null } }));
             }
 
@@ -155,7 +155,7 @@ internal sealed class SuiteCampaign(
     private TestFinding Recorded(TestFinding finding) =>
         finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) };
 
-    private TestFinding[] Review(TestFinding[] findings, TrialSource source, CancellationToken cancellation)
+    private TestFinding[] Review(TestFinding[] findings, SeriesSource source, CancellationToken cancellation)
     {
         var review = new FindingReview(assembly, _options, clock);
         TestFinding? unrepeatable = null;
@@ -167,8 +167,8 @@ internal sealed class SuiteCampaign(
 
         progress?.Invoke(source.Progress with { IsExplaining = true });
         Within(_options.Deadline?.Review, Refine, cancellation);
-        IReadOnlyList<RouteCoverage> coverage = source.Sweeps.Totals().Coverage;
-        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Sweeps.SendersOf));
+        IReadOnlyList<RouteCoverage> coverage = source.Searches.Totals().Coverage;
+        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Searches.SendersOf));
         review.Record(findings);
         KnownDifferences.AddTo(findings, assembly.Path);
         findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];
@@ -176,7 +176,7 @@ internal sealed class SuiteCampaign(
     }
 
     // The stop at the end of a test shows the same work with more detail than a restart does.
-    private static bool ShowsStop(TestFinding own, TestFinding swept) =>
-        swept.Result is { RequestVerdict.Rule: UncleanStop, Requests.Trials: [{ Stop.Class: { } work }] }
-        && own.Rank <= swept.Rank && own.Result.Stop?.Title.Contains($"{work}.", StringComparison.Ordinal) == true;
+    private static bool ShowsStop(TestFinding own, TestFinding searched) =>
+        searched.Result is { RequestVerdict.Rule: UncleanStop, Requests.Trials: [{ Stop.Class: { } work }] }
+        && own.Rank <= searched.Rank && own.Result.Stop?.Title.Contains($"{work}.", StringComparison.Ordinal) == true;
 }

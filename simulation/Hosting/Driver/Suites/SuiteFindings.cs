@@ -1,20 +1,21 @@
-using SimGraph.Hosting.Driver.Suites.Trials;
+using SimGraph.Hosting.Driver.Suites.Series;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Suites;
 
-/// <summary>Turns the failures of a campaign's trials into findings, each cause once.</summary>
+/// <summary>Turns the failures of a campaign's series into findings, each cause once.</summary>
 internal static class SuiteFindings
 {
     /// <summary>Returns the findings by rank. A failure with a stall is a warning until shrinking shows that it needs none.</summary>
-    public static TestFinding[] Of(string assembly, SoloTrial[] tests, Trial[] combined, IReadOnlyList<SharedField> fields)
+    public static TestFinding[] Of(string assembly, SoloSeries[] tests, RunSeries[] combined, IReadOnlyList<SharedField> fields)
     {
-        ILookup<TestMethod, PrerequisiteTrial> prerequisites = combined.OfType<PrerequisiteTrial>().ToLookup(static trial => trial.Test);
+        ILookup<TestMethod, PrerequisiteSeries> prerequisites =
+            combined.OfType<PrerequisiteSeries>().ToLookup(static series => series.Test);
         IEnumerable<TestFinding> alone = tests.Where(static test => test.Quiet is not null)
             .SelectMany(test => Alone(assembly, test, prerequisites[test.Test].FirstOrDefault()?.Prerequisites));
-        IEnumerable<TestFinding> together = Together(assembly, tests, [.. combined.OfType<CombinedTrial>()], fields);
+        IEnumerable<TestFinding> together = Together(assembly, tests, [.. combined.OfType<CombinedSeries>()], fields);
         return
         [
             .. alone.Concat(together).Concat(UnderFaults(assembly, tests, combined)).Concat(Races(assembly, tests, combined))
@@ -33,31 +34,31 @@ internal static class SuiteFindings
     });
 
     // One field is one warning, whichever tests use it. A test that fails has a more useful finding already.
-    private static IEnumerable<TestFinding> Races(string assembly, SoloTrial[] tests, Trial[] combined)
+    private static IEnumerable<TestFinding> Races(string assembly, SoloSeries[] tests, RunSeries[] combined)
     {
-        Trial[] trials = [.. tests, .. combined];
-        var failing = trials.SelectMany(static trial => trial.Failures).Where(static failure => failure.Result.Verdict != TestVerdict.Leak)
+        RunSeries[] all = [.. tests, .. combined];
+        var failing = all.SelectMany(static series => series.Failures).Where(static failure => failure.Result.Verdict != TestVerdict.Leak)
             .Select(static failure => failure.Result.Test).ToHashSet();
         IEnumerable<TestFinding> warnings =
-            from trial in trials
-            from seen in trial.Races.Groups
+            from series in all
+            from seen in series.Races.Groups
             where !seen.First.NeedsRecording && !seen.First.Tests.Any(test => failing.Contains(test.Name))
             orderby seen.Race.Kind, seen.First.Tests.Count, !seen.Race.HasBothStacks
-            select OfRace(assembly, seen.First, seen.Race) with { Failures = seen.Runs, Runs = trial.Runs };
+            select OfRace(assembly, seen.First, seen.Race) with { Failures = seen.Runs, Runs = series.Runs };
         return warnings.GroupBy(static warning => warning.Result.Signature).Select(static same => same.First() with
         {
             OtherTests = [.. same.Skip(1).Where(static one => one.Run.Tests is [_]).Select(static one => one.Result.Test!)],
         });
     }
 
-    private static IEnumerable<TestFinding> UnderFaults(string assembly, SoloTrial[] tests, Trial[] trials) =>
-        from trial in trials.OfType<FaultTrial>()
-        join solo in tests on trial.Test equals solo.Test
-        from failure in trial.Failures
+    private static IEnumerable<TestFinding> UnderFaults(string assembly, SoloSeries[] tests, RunSeries[] all) =>
+        from series in all.OfType<FaultSeries>()
+        join solo in tests on series.Test equals solo.Test
+        from failure in series.Failures
         where !solo.Failures.Any(alone => alone.IsSameAs(failure) && (alone.IsError || !failure.IsError))
-        select Finding(assembly, failure, trial.Runs);
+        select Finding(assembly, failure, series.Runs);
 
-    private static IEnumerable<TestFinding> Alone(string assembly, SoloTrial test, IReadOnlyList<TestMethod>? prerequisites)
+    private static IEnumerable<TestFinding> Alone(string assembly, SoloSeries test, IReadOnlyList<TestMethod>? prerequisites)
     {
         IEnumerable<TestFinding> flaky = test.Failures.Where(failure => !test.Failures.Any(other => Outweighs(other, failure)))
             .Select(failure => Finding(assembly, failure, test.Runs));
@@ -81,7 +82,8 @@ internal static class SuiteFindings
             : [always with { Rank = FindingRank.Error, Prerequisites = [.. prerequisites.Select(static other => other.Name)] }];
     }
 
-    private static IEnumerable<TestFinding> Together(string assembly, SoloTrial[] tests, Trial[] trials, IReadOnlyList<SharedField> fields)
+    private static IEnumerable<TestFinding> Together(
+        string assembly, SoloSeries[] tests, RunSeries[] all, IReadOnlyList<SharedField> fields)
     {
         var alone = tests.SelectMany(static test => test.Failures.Select(failure => (test.Test.Name, failure.Result.Signature)))
             .ToHashSet();
@@ -92,7 +94,7 @@ internal static class SuiteFindings
             && alone.Contains((test.Name, failure.Result.Signature)));
 
         // One test that several others disturb is one finding, and so are several tests that one field disturbs.
-        return trials.SelectMany(trial => trial.Failures.Where(failure => !IsShownAlone(failure)).Select(failure => (trial, failure)))
+        return all.SelectMany(series => series.Failures.Where(failure => !IsShownAlone(failure)).Select(failure => (series, failure)))
             .OrderBy(static one => (!one.failure.IsError, one.failure.Run.IsParallel, one.failure.Run.Tests.Count))
             .GroupBy(static one => one.failure.Result.Test!)
             .OrderBy(static victim => victim.Key, StringComparer.Ordinal)
@@ -100,9 +102,9 @@ internal static class SuiteFindings
             .GroupBy(static victim => (victim.Field, victim.Field is null ? victim.Failures.Key : null))
             .Select(cause =>
             {
-                (Trial Trial, FailureTally Failure)[] all = [.. cause.SelectMany(static victim => victim.Failures)];
+                (RunSeries Series, FailureTally Failure)[] all = [.. cause.SelectMany(static victim => victim.Failures)];
                 FailureTally shown = all.Select(static one => one.Failure).MinBy(static one => (!one.IsError, one.Run.IsParallel))!;
-                return Finding(assembly, shown, all.Select(static one => one.Trial).Distinct().Sum(static trial => trial.Runs)) with
+                return Finding(assembly, shown, all.Select(static one => one.Series).Distinct().Sum(static series => series.Runs)) with
                 {
                     Failures = all.Sum(static one => one.Failure.Count),
                     Field = cause.Key.Field,

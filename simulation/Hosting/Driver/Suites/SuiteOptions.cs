@@ -35,13 +35,13 @@ internal sealed record SuiteOptions
 
     public FailPolicy FailOn { get; init; } = new();
 
-    /// <summary>Whether the requests of the tests meet faults. That sweep comes before the seeds.</summary>
+    /// <summary>Whether the requests of the tests meet faults. That search comes before the seeds.</summary>
     public bool InjectsFaults { get; init; }
 
-    /// <summary>Whether the first runs and the sweep ignore time limits, and the sweep replaces the seeds of passing tests.</summary>
-    public bool OnlySweeps { get; init; }
+    /// <summary>Whether the first runs and the search ignore time limits, and the search replaces the seeds of passing tests.</summary>
+    public bool OnlyTrials { get; init; }
 
-    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, the campaign only sweeps the routes that match.</summary>
+    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, the campaign only searches the routes that match.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed record SuiteOptions
     /// <summary>Whether the baseline lists a finding, which is then neither announced nor remembered.</summary>
     public Func<TestFinding, bool> Accepts { get; init; } = static _ => false;
 
-    /// <summary>The tables that the sweep does not compare.</summary>
+    /// <summary>The tables that the search does not compare.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
 
     /// <summary>The share of the passing runs that are repeated to check determinism.</summary>
@@ -87,7 +87,7 @@ internal sealed record SuiteOptions
     /// <summary>Receives each failure of a test with its recording as soon as it is found, before its rank is known.</summary>
     public Action<TestFinding>? Found { get; init; }
 
-    /// <summary>Receives each finding of the sweep with its recording when it is confirmed. A later one may still explain it.</summary>
+    /// <summary>Receives each finding of the search with its recording when it is confirmed. A later one may still explain it.</summary>
     public Action<TestFinding>? Confirmed { get; init; }
 
     public bool Owns(string route) => RouteShard?.Invoke(route) ?? true;

@@ -7,8 +7,8 @@ namespace SimGraph.Hosting.Driver.Suites;
 /// <param name="IsExplaining">Whether the exploration has ended, and the findings are being shrunk and confirmed.</param>
 internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsExplaining)
 {
-    /// <summary>Null unless routes are being swept.</summary>
-    public SweepProgress? Sweep { get; init; }
+    /// <summary>Null unless routes are being searched.</summary>
+    public RouteProgress? Search { get; init; }
 
     /// <summary>The first test that cannot be simulated, unless it is the only test.</summary>
     public (string Test, string Message)? Obstacle { get; init; }

@@ -28,10 +28,10 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     public IReadOnlyList<UnfinishedTest> Unfinished { get; init; } = [];
 
     /// <summary>Null unless faults were injected.</summary>
-    public SweepTotals? Sweep { get; init; }
+    public RouteTotals? Search { get; init; }
 
-    /// <summary>Whether all its faults were those of the <see cref="Sweep"/>, which the <see cref="Counters"/> do not have.</summary>
-    public bool IsOnlySwept => Sweep is { Trials: > 0 } && Tests.All(static test => test.Faults.Aimed == 0);
+    /// <summary>Whether all its faults were those of the <see cref="Search"/>, which the <see cref="Counters"/> do not have.</summary>
+    public bool HasOnlyTrials => Search is { Trials: > 0 } && Tests.All(static test => test.Faults.Aimed == 0);
 
     /// <summary>Whether a test has used a database or another server.</summary>
     public bool CallsDatabase { get; init; }
@@ -70,7 +70,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     {
         CombinedRuns = CombinedRuns + next.CombinedRuns,
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
-        Sweep = Sweep?.Plus(next.Sweep) ?? next.Sweep,
+        Search = Search?.Plus(next.Search) ?? next.Search,
         CallsDatabase = CallsDatabase || next.CallsDatabase,
         Skipped = [.. Skipped, .. next.Skipped],
         Unfinished = [.. Unfinished, .. next.Unfinished],
@@ -90,14 +90,14 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
                 Unfinished is not [] || Skipped.Any(static project => project.IsLate) ? "no test passed in time. Allow more with --time"
                     : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
-            .. Sweep is null || IsShard ? [] : new[] { PremiseOf(Sweep) },
+            .. Search is null || IsShard ? [] : new[] { PremiseOf(Search) },
             .. Omissions().Select(static reason => Premises.Of(isMet: false, reason)),
         ];
     }
 
     private static string Counted(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 
-    private int RoutesWith(GapKind kind) => Sweep?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
+    private int RoutesWith(GapKind kind) => Search?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
 
     // No other shard or campaign makes up for these.
     private IEnumerable<string> Omissions()
@@ -113,10 +113,10 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         }
     }
 
-    private KeyValuePair<string, long> PremiseOf(SweepTotals sweep) => Premises.Of(
-        sweep.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
+    private KeyValuePair<string, long> PremiseOf(RouteTotals search) => Premises.Of(
+        search.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
         Remainder is not null ? "no fault was injected in time. Allow more with --time"
-            : sweep.Unselected is not [] ? "no fault was injected into the selected routes. Select others with --route"
+            : search.Unselected is not [] ? "no fault was injected into the selected routes. Select others with --route"
             : "no fault was injected, because no passing test makes its application call a supported database, cache, broker or "
                 + "HTTP service (docs/guide/integration-tests.md). Select integration tests, or start their servers with --compose");
 }

@@ -41,7 +41,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
     public IReadOnlyList<string> OtherTests { get; init; } = [];
 
-    /// <summary>The routes whose sweeps have shown it.</summary>
+    /// <summary>The routes whose searches have shown it.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
     /// <summary>The causes of the failed trials that it explains.</summary>
@@ -105,7 +105,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
         var own = FindingContext.Of(Run);
         string[] routes = [.. own.Routes.Union(Routes)];
 
-        // A defect of background work shows at whichever route is swept first.
+        // A defect of background work shows at whichever route is searched first.
         bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test
             : other.Routes.Intersect(routes).Any() || other.Run.Requests?.Trial is { IsBackground: true };
 

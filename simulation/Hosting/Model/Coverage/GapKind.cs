@@ -12,6 +12,6 @@ internal enum GapKind
     /// <summary>A database could not be read, so a pass is inconclusive.</summary>
     Unreadable,
 
-    /// <summary>A limit has ended the sweep.</summary>
+    /// <summary>A limit has ended the search.</summary>
     Unfinished,
 }

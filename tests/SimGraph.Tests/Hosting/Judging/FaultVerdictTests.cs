@@ -153,7 +153,7 @@ public sealed class FaultVerdictTests
     public void What_does_not_repeat_is_noted_and_not_judged(string again, string note)
     {
         var request = new JudgedRequest($"200 {Paid}") { Again = again };
-        var log = new SweepLog(request.Route) { IsFinished = true };
+        var log = new TrialLog(request.Route) { IsFinished = true };
         log.AddOmissions(request.Judge.Expected, idle: []);
 
         Assert.Equal("sound", request.VerdictOf(Trial("200")));

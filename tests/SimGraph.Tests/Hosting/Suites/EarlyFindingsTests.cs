@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Hosting.Suites;
 
 public sealed class EarlyFindingsTests
 {
-    private static readonly SuiteOptions Sweep = new() { InjectsFaults = true, Seeds = 0 };
+    private static readonly SuiteOptions Search = new() { InjectsFaults = true, Seeds = 0 };
 
     [Fact]
     public void A_finding_is_announced_before_the_next_route_with_the_command_of_the_report()
@@ -26,7 +26,7 @@ public sealed class EarlyFindingsTests
             then = (ScreeningsOf(suite).Count(), Directory.GetFiles(folder.Path).Length);
         }
 
-        SuiteReport report = files.SaveRecordings(suite.Explore(Sweep with { Confirmed = Announce }), TextWriter.Null);
+        SuiteReport report = files.SaveRecordings(suite.Explore(Search with { Confirmed = Announce }), TextWriter.Null);
 
         Assert.Equal((1, 1), then);
         Assert.Matches($"^Found an error at Bank.cs:7 ← Api.cs:3: {A} leaves a partial write", lines[0]);
@@ -41,7 +41,7 @@ public sealed class EarlyFindingsTests
     public void The_same_lines_are_announced_once_and_not_if_they_are_accepted(bool isAccepted, int count)
     {
         List<TestFinding> announced = [];
-        new ScriptedRoutes(A, B).ToSuite().Explore(Sweep with { Confirmed = announced.Add, Accepts = _ => isAccepted });
+        new ScriptedRoutes(A, B).ToSuite().Explore(Search with { Confirmed = announced.Add, Accepts = _ => isAccepted });
         Assert.Equal(count, announced.Count);
     }
 
@@ -51,9 +51,9 @@ public sealed class EarlyFindingsTests
         using var output = new StringWriter();
         var timer = new ManualTimer();
         ScriptedSuite suite = new ScriptedRoutes().ToSuite();
-        var view = new SuiteProgressView(Terminal.Of(output, output, isInteractive: false, CancellationToken.None), timer, sweeps: true);
+        var view = new SuiteProgressView(Terminal.Of(output, output, isInteractive: false, CancellationToken.None), timer, searches: true);
 
-        view.Watch(show => new SuiteCampaign(suite, Sweep, suite, progress =>
+        view.Watch(show => new SuiteCampaign(suite, Search, suite, progress =>
         {
             show("Bank", progress);
             timer.Fire!(null);

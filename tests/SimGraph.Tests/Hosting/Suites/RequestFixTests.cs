@@ -9,18 +9,18 @@ using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
 using Xunit;
-using static SimGraph.Tests.Hosting.Suites.RequestSweepTests;
+using static SimGraph.Tests.Hosting.Suites.RequestSearchTests;
 
 namespace SimGraph.Tests.Hosting.Suites;
 
-/// <summary>Checks the partial write of <see cref="RequestSweepTests"/> against other builds.</summary>
+/// <summary>Checks the partial write of <see cref="RequestSearchTests"/> against other builds.</summary>
 public sealed class RequestFixTests
 {
-    private static readonly RequestOutcome Partial = RequestSweepTests.Half;
+    private static readonly RequestOutcome Partial = RequestSearchTests.Half;
 
-    private static readonly SuiteOptions Sweep = new() { InjectsFaults = true, Seeds = 0 };
+    private static readonly SuiteOptions Search = new() { InjectsFaults = true, Seeds = 0 };
 
-    private static readonly TestFinding Found = Suite(Partial, Partial).Explore(Sweep).Findings[0];
+    private static readonly TestFinding Found = Suite(Partial, Partial).Explore(Search).Findings[0];
 
     private static readonly KnownFailure Known = new(Found.Result.Signature, [Found.Test], Found.Context!) { IsSwept = true };
 
@@ -60,7 +60,7 @@ public sealed class RequestFixTests
     [InlineData("Bank.Renamed")]
     public void A_repair_of_one_of_two_distinct_requests_still_fails(string second)
     {
-        TestFinding found = Assert.Single(TwoBranches("Bank.Refunds", Partial, Partial).Explore(Sweep).Findings);
+        TestFinding found = Assert.Single(TwoBranches("Bank.Refunds", Partial, Partial).Explore(Search).Findings);
         KnownFailure known = Known with { Tests = [found.Test], Context = found.Context! };
         FixState With(RequestOutcome ofSecond) =>
             new TestFixCheck(known, TwoBranches(second, Nothing, ofSecond), new SuiteOptions()).Run(CancellationToken.None).State;
@@ -79,7 +79,7 @@ public sealed class RequestFixTests
                 ? result with { RequestVerdict = verdict with { Rule = new LostUpdate() } } : result;
         });
 
-        Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Sweep).Findings)).OtherRules);
+        Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Search).Findings)).OtherRules);
     }
 
     [Fact]

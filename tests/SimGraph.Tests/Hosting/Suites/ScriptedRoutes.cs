@@ -2,7 +2,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Faults;
-using static SimGraph.Tests.Hosting.Suites.RequestSweepTests;
+using static SimGraph.Tests.Hosting.Suites.RequestSearchTests;
 
 namespace SimGraph.Tests.Hosting.Suites;
 
@@ -53,7 +53,7 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
 
     private RequestReport Usual(TestRun run)
     {
-        RequestOutcome outcome = Faulty.Contains(run.Requests!.Route) ? RequestSweepTests.Half : Nothing;
+        RequestOutcome outcome = Faulty.Contains(run.Requests!.Route) ? RequestSearchTests.Half : Nothing;
         const string Stack = "Bank.Move (Bank.cs:7)\nApi.Post (Api.cs:3)";
         outcome = outcome with { Calls = [.. outcome.Calls.Select(static call => call with { OuterSource = "Api.cs:3", Stack = Stack })] };
         return Suite(outcome, outcome).Run(run with { Requests = run.Requests with { Route = "POST /transfers" } }, default).Requests!;

@@ -53,10 +53,10 @@ public sealed class ExistingTestsTests
     {
         using var database = SoakDatabase.OpenFile(":memory:");
         ScriptedSuite suite = new ScriptedRoutes(ScriptedRoutes.A).ToSuite();
-        SuiteReport Sweep(Func<string, bool> shard) => suite.Explore(new() { InjectsFaults = true, Seeds = 0, RouteShard = shard });
+        SuiteReport Search(Func<string, bool> shard) => suite.Explore(new() { InjectsFaults = true, Seeds = 0, RouteShard = shard });
 
-        Session(database, Sweep(static route => route == ScriptedRoutes.A));
-        SoakFailure failure = Session(database, Sweep(static route => route != ScriptedRoutes.A)).Failures().Single();
+        Session(database, Search(static route => route == ScriptedRoutes.A));
+        SoakFailure failure = Session(database, Search(static route => route != ScriptedRoutes.A)).Failures().Single();
 
         Assert.True(failure.CleanRuns >= failure.CleanRunsNeeded);
         Assert.Equal(FailureStatus.Unseen, failure.Status);

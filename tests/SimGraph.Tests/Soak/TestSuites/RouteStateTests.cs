@@ -44,8 +44,8 @@ public sealed class RouteStateTests
     {
         var whole = new RouteCoverage("POST /a") { IsReached = true, Trials = 1, Generated = ["orders.id"] };
         RouteCoverage part = whole with { Route = "POST /b", Gaps = [new(kind, "Why.", "How.")] };
-        var sweep = new SweepTotals { Trials = 3, Coverage = [whole, part, part with { Route = "POST /c" }, new("POST /d")] };
-        return TestOutputsTests.Report(TestOutputsTests.Finding("Pays")) with { Findings = [], Sweep = sweep };
+        var search = new RouteTotals { Trials = 3, Coverage = [whole, part, part with { Route = "POST /c" }, new("POST /d")] };
+        return TestOutputsTests.Report(TestOutputsTests.Finding("Pays")) with { Findings = [], Search = search };
     }
 
     private static string TextOf(SuiteReport report)

@@ -1,0 +1,113 @@
+using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>Says how far the routes of an application have been checked.</summary>
+internal static class RouteText
+{
+    private const int RoutesMax = 40;
+    private const int GapsMax = 20;
+
+    public static List<string> Lines(SuiteReport report)
+    {
+        if (report.Search is not { Coverage: var routes } search || AllRoutes(search) is [])
+        {
+            return [];
+        }
+
+        ILookup<RouteState, string> states = routes.ToLookup(static one => one.State, static one => one.Route);
+        int tried = routes.Count(static route => route.Trials > 0);
+        string? unselected = search.Unselected is [] ? null : $", {search.Unselected.Count} not selected";
+        string? elsewhere = search.OfOtherShards is [] ? null : $", {search.OfOtherShards.Count} in other shards";
+        List<string> lines =
+        [
+            $"Faults at {Quantity.Count(search.Calls, "call")} of {tried} of {Quantity.Count(routes.Count, "route")}: "
+                + $"{Quantity.Count(search.Trials, "trial")} in {Quantity.Count(search.Runs, "run")}.",
+            $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
+                + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
+            .. Gaps(routes),
+        ];
+        if (search.SimultaneousRoutes is [_, ..] copied)
+        {
+            lines.Insert(0, $"Simultaneous copies of {Quantity.Count(copied.Count, "route")} ran under the race detector.");
+        }
+
+        if (states.Contains(RouteState.NotReached))
+        {
+            lines.Add(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
+        }
+
+        return lines;
+    }
+
+    /// <summary>The last line of a search that a limit has ended; otherwise null.</summary>
+    public static string? Incomplete(SuiteReport report) => report is { Search: not null, IsInterrupted: false, Remainder: { } remainder }
+        ? $"Incomplete: a limit ended the trials before {remainder}." : null;
+
+    public static string Describe(CoverageGap gap) => $"{gap.Reason} {gap.Remedy}".TrimEnd();
+
+    /// <summary>Describes the first value of <c>--route</c> that matches nothing; null if there is none, or tests have not run.</summary>
+    public static string? Unmatched(IEnumerable<string> patterns, SuiteReport report)
+    {
+        if (report is not { Search: { } search, IsInterrupted: false, Unfinished: [], Skipped: [] })
+        {
+            return null;
+        }
+
+        string[] routes = AllRoutes(search);
+        if (patterns.FirstOrDefault(one => !routes.Any(route => RoutePattern.Matches(one, route))) is not { } pattern)
+        {
+            return null;
+        }
+
+        string nearest = FindingText.List([.. RoutePattern.Nearest(pattern, routes)]);
+        string hint = routes is [] ? "the tests have shown no routes" : $"the nearest are {nearest}";
+        return TestText.Line($"--route: no route matches {Spelling.Quote(pattern)}; {hint}");
+    }
+
+    private static string[] AllRoutes(RouteTotals search) =>
+        [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
+
+    private static IEnumerable<string> Gaps(IReadOnlyList<RouteCoverage> routes)
+    {
+        IGrouping<CoverageGap, string>[] gaps =
+        [
+            .. from route in routes
+               where route.IsReached
+               from gap in route.Gaps
+               orderby gap.Kind descending
+               group route.Route by gap with { Kind = default },
+        ];
+        foreach (var alike in gaps.Take(GapsMax).GroupBy(static gap => (Routes: Listed("Partly checked", gap), gap.Key.Remedy)))
+        {
+            yield return alike.Key.Routes;
+            IEnumerable<string> texts = alike.Select(static gap => gap.Key.Reason).Append(alike.Key.Remedy);
+            foreach (string line in texts.SelectMany(static text => TestText.Lines(text, 1)))
+            {
+                yield return $"  {line}";
+            }
+        }
+
+        if (gaps.Length > GapsMax)
+        {
+            yield return Listed("Partly checked for other reasons, which --junit lists", gaps.Skip(GapsMax).SelectMany(static gap => gap));
+        }
+    }
+
+    private static string NoTest(SuiteReport report) => report switch
+    {
+        { IsFiltered: true } => "No selected test",
+        { Unfinished: not [] } => "No test that has run",
+        _ => "No test",
+    };
+
+    private static string Listed(string label, IEnumerable<string> routes)
+    {
+        string[] names = [.. routes.Distinct().Order(StringComparer.Ordinal)];
+        return $"{label} ({Quantity.Count(names.Length, "route")}): {TestText.Line(FindingText.List(names, RoutesMax))}";
+    }
+}

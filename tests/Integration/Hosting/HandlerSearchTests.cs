@@ -1,0 +1,75 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Suites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
+[Collection(Project)]
+public sealed class HandlerSearchTests(PatchingFixture fixture)
+{
+    // Two builds of it must not run at once.
+    public const string Project = "HandlerTests/Club.Tests";
+
+    private static readonly string[] Errors =
+    [
+        "POST /Desk/Redeem double-use", "Send(Join) duplicate-row", "Wallets.TransferAsync lost-update",
+        "Wallets.TransferAsync partial-write",
+    ];
+
+    [Fact]
+    public async Task Both_databases_in_memory_show_the_same_bugs()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+
+        SuiteReport shared = Sweep("Shared_connection");
+        Assert.Equal(["Send(Found)"], shared.Findings.Single(static found => found.IsMinor).Routes);
+        Assert.Equal(
+            "Wallets.TransferAtomicallyAsync",
+            shared.Search!.Coverage.Single(static route => route.Gaps.Contains(CallGaps.SharedConnection)).Route);
+        Assert.All(
+            Sweep("InMemory_provider").Search!.Coverage.Where(static route => route.IsReached),
+            static route => Assert.Contains(CallGaps.InMemory, route.Gaps));
+
+        SuiteReport Sweep(string test)
+        {
+            SuiteReport report = Run(assembly, one => one.Method == test);
+            Assert.Equal(
+                Errors,
+                report.Findings.Where(static found => !found.IsMinor)
+                    .Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict?.Rule.Name}")
+                    .Order(StringComparer.Ordinal));
+            IReadOnlyList<RouteCoverage> routes = report.Search!.Coverage;
+            Assert.Equal("Send(Join)", routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
+            Assert.Equal("Wallets.AddAsync", routes.Single(static route => route.Gaps.Contains(RequestGaps.Direct)).Route);
+            Assert.Equal("* /upload", routes.Single(static route => !route.IsReached).Route);
+            Assert.DoesNotContain(routes, static route => route.Route == "Wallets.Open");
+            return report;
+        }
+    }
+
+    [Fact]
+    public async Task What_a_test_replaces_or_skips_is_named_and_no_error()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+
+        SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
+
+        Assert.Collection(
+            report.Findings.Select(static found => found.Result.Message).Order(StringComparer.Ordinal),
+            static text => Assert.Contains("sound if the real ILocks is a lock", text, StringComparison.Ordinal),
+            static text => Assert.Contains("sound if the transaction of Atomically", text, StringComparison.Ordinal));
+        Assert.Equal(
+            "Wallets.TransferAtomicallyAsync", report.Search!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
+    }
+
+    private static SuiteReport Run(TestAssembly assembly, Func<TestMethod, bool> selects)
+    {
+        var options = new SuiteOptions { Selects = selects, Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };
+        return new SuiteCampaign(assembly, options, TimeProvider.System).Run(TestContext.Current.CancellationToken);
+    }
+}
