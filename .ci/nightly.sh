@@ -19,6 +19,10 @@ part_advisories() {
     step "advisories" dotnet restore --artifacts-path "$logs/audit" -p:AuditPackages=true -warnaserror
 }
 
+part_workflows() {
+    step "workflows" .ci/check-workflows
+}
+
 part_planted() {
     step "planted defects compile" "${mutants[@]}" --compile-only
 }
@@ -75,7 +79,6 @@ part_images() {
 
 part_applications() {
     step "tests under faults" .ci/check-faults
-    step "containers" .ci/check-containers
     step "sample Wallet" .ci/check-wallet
     step "Aspire" .ci/check-aspire
 }

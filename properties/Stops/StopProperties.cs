@@ -14,8 +14,9 @@ internal static class StopProperties
     private const int StopsEach = 100;
 
     /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
-    public static TheoryData<string> NamesOf(StopSubject[] subjects) =>
-        [.. subjects.Select(static subject => new TheoryDataRow<string>(subject.Name) { Traits = { ["case"] = [subject.Name] } })];
+    public static TheoryData<string> NamesOf(StopSubject[] subjects) => new(
+        from subject in subjects
+        select SlowAttribute.MarkIf(subject.IsSlow, new TheoryDataRow<string>(subject.Name) { Traits = { ["case"] = [subject.Name] } }));
 
     public static void Check(StopSubject[] subjects, string component)
     {

@@ -1,14 +1,19 @@
+using System.Diagnostics.CodeAnalysis;
+using SimGraph.Hosting.Model.Servers;
 using Xunit;
 
 namespace SimGraph.Tests;
 
 /// <summary>
 /// Programs that tests need besides the SDK. A test whose program is absent is skipped. With <c>TEST_REQUIRE_PROGRAMS=1</c>, which
-/// <c>.ci/run</c> sets, it fails instead.
+/// <c>.ci/run</c> sets, it fails instead. A quick test may use only the programs that every Debian system has.
 /// </summary>
 internal static class InstalledPrograms
 {
     public const string RequireVariable = "TEST_REQUIRE_PROGRAMS";
+
+    private static readonly string[] AdditionalPrograms =
+        ["git", "initdb", "mariadbd", "nats", "node", "postgres", "ps", "python3", "redis", "redis-server"];
 
     /// <summary>The path of a program, searched in PATH and then in the given folders; null if it is absent.</summary>
     public static string? Find(string program, params IEnumerable<string> folders) =>
@@ -20,12 +25,19 @@ internal static class InstalledPrograms
     {
         string? path = Find(program, folders);
         RequireThat(path is not null, program);
-        return path!;
+        return path;
     }
 
+    /// <summary>Ends the test if no installed server can stand in for an image.</summary>
+    public static void RequireServer(string image) =>
+        RequireThat(InstalledServer.Find(image, Environment.GetEnvironmentVariable) is not null, image);
+
     /// <summary>Ends the test if a program is absent. For callers that locate the program themselves.</summary>
-    public static void RequireThat(bool isInstalled, string program)
+    public static void RequireThat([DoesNotReturnIf(false)] bool isInstalled, string program)
     {
+        bool isQuick = TestContext.Current.Test is { } test && !SlowAttribute.IsAmong(test.Traits);
+        Assert.False(isQuick && AdditionalPrograms.Contains(Path.GetFileName(program)), $"a test that needs {program} must be [Slow]");
+
         string problem = $"the program {program} is not installed";
         Assert.True(isInstalled || Environment.GetEnvironmentVariable(RequireVariable) != "1", problem);
         Assert.SkipUnless(isInstalled, problem);

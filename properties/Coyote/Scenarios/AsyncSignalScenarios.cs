@@ -9,7 +9,7 @@ public sealed class AsyncSignalScenarios
 {
     private const int Schedules = 400;
 
-    [Fact]
+    [Fact, Slow]
     public void No_set_is_lost_between_setters_and_the_waiter() => CoyoteRunner.Explore("signal sets against wait", Schedules, async () =>
     {
         var signal = new AsyncSignal();

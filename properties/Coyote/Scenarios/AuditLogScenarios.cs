@@ -33,7 +33,7 @@ public sealed class AuditLogScenarios
         await AssertHoldsAsync(machine, durable);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_compression_races_a_query_and_a_stop() => CoyoteRunner.Explore(
         "audit compression against query and stop", Schedules, async () =>
     {
@@ -52,7 +52,7 @@ public sealed class AuditLogScenarios
         await AssertHoldsAsync(machine, 2);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("audit failed flush", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());

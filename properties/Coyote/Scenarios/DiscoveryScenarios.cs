@@ -39,7 +39,7 @@ public sealed class DiscoveryScenarios
         });
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Two_services_are_stopped_while_they_discover_each_other()
     {
         int met = 0;

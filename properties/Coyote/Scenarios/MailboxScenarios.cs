@@ -22,7 +22,7 @@ public sealed class MailboxScenarios
         AssertPrefixes(await reader, (10, accepted[0]), (20, accepted[1]));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void Posts_race_a_cancellation() => CoyoteRunner.Explore("mailbox post against cancel", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(1);
@@ -41,7 +41,7 @@ public sealed class MailboxScenarios
         AssertPrefixes(await reader, (10, accepted[0]), (20, accepted[1]));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_turn_given_to_a_cancelled_writer_is_not_lost() => CoyoteRunner.Explore(
         "mailbox turn of a cancelled writer", Schedules, async () =>
     {
@@ -62,7 +62,7 @@ public sealed class MailboxScenarios
         AssertPrefixes(await reader, (10, accepted), (20, 1));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_reader_is_cancelled_and_resumes() => CoyoteRunner.Explore("mailbox reader cancelled", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(2);

@@ -76,7 +76,7 @@ public sealed class ReplicaScenarios
         Assert.True(led >= schedules / 2, $"only {led} of {schedules} schedules had a leader");
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Two_nodes_survive_the_reset_of_every_connection_in_a_replication_round()
     {
         CoyoteRunner.Explore("two nodes reset", 8, async () =>
@@ -118,7 +118,7 @@ public sealed class ReplicaScenarios
         Assert.Contains(nameof(EntryIsCommitted), found.Bug, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_node_is_stopped_in_the_middle_of_a_membership_change()
     {
         int changed = 0;
@@ -147,7 +147,7 @@ public sealed class ReplicaScenarios
         Assert.True(changed > 0, "no schedule changed the membership");
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_leader_is_stopped_during_a_leadership_transfer()
     {
         int led = 0;

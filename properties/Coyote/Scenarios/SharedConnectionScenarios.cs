@@ -12,7 +12,7 @@ public sealed class SharedConnectionScenarios
     private static readonly NetworkAddress Address = new("server", 1);
     private static readonly CancellationToken None = CancellationToken.None;
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public void Each_request_gets_its_own_response_or_fails_with_the_connection(bool isStopped)

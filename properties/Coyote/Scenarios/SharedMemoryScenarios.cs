@@ -109,7 +109,7 @@ public sealed class SharedMemoryScenarios
         }
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_tick_is_delivered_to_a_full_inbox() => CoyoteRunner.Explore("replica inbox ticks", Schedules, async () =>
     {
         const int Ticks = 3;

@@ -28,7 +28,7 @@ public sealed class TaskScopeScenarios
         Assert.Empty(scope.SnapshotAlive());
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_scope_stopped_by_two_tasks_while_it_spawns() => CoyoteRunner.Explore("scope stopped twice", Schedules, async () =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
@@ -47,7 +47,7 @@ public sealed class TaskScopeScenarios
         Assert.All(endedAtStop, count => Assert.Equal(started, count));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_task_that_starts_tasks_is_stopped() => CoyoteRunner.Explore("task that starts tasks", Schedules, async () =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
@@ -64,7 +64,7 @@ public sealed class TaskScopeScenarios
         Assert.True(spawner.Completion.IsCompleted);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_child_and_its_owner_stop_concurrently() => CoyoteRunner.Explore("child and owner stop", Schedules, async () =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
@@ -113,7 +113,7 @@ public sealed class TaskScopeScenarios
         Assert.Equal(started, endedAtStop);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void Sleeping_tasks_end_when_they_are_stopped() => CoyoteRunner.Explore("delays stopped", Schedules, async () =>
     {
         var clock = new CoyoteClock();
@@ -130,7 +130,7 @@ public sealed class TaskScopeScenarios
         Assert.Equal(0, clock.PendingTimers);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_stop_timeout_names_only_running_tasks() => CoyoteRunner.Explore("stop limit reached", Schedules, async () =>
     {
         var clock = new CoyoteClock();

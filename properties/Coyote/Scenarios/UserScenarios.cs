@@ -32,21 +32,21 @@ public sealed class UserScenarios
         return (() => client.WriteAsync(Write, CancellationToken.None), client.StopAsync);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void An_administrator_is_stopped_in_the_middle_of_a_request() => ExploreCalls("administrator stopped", member =>
     {
         var client = new ClusterAdministrator(member.Site.AddMachine("operator"), PublishingMember.Client);
         return (() => client.DescribeAsync(CancellationToken.None), client.StopAsync);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_forwarding_client_is_stopped_in_the_middle_of_a_write() => ExploreCalls("forwarding client stopped", member =>
     {
         var client = new ForwardingClient(member.Site.AddMachine("forwarder"), PublishingMember.Forwarding);
         return (() => client.WriteAsync(Write, CancellationToken.None), client.StopAsync);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_backup_is_cancelled_while_it_is_taken() => ExploreCalls("backup cancelled", member =>
     {
         var stopping = new CancellationTokenSource();
@@ -58,7 +58,7 @@ public sealed class UserScenarios
         });
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_publisher_is_stopped_twice_while_it_starts()
     {
         CoyoteRunner.Explore("publisher stopped while starting", Schedules * 4, async () =>
@@ -81,7 +81,7 @@ public sealed class UserScenarios
         });
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_read_replica_is_stopped_twice_while_it_starts_and_follows()
     {
         int followed = 0;

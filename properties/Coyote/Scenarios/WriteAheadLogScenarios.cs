@@ -29,7 +29,7 @@ public sealed class WriteAheadLogScenarios
         await AssertHoldsAsync(machine, outcomes);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void Appends_from_several_tasks_race_a_stop() => CoyoteRunner.Explore("wal writers against stop", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
@@ -50,7 +50,7 @@ public sealed class WriteAheadLogScenarios
         Assert.Equal(outcomes.Contains(Outcome.Durable), reopened.Recovered.State is not null);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_waiting_append_is_cancelled() => CoyoteRunner.Explore("wal append against cancel", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
@@ -68,7 +68,7 @@ public sealed class WriteAheadLogScenarios
         await AssertHoldsAsync(machine, outcomes);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("wal failed flush", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());

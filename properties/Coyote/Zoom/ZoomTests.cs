@@ -14,7 +14,7 @@ public sealed class ZoomTests
 {
     private const int DoubleSchedules = 400;
 
-    [Fact]
+    [Fact, Slow]
     public void The_calls_of_a_file_are_answered_as_promised()
     {
         ZoomRequest request = ZoomRequest.Read();

@@ -67,7 +67,7 @@ public sealed class DiscoveryRaces
         await node.StopAsync();
     });
 
-    [Fact]
+    [Fact, Slow]
     public void DiscoveryServer_serves_one_connection_and_refuses_others() => Race.Explore([typeof(DiscoveryServer)], async () =>
     {
         var node = new NodeFixture();

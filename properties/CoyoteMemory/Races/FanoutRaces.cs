@@ -34,7 +34,7 @@ public sealed class FanoutRaces
         await Race.RunAsync(() => feed.Add(Entry(1)), () => Assert.True(feed.Last is { Index: 0, Term: 0 } or { Index: 1, Term: 1 }));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void ForwardRequestHandler_accepts_a_ticket_again_after_its_reply() =>
         Race.Explore([typeof(ForwardRequestHandler)], async () =>
         {

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Stops.Copies;
 public sealed class CopiesStopProperties
 {
     private static readonly StopSubject[] Subjects =
-        [ClientStops.Forwarding, new CommittedPublisherStops(), new ReadReplicaStops(), new BackupStops()];
+        [ClientStops.Forwarding, new CommittedPublisherStops(), new ReadReplicaStops { IsSlow = true }, new BackupStops { IsSlow = true }];
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
 

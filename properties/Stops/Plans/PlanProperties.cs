@@ -37,7 +37,9 @@ public sealed class PlanProperties
 
     public PlanProperties() => Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores the scenarios directly");
 
-    public static TheoryData<string> Names => [.. Subjects.Select(subject => subject.Scenario.Name)];
+    public static TheoryData<string> Names => new(
+        from subject in Subjects
+        select SlowAttribute.MarkIf(subject.Scenario is not ClusterScenario, new TheoryDataRow<string>(subject.Scenario.Name)));
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -61,7 +63,7 @@ public sealed class PlanProperties
         Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan reached {one}"));
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void The_same_plan_gives_the_same_hash(string name)
     {

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Stops.Queries;
 public sealed class QueriesStopProperties
 {
     private static readonly StopSubject[] Subjects =
-        [new WorkerPoolStops(), new PipelineStops(), new ChangeFeedStops(), new HttpServiceStops()];
+        [new WorkerPoolStops(), new PipelineStops(), new ChangeFeedStops(), new HttpServiceStops { IsSlow = true }];
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
 

@@ -11,7 +11,7 @@ public sealed class ConsensusProtocolTests
     private const int Schedules = 2000;
     private const int StepsPerSchedule = 3000;
 
-    [Fact]
+    [Fact, Slow]
     public void Safety_holds_in_every_schedule_and_progress_returns_when_the_faults_end()
     {
         CampaignReport report = new Explorer(new ConsensusCoresScenario(), new ExplorerOptions { Seeds = Schedules, Jobs = 1 })
@@ -36,7 +36,7 @@ public sealed class ConsensusProtocolTests
         cluster.RunUntilHealed(ConsensusCoresScenario.HealingRoundsMax);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Leases_are_granted_and_a_stale_read_is_found_when_clocks_break_the_bound()
     {
         int granted = 0;

@@ -14,7 +14,7 @@ public sealed class DatabaseTraceTests
 {
     private const ulong SeedsMax = 20;
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("cluster", @"^increment #\d+\.count \(session \d+, request \d+\)", @"^opened session \d+$")]
     [InlineData("consensus", @"^append term \d+, entr(y|ies) [\d-]+, commit \d+$", @"^appended up to entry \d+, term \d+$")]
     [InlineData("fanout", @"^publish entry \d+ of term \d+: ", "^beat, applied up to entry")]

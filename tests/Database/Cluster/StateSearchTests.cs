@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Cluster;
 
 public sealed class StateSearchTests
 {
-    [Fact]
+    [Fact, Slow]
     public void A_small_cluster_is_searched_exhaustively()
     {
         SearchResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0));
@@ -30,7 +30,7 @@ public sealed class StateSearchTests
         Assert.Contains("VoteResponse term 1 rejected", result.Script.Select(scenario.Run).ToList()[^1]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Two_leaders_and_two_changes_of_four_voters_are_searched_exhaustively()
     {
         SearchResult result = SearchRounds(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });

@@ -8,7 +8,7 @@ public sealed class HttpTransferTests
 {
     private const string Import = "/import?format=csv&label=item";
 
-    [Fact]
+    [Fact, Slow]
     public void A_compressed_body_longer_than_the_read_ahead_is_imported_once_and_audited() => HttpLab.Run(1, async lab =>
     {
         string filler = new('x', 500_000);

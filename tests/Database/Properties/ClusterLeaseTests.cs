@@ -14,7 +14,7 @@ public sealed class ClusterLeaseTests
 {
     private const int Seeds = 12;
 
-    [Fact]
+    [Fact, Slow]
     public void A_partitioned_leader_serves_no_stale_reads_while_its_clock_stays_within_the_bound()
     {
         for (ulong seed = 1; seed <= Seeds; seed++)
@@ -47,7 +47,7 @@ public sealed class ClusterLeaseTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_stale_read_is_found_when_the_clock_of_the_leader_stops_while_it_is_suspended()
     {
         string? found = null;

@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Properties;
 /// </summary>
 public sealed class LargeCommandTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData(0)]
     [InlineData(12)]
     public void Nodes_respect_the_log_size_limit_even_while_a_follower_is_down(double secondsDead)

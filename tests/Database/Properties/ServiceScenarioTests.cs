@@ -27,7 +27,7 @@ public sealed class ServiceScenarioTests
     public void A_stream_that_ends_normally_must_be_complete(string target, string text, bool isComplete) =>
         Assert.Equal(isComplete, HttpStreamCheck.IsComplete(new HttpRequest("GET", target), text));
 
-    [Fact]
+    [Fact, Slow]
     public void The_inspector_abandons_changes_and_compares_the_graph()
     {
         var plan = new HttpPlan

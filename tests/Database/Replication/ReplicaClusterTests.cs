@@ -79,7 +79,7 @@ public sealed class ReplicaClusterTests
         Assert.Equal(observers[0].Digest, observers[2].Digest);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Many_clients_at_once_lose_no_increment()
     {
         await using var cluster = new LoopbackCluster(3);

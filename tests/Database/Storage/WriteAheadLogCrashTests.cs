@@ -47,7 +47,7 @@ public sealed class WriteAheadLogCrashTests
         }
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Any_torn_write_preserves_acknowledged_batches_and_invents_nothing(bool zeros)

@@ -78,7 +78,7 @@ public sealed partial class WriteAheadLogDamageTests
         }
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_flipped_byte_is_refused_unless_it_lies_in_the_last_batch_which_looks_like_a_torn_tail(bool smallSegments)

@@ -209,12 +209,27 @@ public sealed class WriteAheadLogTests
         await Task.WhenAll([flushing, queued, large, small]);
     }
 
-    [Fact]
-    public async Task The_bytes_in_the_queue_are_bounded_but_a_larger_batch_still_passes()
+    [Theory]
+    [InlineData(400, 2)]
+    [InlineData(3000, 1)]
+    public async Task The_bytes_in_the_queue_are_bounded_but_a_larger_batch_still_passes(int bytes, int queued)
     {
         var disk = new MemoryDisk();
-        await using OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueBytesMax = 100 });
-        await Task.WhenAll([.. LogSample.Entries(1, 9).Select(entry => log.AppendAsync(entry with { Payload = new byte[300] }))]);
+        await using OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueBytesMax = 1000 });
+        using var cancellation = new CancellationTokenSource();
+        TaskCompletionSource gate = disk.FlushGate = MemoryDisk.NewSignal();
+        Task flushing = log.AppendAsync(LogSample.Entry(1));
+        await disk.FlushEntered.Task;
+        Task[] appends = [.. LogSample.Entries(2, 9).Select(AppendAsync)];
+
+        // Cancellation ends exactly the appends that still wait for room.
+        await cancellation.CancelAsync();
+        gate.SetResult();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll([flushing, .. appends]));
+        Assert.Equal(queued, appends.Count(static append => append.IsCompletedSuccessfully));
+
+        Task AppendAsync(LogEntry entry) =>
+            log.Log.AppendAsync(LogSample.Batch(null, null, entry with { Payload = new byte[bytes] }), cancellation.Token);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class InterruptedImportTests
                 + string.Concat(Enumerable.Range(0, Edges).Select(static id => $"n{id},n{(id * 7) % Nodes},{id}\n"))),
     ];
 
-    [Fact]
+    [Fact, Slow]
     public void An_import_that_is_interrupted_anywhere_and_started_again_applies_nothing_twice() =>
         GraphChoices.CheckAsync(tests: 100, sizeMax: 12, async choices =>
         {

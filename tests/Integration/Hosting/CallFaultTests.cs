@@ -2,7 +2,6 @@ using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Driver.Sweeps;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Requests;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -11,6 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Injects faults into the calls of CallTests and ClientCallTests in tests/Programs/DatabaseTests.</summary>
+[Slow]
 public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
 {
     private readonly TestAssembly _assembly = Open(fixture);
@@ -97,7 +97,7 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
 
     private static TestAssembly Open(PatchingFixture fixture)
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         return new TestAssembly(
             BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,

@@ -2,7 +2,6 @@ using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Rows;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Faults;
 using Xunit;
@@ -10,6 +9,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens requests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
+[Slow]
 public sealed class CommittedRowsTests(PatchingFixture fixture)
 {
     private static readonly Expected Awkward = new(
@@ -42,7 +42,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
     [Fact]
     public void Each_database_shows_the_same_changes_after_every_restoration_or_names_its_gaps()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         using var assembly = new TestAssembly(
             BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
@@ -68,6 +68,22 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
                 Assert.DoesNotContain("txid_current_snapshot", sent, StringComparison.Ordinal);
             }
         });
+    }
+
+    [Fact]
+    public void MariaDB_shows_the_same_changes_after_every_restoration()
+    {
+        InstalledPrograms.Require("mariadbd", "/usr/sbin");
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(
+            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
+            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "mariadb.yaml"));
+        var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
+
+        TestRunResult result = assembly.Run(run, cancellation);
+
+        Assert.True(result.Requests is { References: [_, _, ..] }, result.Message);
+        Check(new(Awkward.Rows[..4]), result.Requests);
     }
 
     private static void Check(Expected expected, RequestReport report)

@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Servers;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Restarts, crashes and replicates the hosts of tests/Programs/HandlerTests/Depot.</summary>
+[Slow]
 public sealed class DeploymentSweepTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =
@@ -19,7 +19,7 @@ public sealed class DeploymentSweepTests(PatchingFixture fixture)
     [Fact]
     public async Task Each_bug_breaks_its_rule_and_a_host_that_cannot_be_separated_is_not_blamed()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Depot.Tests"), fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };

@@ -60,7 +60,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_baseline_of_584d7b08_accepts_its_findings()
     {
         using TestAssembly assembly = await BuildAsync("xunit2");
@@ -74,7 +74,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Contains("0 errors, 0 warnings, 3 accepted", output, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("xunit3")]
     [InlineData("nunit")]
     [InlineData("mstest")]

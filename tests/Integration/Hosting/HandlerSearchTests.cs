@@ -8,6 +8,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
 [Collection(Project)]
+[Slow]
 public sealed class HandlerSearchTests(PatchingFixture fixture)
 {
     // Two builds of it must not run at once.

@@ -154,7 +154,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(report ?? string.Empty, found?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("race", true, true)]
     [InlineData("race", false, false)]
     [InlineData("race locked", true, false)]
@@ -168,7 +168,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(isFound ? ["hosted.exit-code"] : [], report.Violations.Select(static group => group.First.Name));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_stopped_run_reports_where_its_threads_are()
     {
         HostedScenario scenario = ScenarioOf($"server={Programs} echo", $"m={Programs} caller server");
@@ -180,7 +180,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(output, static line => line.Contains("On server, main waits for", StringComparison.Ordinal));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_violation_exception_includes_a_repro_command()
     {
         HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout, ShrinkTime = TimeSpan.Zero }
@@ -204,7 +204,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Null(ScenarioOf([.. plan.Machines]).Run(new ScenarioRequest { Seed = Seed }, plan).Result.Violation);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("statics", 6, 0)]
     [InlineData("hash-codes", 2, 0)]
     [InlineData("interned", 2, 1)]
@@ -222,7 +222,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.True(reports.Count == differences, string.Concat(reports));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Timers_do_not_depend_on_the_uptime_of_the_real_machine()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} timer-queue");
@@ -231,7 +231,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(first.Hash, scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Hash);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Forwarded_choices_decide_a_run_instead_of_its_seed()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} clock");
@@ -240,7 +240,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(hash, scenario.Run(new ScenarioRequest { Seed = Seed + 1, Choices = new SeededChoices(Seed) }).Result.Hash);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_cause_of_a_failure_is_found_in_a_warm_process()
     {
         var reports = new List<string>();

@@ -1,18 +1,18 @@
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs LocalhostTests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
+[Slow]
 public sealed class LocalServersTests(PatchingFixture fixture)
 {
     [Fact]
     public void Servers_start_where_tests_expect_them_and_other_needs_have_a_remedy()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
-        InstalledPrograms.RequireThat(InstalledServer.Find("redis", Environment.GetEnvironmentVariable) is not null, "redis-server");
+        InstalledPrograms.RequireServer("postgres");
+        InstalledPrograms.RequireServer("redis");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         string path = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         using var assembly = new TestAssembly(path, fixture.Runtime, cancellation);

@@ -19,7 +19,7 @@ public sealed class NativeFileTests(PatchingFixture fixture)
 {
     private const string Python = "/usr/bin/python3";
 
-    [Fact]
+    [Fact, Slow]
     public void Real_files_never_change_and_neither_their_metadata_nor_their_neighbors_enter_the_run()
     {
         using var folder = new TemporaryFolder();
@@ -83,10 +83,10 @@ public sealed class NativeFileTests(PatchingFixture fixture)
             Run(service, At(MachineFaultKind.DiskFull, 1), At(MachineFaultKind.ReadError, 3), At(MachineFaultKind.FailedFlush, 5)).Lines);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Processes_share_views_and_locks_and_a_crash_keeps_their_stores()
     {
-        Assert.SkipUnless(File.Exists(Python), "Python is not installed");
+        InstalledPrograms.RequireThat(File.Exists(Python), Python);
         const string Program = """
             import fcntl, mmap, os, time
             if os.path.exists('/moved'):

@@ -10,6 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Names, connections and network faults as a real server and its client see them.</summary>
+[Slow]
 public sealed class NativeSocketTests(PatchingFixture fixture)
 {
     private const string Redis = "/usr/bin/redis-server";
@@ -30,7 +31,7 @@ public sealed class NativeSocketTests(PatchingFixture fixture)
     [Fact]
     public void Native_programs_resolve_names_and_suffer_the_faults_of_the_network()
     {
-        Assert.SkipUnless(File.Exists(Redis), "Redis is not installed");
+        InstalledPrograms.RequireThat(File.Exists(Redis), Redis);
         TimeSpan second = TimeSpan.FromSeconds(1);
         HostedService[] services =
         [

@@ -29,14 +29,14 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         return CompareRunsAsync(program, [ChildCommand.Dotnet, .. program]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
     {
         string[] command = SystemCallCases(Prefixes);
         return CompareRunsAsync(command, command);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_random_device_of_Cpp_repeats()
     {
         string command = string.Join(' ', SystemCallCases(["MemoryCases.RandomDeviceOfCpp"]));

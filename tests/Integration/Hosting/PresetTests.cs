@@ -4,7 +4,6 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Guest.Systems;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Tests.Simulation;
@@ -13,6 +12,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The installed PostgreSQL, Redis and NATS in place of their official images. The tests share the result of one initdb.</summary>
+[Slow]
 public sealed class PresetTests : IDisposable
 {
     private static readonly string Clients = BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients");
@@ -25,7 +25,7 @@ public sealed class PresetTests : IDisposable
         _fixture = fixture;
         foreach (string image in (string[])["postgres", "redis", "nats"])
         {
-            InstalledPrograms.RequireThat(InstalledServer.Find(image, Environment.GetEnvironmentVariable) is not null, image);
+            InstalledPrograms.RequireServer(image);
         }
     }
 

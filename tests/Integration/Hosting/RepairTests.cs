@@ -27,7 +27,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("Fixed: POST /fees", await _tool.RunAsync(0, "repro", recording), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_fleet_sweeps_each_route_once_and_all_its_machines_report_the_finding()
     {
         await using var server = new PostgresServer();

@@ -82,7 +82,7 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
     public void An_assembly_is_precompiled_once_after_many_loads_and_each_copy_gets_its_own_path()
     {
         ReadyToRunCompiler? compiler = fixture.Runtime.Compiler;
-        Assert.SkipWhen(compiler is null, "crossgen2 is not installed");
+        InstalledPrograms.RequireThat(compiler is not null, ReadyToRunCompiler.Package);
         string library = Copy(Library);
         string runtime = Directory.CreateDirectory(Path.Join(_folder, "runtime")).FullName;
         Directory.CreateSymbolicLink(Path.Join(runtime, "shared"), Path.GetFullPath(Path.Join(fixture.Framework, "../..")));

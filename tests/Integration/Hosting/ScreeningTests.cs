@@ -1,13 +1,13 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens the requests of WalletTests in tests/Programs/DatabaseTests.</summary>
+[Slow]
 public sealed class ScreeningTests(PatchingFixture fixture)
 {
     private static readonly RequestPlan Plan = new() { Partners = [new("POST", "http://localhost/bonuses", [], string.Empty)] };
@@ -15,7 +15,7 @@ public sealed class ScreeningTests(PatchingFixture fixture)
     [Fact]
     public void Trials_overlap_a_partner_cancel_and_wait_for_background_work()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         using var assembly = new TestAssembly(
             BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,

@@ -2,7 +2,6 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -11,6 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>A short form of <c>.ci/check-databases</c>, with the same Compose files.</summary>
+[Slow]
 public sealed class ServerLedgerTests(PatchingFixture fixture)
 {
     private const int Seeds = 4;
@@ -20,7 +20,7 @@ public sealed class ServerLedgerTests(PatchingFixture fixture)
     [InlineData("redis", "everysec")]
     public void Seeds_repeat_and_only_a_server_that_may_lose_commits_does(string image, string lastArgument)
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find(image, Environment.GetEnvironmentVariable) is not null, image);
+        InstalledPrograms.RequireServer(image);
         var reports = new List<string>();
         using var pool = new WarmPool(reports.Add);
 

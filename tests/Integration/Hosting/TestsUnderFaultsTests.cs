@@ -1,7 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
@@ -16,10 +15,10 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public async Task Bugs_of_a_route_a_method_and_a_test_are_found_recorded_and_replayed()
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
 
@@ -52,12 +51,12 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         Assert.Contains(found.Hash.ToString("x16", CultureInfo.InvariantCulture), replay, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(2, "--faults")]
     [InlineData(0, "--from", "10000000000000000000", "--seeds", "4")]
     public async Task Copies_of_a_snapshot_equal_ordinary_runs(int exitCode, params string[] options)
     {
-        InstalledPrograms.RequireThat(InstalledServer.Find("postgres", Environment.GetEnvironmentVariable) is not null, "postgres");
+        InstalledPrograms.RequireServer("postgres");
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
         _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";

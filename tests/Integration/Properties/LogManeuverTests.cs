@@ -5,6 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
+[Slow]
 public sealed class LogManeuverTests
 {
     private const int Seeds = 3;

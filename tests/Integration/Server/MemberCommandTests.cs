@@ -29,7 +29,7 @@ public sealed class MemberCommandTests : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_cluster_of_one_gets_a_second_voter_and_loses_its_first()
     {
         await StartAsync(1, founders: 1);
@@ -48,7 +48,7 @@ public sealed class MemberCommandTests : IDisposable
         await RunsAsync(6, "node 3 is not a member", "replace", "--id", "3");
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_member_that_lost_its_disk_is_replaced_although_the_first_attempt_is_interrupted()
     {
         for (int node = 1; node <= 3; node++)
@@ -73,7 +73,7 @@ public sealed class MemberCommandTests : IDisposable
         await AssertIsVoterAsync(3);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Servers_restart_at_new_addresses_and_report_options_that_have_no_effect()
     {
         for (int node = 1; node <= 3; node++)
@@ -111,7 +111,7 @@ public sealed class MemberCommandTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(0, $"{_addresses[4]}", ["member", "list", .. from]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_failed_command_reports_its_reason()
     {
         using var authority = new TestAuthority();

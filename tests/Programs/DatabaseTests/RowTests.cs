@@ -49,6 +49,20 @@ public sealed class RowTests
     public Task PostgreSql() => SqlRoute.PostAsync(SqlRoute.Postgres, FurtherTables + PostgresSchema, Change);
 
     [Fact]
+    public Task MariaDb() => SqlRoute.PostAsync(
+        "Server=db;User=root;Password=secret;Database=ledger;SslMode=None",
+        """
+        CREATE TABLE `Odd items` (id int PRIMARY KEY, name text, stock int);
+        CREATE TABLE parts (item int, name char(1), PRIMARY KEY (item, name),
+          FOREIGN KEY (item) REFERENCES `Odd items` (id) ON DELETE CASCADE);
+        INSERT INTO `Odd items` VALUES (1, 'it''s', 5), (2, NULL, 6), (3, 'untouched', 7);
+        INSERT INTO parts VALUES (2, 'x')
+        """,
+        """
+        UPDATE `Odd items` SET stock = stock - 1 WHERE id = 1; DELETE FROM `Odd items` WHERE id = 2; INSERT IGNORE parts VALUES (3, 'y')
+        """);
+
+    [Fact]
     public Task SqliteFile() => SqlRoute.PostAsync(SqlRoute.SqliteFile, SqliteSchema, Change);
 
     [Fact]

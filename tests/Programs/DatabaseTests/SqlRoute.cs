@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
+using MySqlConnector;
 using Npgsql;
 using Xunit;
 
@@ -48,8 +49,12 @@ internal static class SqlRoute
         await ExecuteAsync(connection, sql);
     }
 
-    private static DbConnection Create(string address) =>
-        address.StartsWith("Host", StringComparison.Ordinal) ? new NpgsqlConnection(address) : new SqliteConnection(address);
+    private static DbConnection Create(string address) => address.Split('=')[0] switch
+    {
+        "Host" => new NpgsqlConnection(address),
+        "Server" => new MySqlConnection(address),
+        _ => new SqliteConnection(address),
+    };
 
     private static async Task ExecuteAsync(DbConnection connection, string sql)
     {

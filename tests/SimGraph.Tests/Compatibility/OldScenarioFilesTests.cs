@@ -36,7 +36,7 @@ public sealed class OldScenarioFilesTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("lost-update-swarm-4", "test.lost-update")]
     [InlineData("windows-swarm-3-sweep-1", SweepScenario.Check)]
     [InlineData("windows-swarm-3-sweep-1-shrunk", SweepScenario.Check)]

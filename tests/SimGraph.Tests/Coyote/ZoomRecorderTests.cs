@@ -27,7 +27,7 @@ public sealed class ZoomRecorderTests
         Assert.Equal(["inbox", "wal"], recorder.SeenComponents["m"]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Over_the_limit_the_newest_calls_are_kept_and_boots_without_calls_are_dropped()
     {
         var recorder = new ZoomRecorder("m", "wal", from: 0, until: long.MaxValue, callsMax: 2);

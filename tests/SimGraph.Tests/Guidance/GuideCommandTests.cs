@@ -26,7 +26,7 @@ public sealed class GuideCommandTests
         Assert.Single(Directory.GetFiles(folder.Path, "*-shrunk.simgraph"));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_command_estimates_the_remaining_coverage()
     {
         CommandRun flat = CommandRun.Of(

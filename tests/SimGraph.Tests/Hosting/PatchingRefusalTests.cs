@@ -11,7 +11,7 @@ public sealed class PatchingRefusalTests : IDisposable
     private const string CoreFile = "System.Private.CoreLib.dll";
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-patching-").FullName;
 
-    [Fact]
+    [Fact, Slow]
     public void Changed_signatures_and_missing_calls_are_reported()
     {
         string file = Path.Join(_folder, CoreFile);

@@ -71,7 +71,7 @@ public sealed class ArchitectureTests
         IEnumerable<string> mutable = Assembly.Load(project).GetTypes()
             .SelectMany(
                 type => type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly))
-            .Where(field => !field.IsInitOnly && !field.IsLiteral && !field.Name.Contains('<', StringComparison.Ordinal))
+            .Where(field => !field.IsInitOnly && !field.IsLiteral)
             .Where(field => field.DeclaringType!.FullName?.Contains('<', StringComparison.Ordinal) is false)
             .Select(field => field.DeclaringType!.Name);
 

@@ -10,7 +10,7 @@ public sealed class ExplanationLimitTests
 {
     private static readonly KeyValueModel Model = new();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(1)]
     [InlineData(3_000)]
     [InlineData(50_000)]

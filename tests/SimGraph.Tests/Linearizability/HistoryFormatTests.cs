@@ -99,7 +99,7 @@ public sealed class HistoryFormatTests
             "kv", "{:type :invoke, :value \"1\", :process 0, :f :put, :key \"a\"}",
             "{:key \"a\", :index 1, :time 2, :f :put, :process 0, :type :ok, :value \"1\"}").Verdict);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("register", "jepsen-etcd/etcd_004.log")]
     [InlineData("kv", "kv/c01-ok.txt")]
     [InlineData("graph", null)]

@@ -13,7 +13,7 @@ namespace SimGraph.Tests.Linearizability;
 
 public sealed class HistoryJudgeTests
 {
-    [Fact]
+    [Fact, Slow]
     public void Every_run_of_the_cluster_is_judged_and_its_log_is_the_witness()
     {
         long operations = 0;

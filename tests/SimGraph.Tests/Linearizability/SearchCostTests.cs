@@ -10,7 +10,7 @@ public sealed class SearchCostTests
 {
     private static readonly KeyValueModel Model = new();
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(5)]
     [InlineData(10)]
     [InlineData(20)]

@@ -17,7 +17,7 @@ public sealed class DecoderProperties
 
     public static TheoryData<string> Names => [.. Decoders.Select(static decoder => decoder.GetType().Name)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void The_messages_do_not_depend_on_how_the_bytes_are_split(string name) => ForAll(
         from sends in SamplesOf(name)
@@ -32,7 +32,7 @@ public sealed class DecoderProperties
         select (sends, pieces),
         static split => Assert.Equal(CommandsIn(split.sends), CommandsIn(split.pieces)));
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void A_truncated_connection_keeps_its_complete_messages_and_invents_no_answer(string name) => ForAll(
         from sends in SamplesOf(name)

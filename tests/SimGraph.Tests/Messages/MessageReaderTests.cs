@@ -75,7 +75,7 @@ public sealed class MessageReaderTests
         Assert.Empty(MessageReader.Read([datagram, datagram with { Number = 2, Cause = 1, Kind = TraceKind.Deliver }], []));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_connection_with_200000_events_is_decoded_completely()
     {
         var conversation = new Conversation();

@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Packaging;
 
 public sealed class KeyValueServerSampleTests
 {
-    [Fact]
+    [Fact, Slow]
     public void No_confirmed_write_is_lost() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: true));
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class LockServiceSampleTests
         Assert.Equal(found.First, replay.Violation);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void With_fencing_400_seeds_are_clean()
     {
         CampaignReport report = Explore(new LockScenario(fencing: true), seeds: 400);

@@ -118,7 +118,7 @@ public sealed class ExplorationArtifactTests
         Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_file_with_any_bit_changed_or_any_byte_missing_is_refused_in_one_line()
     {
         byte[] bytes = ArtifactBytes(Record(ExplorationScenario.Failing(ViolationClass.Safety)));
@@ -138,7 +138,7 @@ public sealed class ExplorationArtifactTests
         Assert.NotNull(RunArtifact.Decode(bytes, "intact"));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_corrupt_body_with_a_valid_checksum_is_decoded_or_refused_with_an_artifact_exception()
     {
         byte[] bytes = ArtifactBytes(Record(ExplorationScenario.Failing(ViolationClass.Safety)));

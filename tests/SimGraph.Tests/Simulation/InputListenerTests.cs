@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Simulation;
 /// <summary>An input listener observes the calls to components without changing the run.</summary>
 public sealed class InputListenerTests
 {
-    [Theory]
+    [Theory, Slow]
     [InlineData("cluster", 1)]
     [InlineData("cluster", 3)]
     [InlineData("backup", 1)]

@@ -38,7 +38,7 @@ public sealed class RunCalendarTests : IDisposable
         Draw(new RunCalendar { ChosenStart = Now.ToUnixTimeSeconds() }, Profiles.Brutal, CertificateValidity.Always),
         static one => Assert.Equal(Now, one.Start()));
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("--Path=keys/c.pem", null)]
     [InlineData("keys/c.pfx secret", null)]
     [InlineData("none", """{ "Certificate": { "Path": "keys/c.pfx", "Password": "secret" } }""")]

@@ -267,7 +267,7 @@ public sealed class CommandLineTests
         Assert.Equal((1, 26), (Entries("scenarios"), Entries("scenarios", "--all")));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_short_failover_benchmark_shows_the_histogram_of_every_kind_of_crash()
     {
         CommandRun run = CommandRun.Of(Scenarios, "bench", "failover", "--crashes", "2");
@@ -306,7 +306,7 @@ public sealed class CommandLineTests
         Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_short_replication_benchmark_measures_everything_and_leaves_no_file()
     {
         using var folder = new TemporaryFolder();

@@ -8,7 +8,7 @@ public sealed class DemoCommandTests
 {
     private const string Heading = "error: SAFETY lock.lost-increment";
 
-    [Fact]
+    [Fact, Slow]
     public void The_demo_fits_on_one_screen_and_its_command_repeats_the_failure()
     {
         using var folder = new TemporaryFolder();
@@ -26,7 +26,7 @@ public sealed class DemoCommandTests
         Assert.Contains("every step is as recorded", again.Out, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_readme_shows_the_report_of_the_demo()
     {
         static IEnumerable<string> Comparable(string text) => LinesOf(text).SkipWhile(static line => line != Heading)
@@ -39,7 +39,7 @@ public sealed class DemoCommandTests
         Assert.Equal(printed, Comparable(File.ReadAllText(RepositoryFiles.Find("README.md"))));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Other_seeds_find_the_bug_too()
     {
         using var folder = new TemporaryFolder();

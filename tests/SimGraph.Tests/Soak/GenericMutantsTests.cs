@@ -37,7 +37,7 @@ public sealed class GenericMutantsTests
             tests => Assert.Contains($"SimGraph.Tests.{tests.TrimEnd('*')}", tested));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_sample_covers_all_operators_and_areas_and_is_a_prefix_of_larger_samples()
     {
         IReadOnlyList<Mutation> sample = MutationCatalogue.Sample(All, 150);
@@ -49,7 +49,7 @@ public sealed class GenericMutantsTests
         Assert.Equal(All.Count, MutationCatalogue.Sample(All, int.MaxValue).Count);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Sampled_mutations_produce_valid_IL()
     {
         using var folder = new TemporaryFolder();

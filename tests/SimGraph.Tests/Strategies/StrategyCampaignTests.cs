@@ -43,7 +43,7 @@ public sealed class StrategyCampaignTests
         Assert.Equal(2, report.ExitCode);
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Repaired))]
     public void No_strategy_flags_a_repaired_twin(string name)
     {

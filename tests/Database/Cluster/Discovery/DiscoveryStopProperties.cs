@@ -60,7 +60,7 @@ public sealed class DiscoveryStopProperties
         Assert.True(result.Violation is null, result.Violation?.ToString());
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(Profiles.Swarm)]
     [InlineData(Profiles.Brutal)]
     [InlineData(Profiles.Performance)]

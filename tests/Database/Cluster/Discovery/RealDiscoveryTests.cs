@@ -49,7 +49,7 @@ public sealed class RealDiscoveryTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => again.StartAsync(Cancellation));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Under_tls_members_find_each_other_and_a_node_without_a_trusted_certificate_never_joins()
     {
         using var authority = new TestAuthority();

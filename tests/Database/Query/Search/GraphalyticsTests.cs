@@ -36,7 +36,7 @@ public sealed class GraphalyticsTests
         algorithm,
         [.. values.Select(static (value, index) => new[] { index + 1, value })]);
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(Directed, "BFS", """{"name":"bfs","from":{"where":{"id":1}}}""")]
     [InlineData(Directed, "WCC", """{"name":"components"}""")]
     [InlineData(Directed, "SSSP", """{"name":"distances","from":{"where":{"id":1}}}""")]

@@ -79,7 +79,7 @@ public sealed class BackupFormatTests
         AssertEveryChangeIsRefused(bytes, static damaged => RestoreMark.Decode(damaged));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Every_damaged_byte_and_every_truncation_of_a_backup_is_detected_and_located()
     {
         using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 4);

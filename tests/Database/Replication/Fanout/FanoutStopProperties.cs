@@ -43,7 +43,7 @@ public sealed class FanoutStopProperties
         Assert.Null(outcome.Result.Violation);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void The_same_seed_and_history_reach_the_same_state_over_tcp_and_over_zeromq()
     {
         for (ulong seed = 1; seed <= 3; seed++)

@@ -107,7 +107,7 @@ public sealed class AuditCrashTests
         return last;
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task After_power_loss_at_any_disk_call_all_acknowledged_events_survive_in_order(bool afterEffect)
@@ -151,7 +151,7 @@ public sealed class AuditCrashTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_disk_call_that_fails_loses_nothing_that_was_acknowledged()
     {
         for (long call = 1; ; call++)
@@ -169,7 +169,7 @@ public sealed class AuditCrashTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_crash_while_recovering_from_a_crash_changes_nothing()
     {
         for (long call = 1; call < 90; call += 4)

@@ -179,7 +179,7 @@ public sealed class AuditDamageTests
         Assert.NotEqual(honest, await forged.AppendAsync(6));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_torn_last_batch_of_any_length_is_truncated_and_the_chain_continues()
     {
         var disk = new MemoryDisk();

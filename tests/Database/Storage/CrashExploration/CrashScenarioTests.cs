@@ -11,7 +11,7 @@ public sealed class CrashScenarioTests
 {
     public static TheoryData<string> Names => [.. StorageSubjects.Scenarios().Select(scenario => scenario.Name)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void A_run_is_identical_when_traced_recorded_or_replayed(string name)
     {

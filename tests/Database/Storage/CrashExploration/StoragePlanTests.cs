@@ -10,7 +10,7 @@ public sealed class StoragePlanTests
 {
     public static TheoryData<string> Names => [.. StorageSubjects.Scenarios().Select(scenario => scenario.Name)];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void A_serialized_plan_reproduces_the_run(string name)
     {
@@ -33,7 +33,7 @@ public sealed class StoragePlanTests
         Assert.InRange(modes.Count, 4, 5);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_failure_shrinks_to_one_operation_and_the_crashes_it_needs()
     {
         var scenario = new StorageScenario(new ToySubject());

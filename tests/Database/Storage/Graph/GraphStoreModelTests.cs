@@ -119,7 +119,7 @@ public sealed class GraphStoreModelTests
         Assert.Equal(await large.ListAsync(), await small.ListAsync());
     });
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_store_and_the_model_refuse_the_first_operation_beyond_each_limit()
     {
         GraphState state = new();

@@ -43,7 +43,7 @@ public sealed class GraphTransferTests
         Assert.NotEqual(before, await ExportAsync(store));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task An_element_that_is_larger_than_a_command_is_imported_in_parts()
     {
         LsmOptions options = new();

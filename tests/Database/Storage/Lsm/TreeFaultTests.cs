@@ -13,7 +13,7 @@ public sealed class TreeFaultTests
     private static readonly LsmOptions Patient = TreeLab.Tiny with { RetryDelay = TimeSpan.FromMilliseconds(1) };
     private static readonly LsmOptions Small = Patient with { StallLimit = TimeSpan.FromMilliseconds(20) };
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_restart_recovers_everything_after_a_crash_at_any_disk_call(bool afterEffect)
@@ -186,7 +186,7 @@ public sealed class TreeFaultTests
         await lab.AssertIsSoundAsync();
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Under_disk_faults_of_every_kind_a_restarted_tree_matches_its_log()
     {
         for (ulong seed = 1; seed <= 20; seed++)

@@ -50,7 +50,7 @@ public sealed class TreeStopTests
         await again.AssertEqualsModelAsync();
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Stopping_during_concurrent_reads_writes_and_compactions_leaks_nothing()
     {
         for (int round = 0; round < 25; round++)

@@ -9,7 +9,7 @@ public sealed class VarintTests
         [.. Enumerable.Range(0, 64).SelectMany(static bit => (ulong[])[(1ul << bit) - 1, 1ul << bit, (1ul << bit) + 1])
             .Append(ulong.MaxValue).Distinct()];
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Edges))]
     public void A_number_round_trips_and_truncated_encodings_are_refused(ulong value)
     {

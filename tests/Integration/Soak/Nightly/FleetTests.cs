@@ -3,6 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
+[Slow]
 public sealed class FleetTests
 {
     [Fact]

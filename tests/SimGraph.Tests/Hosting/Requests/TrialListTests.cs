@@ -30,7 +30,7 @@ public sealed class TrialListTests
             TrialList.OfRequest(reference, partners: [2]));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_request_without_an_effect_is_not_overlapped() => Assert.Equal(
         [TrialKind.Failure, TrialKind.Cancellation, TrialKind.Delay],
         TrialList.OfRequest(new(200) { Calls = [Update] }, []).Select(static trial => trial.Kind));

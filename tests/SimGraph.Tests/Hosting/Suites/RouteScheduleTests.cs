@@ -33,7 +33,7 @@ public sealed class RouteScheduleTests
         Assert.Equal([A, B, C], Order(new() { Edited = C }));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Under_a_limit_every_route_is_screened_and_its_errors_confirmed_before_any_gets_a_new_host()
     {
         ScriptedSuite hurried = new ScriptedRoutes(C).ToSuite(), patient = new ScriptedRoutes(C).ToSuite();

@@ -85,7 +85,7 @@ public sealed class SuiteCampaignTests
         Assert.Equal(TestVerdict.NotSimulated, Assert.Single(report.Tests).Quiet);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_test_that_has_failed_gets_enough_seeds_for_an_estimate_in_a_large_suite()
     {
         TestMethod[] tests = [A, .. Enumerable.Range(0, 1000).Select(static index => Test($"T{index}.One"))];
@@ -136,7 +136,7 @@ public sealed class SuiteCampaignTests
         Assert.Contains(suite.Runs, static run => run.IsParallel);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_test_that_fails_in_a_pair_gets_more_seeds_alone_before_the_pair_is_blamed()
     {
         TestMethod[] tests = [A, B, .. Enumerable.Range(0, 1000).Select(static index => Test($"T{index}.One"))];
@@ -146,7 +146,7 @@ public sealed class SuiteCampaignTests
         Assert.Equal([A], Assert.Single(suite.Explore(Minute).Findings).Run.Tests);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_minute_finds_the_class_that_shares_a_static_field_among_two_thousand_tests()
     {
         // Ten classes set a clock, and all but one of them are in the same group. All tests read the clock, and fill some caches.

@@ -25,7 +25,7 @@ public sealed class NetworkDeterminismTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Without_faults_only_latency_and_schedule_are_drawn()
     {
         var choices = new CountingChoices(new SeededChoices(1));
@@ -33,7 +33,7 @@ public sealed class NetworkDeterminismTests
         Assert.Equal(["network.latency", "schedule", "schedule.due"], choices.Sites.Order(StringComparer.Ordinal));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Every_kind_of_fault_fires_in_a_campaign_and_no_stream_is_ever_corrupted()
     {
         var fired = new SortedSet<string>(StringComparer.Ordinal);

@@ -1,0 +1,28 @@
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Model.Suites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Injects faults into the message of BrokerCallTests in tests/Programs/DatabaseTests.</summary>
+public sealed class BrokerFaultTests(PatchingFixture fixture)
+{
+    [Fact]
+    public void The_client_sees_each_fault_and_only_a_lost_confirm_leaves_the_message()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        string path = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
+        using var assembly = new TestAssembly(path, fixture.Runtime, cancellation);
+        var run = new TestRun([new("SimGraph.DatabaseTests.BrokerCallTests", "Publishes")], TestRun.QuietSeed);
+
+        TestRunResult result = assembly.Run(run with { Requests = new() { Target = 0 } }, cancellation);
+
+        Assert.True(result.Requests is { References: [_, ..] }, result.Message);
+        Assert.Equal(
+            ["RequestLost: 500, 0 messages", "AnswerLost: 500, 1 messages", "TransientError: 500, 0 messages"],
+            from one in result.Requests.Trials
+            where one.Trial.Kind == TrialKind.Failure
+            select $"{one.Trial.Fault}: {one.First.Status}, {one.First.Effects.Count} messages");
+    }
+}
