@@ -2,6 +2,7 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -11,6 +12,7 @@ namespace SimGraph.Tests.Hosting;
 
 public sealed class StandInEvidenceTests
 {
+    private const string NoLibrary = "u: error while loading shared libraries: libf.so: cannot open file: No such file or directory";
     private const string NewFunction = "ERROR:  function uuidv7() does not exist at character 8";
 
     [Theory]
@@ -38,17 +40,19 @@ public sealed class StandInEvidenceTests
         Assert.Equal(TestVerdict.Failed, Judge("postgres:18", "Assert.Equal() Failure", NewFunction, seed: 1).Verdict);
 
     [Theory]
-    [InlineData("u: error while loading shared libraries: libf.so: cannot open shared object file: No such file or directory", true)]
-    [InlineData("u: /lib/libc.so.6: version `GLIBC_2.38' not found (required by u)", true)]
-    [InlineData("u: error while loading shared libraries: libf.so: cannot open shared object file: Error 24", false)]
-    public void A_missing_library_is_no_finding_of_a_system(string printed, bool isOfMachine)
+    [InlineData(true, $"0.1 a | {NoLibrary}")]
+    [InlineData(true, "0.1 a | u: /lib/libc.so.6: version `GLIBC_2.38' not found (required by u)", "0.1 b | ready")]
+    [InlineData(false, $"0.1 b | {NoLibrary}")]
+    [InlineData(false, $"0.1 a | {NoLibrary}", "0.2 a | order 17 is charged twice")]
+    public void A_missing_library_excuses_only_the_exit_that_it_causes(bool isOfMachine, params string[] printed)
     {
         var evidence = new StandInEvidence();
         evidence.Add([MachineCheck.NoLibrary]);
-        evidence.Observe(printed);
-        RunResult failed = new World(new WorldOptions()).Run(static (_, _) => throw new InvalidOperationException());
+        Array.ForEach(printed, evidence.Observe);
+        RunResult world = new World(new WorldOptions()).Run(static (_, _) => Task.CompletedTask);
+        var exit = new Violation(ViolationClass.Safety, HostedChecks.ExitCode, string.Concat(printed)) { Machine = "a", ExitCode = 1 };
 
-        Assert.Equal(isOfMachine, evidence.Annotate(failed).Violation!.Name == "hosted.environment");
+        Assert.Equal(isOfMachine, evidence.Annotate(world with { Violation = exit }).Violation!.Name == "hosted.environment");
     }
 
     private static TestRunResult Judge(string image, string failure, string printed, ulong seed = TestRun.QuietSeed)

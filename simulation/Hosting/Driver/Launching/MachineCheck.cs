@@ -28,7 +28,7 @@ internal static class MachineCheck
         "a library of a native program is missing or too old", "install it, or name its folder in LD_LIBRARY_PATH",
         @"error while loading shared libraries: .*No such file or directory|version `[^']+' not found \(required by")
     {
-        IsOfMachine = true,
+        EndsProgram = true,
         ChangesAnswers = false,
     };
 

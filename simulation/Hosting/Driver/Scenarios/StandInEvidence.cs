@@ -10,6 +10,7 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 internal sealed class StandInEvidence
 {
     private readonly List<ServerDifference> _differences = [];
+    private readonly Dictionary<string, string> _lastLines = [];
     private string? _printed;
     private string? _printedLack;
 
@@ -19,6 +20,12 @@ internal sealed class StandInEvidence
     /// <summary>Reads a line of any program's output, because a test often sees only a server error.</summary>
     public void Observe(string line)
     {
+        // A line consists of the time, the machine, a bar and the text.
+        if (line.TrimStart().Split(' ', 3) is [_, var machine, _])
+        {
+            _lastLines[machine] = line;
+        }
+
         if (Explain(line) is { } cause)
         {
             _printed = cause;
@@ -34,7 +41,7 @@ internal sealed class StandInEvidence
             return result;
         }
 
-        if ((FindLack(violation.Message) ?? _printedLack) is { } lack)
+        if ((FindLack(violation.Message) ?? _printedLack ?? ExplainExit(violation)) is { } lack)
         {
             return result with { Violation = new(ViolationClass.Harness, "hosted.environment", lack, violation.Step, violation.At) };
         }
@@ -72,6 +79,10 @@ internal sealed class StandInEvidence
     public string? Explain(string text) => Explain(text, _differences);
 
     private string? FindLack(string text) => Explain(text, _differences.Where(static one => one.IsOfMachine));
+
+    private string? ExplainExit(Violation violation) =>
+        violation is { ExitCode: not null, Machine: { } machine } && _lastLines.TryGetValue(machine, out string? line)
+            ? Explain(line, _differences.Where(static one => one.EndsProgram)) : null;
 
     private static string? Explain(string text, IEnumerable<ServerDifference> differences)
     {

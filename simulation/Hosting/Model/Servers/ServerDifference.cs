@@ -17,4 +17,7 @@ internal sealed record ServerDifference(string Text, string Remedy, string? Erro
 
     /// <summary>Whether the real machine lacks something, so that its errors are no finding of a system either.</summary>
     public bool IsOfMachine { get; init; }
+
+    /// <summary>Whether its error ends a program. It then excuses only the exit of a machine that has printed it last.</summary>
+    public bool EndsProgram { get; init; }
 }
