@@ -49,13 +49,18 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         int? otherStatus = _other is null ? null : copies.StatusOf(_other);
         AnswerContent otherAnswer = _other is null ? default : RequestCopies.ContentOf(copies.LatestAnswer);
         int status = _host.Life.Ended is not null && !request.IsCompleted ? copies.Drop() : copies.StatusOf(request);
-        if (trial.IsBackground && trial.Fault != MachineFaultKind.Hold)
+        long answerStep = run.World.Scheduler.Steps;
+
+        // A task that the request has started may meet the error after the answer.
+        bool mayOutlastAnswer = trial.Fault == MachineFaultKind.TransientError && Statuses.IsSuccess(status);
+        if (mayOutlastAnswer || (trial.IsBackground && trial.Fault != MachineFaultKind.Hold))
         {
             run.Wait(() => fault.HasStruck, run.Settling);
             AwaitUnlocking();
         }
 
-        RequestOutcome first = copies.Observe(trial, status, otherStatus, step, earlierCalls: 0) with { OtherAnswer = otherAnswer };
+        RequestOutcome first = copies.Observe(trial, status, otherStatus, step, earlierCalls: 0);
+        first = first with { OtherAnswer = otherAnswer, AnswerStep = answerStep };
         run.Calls.Disarm();
         bool isCancelled = cancellation.IsCancellationRequested && status != RequestOutcome.Hung;
         bool retries = HasStruck && _other is null && !first.HasHostStopped && (status >= ClientErrors || run.Plan.Retries);
