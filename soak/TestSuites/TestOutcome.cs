@@ -111,9 +111,11 @@ internal static class TestOutcome
         string reason = SafeText.Of(findings.FirstOrDefault()?.Result.Message ?? $"{totals.Quiet}").Split('\n')[0];
         var row = new ResultRow(totals.Assembly, totals.Test.Class, totals.Test.Method, totals.Elapsed)
         {
-            SkipReason = totals.Quiet is TestVerdict.Passed or TestVerdict.Leak ? null : reason,
+            SkipReason = totals.Quiet is TestVerdict.Passed or TestVerdict.Leak || findings.Any(IsFlaky) ? null : reason,
         };
         return With(row, findings);
+
+        static bool IsFlaky(TestFinding finding) => finding is { Rank: FindingRank.Error, IsAccepted: false };
     }
 
     // Most readers of JUnit show only one failure of a test case.

@@ -51,8 +51,21 @@ internal static class FindingPage
             new RequestDiagram(finding.Run.Requests!, trial).Steps(verdict.Rule.ShowsRetry),
         { Race: { } race } => [StepOf(race.First), new("no synchronization") { IsFault = true }, StepOf(race.Second)],
         { Stop: { } stop } => stop.Steps.Select(StepOf),
-        _ => run.Story.Lines.Select(line => StepOf(line, run)),
+        _ when finding.Run.IsSimultaneous => StepsOfCopies(finding),
+        _ => run.Story.Lines.Select(line => StepOf(line, run, finding.Result)),
     };
+
+    // The run also has the earlier requests of the test, so only the last events at the reported lines are drawn.
+    private static IEnumerable<SequenceStep> StepsOfCopies(TestFinding finding)
+    {
+        const int EventsMax = 8;
+        string[] places = [.. finding.Sources.In(finding.Result.Message).Select(static one => $" {Path.GetFileName(one.Path)}:{one.Line}")];
+        IEnumerable<SequenceStep> steps = finding.Result.Timeline
+            .Where(one => places.Any(place => one.Text.EndsWith(place, StringComparison.Ordinal))).TakeLast(EventsMax)
+            .Select(static one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread)));
+        var start = new SequenceStep($"copies of {finding.Run.Requests!.Route} arrive at the same time") { IsFault = true };
+        return [start, .. steps, new(FindingText.TitleOf(finding)) { IsError = true }];
+    }
 
     private static SequenceStep StepOf(RaceSide side) =>
         new($"{side.Place}, {RaceSide.Holding(side.Locks)}", new(side.Thread, LaneRole.Thread));
@@ -60,7 +73,7 @@ internal static class FindingPage
     private static SequenceStep StepOf(StopStep step) =>
         new(step.Text, new(step.IsOfWork ? "its work" : "the owner", LaneRole.Thread)) { Place = step.Place };
 
-    private static SequenceStep StepOf(StoryLine line, RecordedRun run)
+    private static SequenceStep StepOf(StoryLine line, RecordedRun run, TestRunResult result)
     {
         static Lane OfMachine(string name) => new(name, name == TestPlan.MachineName ? LaneRole.Host : LaneRole.Server);
         if (run.Messages.FirstOrDefault(one => one.Sent == line.Event) is { } message && message.From != message.To)
@@ -72,9 +85,11 @@ internal static class FindingPage
             };
         }
 
+        // The timeline of the viewer has one lane for all further threads.
+        ThreadEvent? own = result.Timeline.FirstOrDefault(one => line.Text == $"{one.Thread} {one.Text}");
         return run.Events.ElementAtOrDefault((int)line.Event - 1) switch
         {
-            { Kind: TraceKind.Client, Machine: { } thread } => new(line.Text, new(thread, LaneRole.Thread)),
+            { Kind: TraceKind.Client, Machine: { } thread } => new(own?.Text ?? line.Text, new(own?.Thread ?? thread, LaneRole.Thread)),
             var other => new(line.Text) { IsFault = other?.Kind == TraceKind.Fault, IsError = other?.Kind == TraceKind.Violation },
         };
     }

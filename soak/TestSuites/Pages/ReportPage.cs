@@ -1,6 +1,4 @@
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Simulation.Viewer.Suites;
@@ -41,51 +39,12 @@ internal static class ReportPage
             .OrderBy(static one => (one.IsAccepted, one.IsMinor, one.Rank));
         (TestFinding Found, PageFinding Shown)[] findings =
             [.. ranked.Select((one, index) => (one, FindingPage.Of(one, ids.Take(one), TestRecording.Of(one), index < ThreadsMax)))];
-        RouteTotals search = report.Search ?? new();
-        PageRoute[] routes =
-        [
-            .. search.Coverage.Select(route => RowOf(route, search, findings))
-                .OrderBy(route => route.Cells.Min(cell => PositionOf(cell.Finding)) ?? findings.Length)
-                .ThenBy(static route => route.Cells is []).ThenBy(static route => route.Name, StringComparer.Ordinal),
-            .. search.Unselected.Select(static route => new PageRoute(route, "not selected")),
-            .. search.OfOtherShards.Select(static route => new PageRoute(route, "in another shard")),
-        ];
+        PageRoute[] routes = new RouteTable(report.Search ?? new(), findings).Rows();
         string title = FindingText.List([.. report.Tests.Select(static test => test.Assembly).Distinct()]);
         return new SuitePage(title, SuiteView.Summary(report), [.. findings.Select(static one => one.Shown)])
         {
             Faults = [.. routes.SelectMany(static route => route.Cells).Select(static cell => cell.Fault).Distinct()],
             Routes = routes,
         };
-
-        int? PositionOf(string? id) => id is null ? null : Array.FindIndex(findings, one => one.Shown.Id == id);
-    }
-
-    private static PageRoute RowOf(RouteCoverage route, RouteTotals search, (TestFinding Found, PageFinding Shown)[] findings)
-    {
-        List<PageRoute.Cell> cells = [];
-        foreach (IGrouping<string, string?> causes in route.Outcomes.GroupBy(static one => one.Fault, static one => one.Cause))
-        {
-            bool hasPassed = causes.All(static cause => cause is null);
-            Add(causes.Key, finding => finding.Causes.Intersect(causes).Any(), hasPassed ? "passed" : "unconfirmed");
-        }
-
-        if (search.SimultaneousRoutes.Contains(route.Route))
-        {
-            Add(TrialText.NameOf(new(TrialKind.Simultaneous)), one => one.Run.IsSimultaneous && one.Routes.Contains(route.Route), "passed");
-        }
-
-        string state = route.State switch
-        {
-            RouteState.Checked => "checked",
-            RouteState.PartlyChecked => "partly checked",
-            _ => "not reached",
-        };
-        return new PageRoute(route.Route, state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
-
-        void Add(string fault, Predicate<TestFinding> explains, string otherwise)
-        {
-            PageFinding? worst = Array.Find(findings, one => explains(one.Found)).Shown;
-            cells.Add(new(fault, worst?.Rank ?? otherwise, worst?.Id));
-        }
     }
 }

@@ -67,7 +67,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {
-        CallOwners.Request => true,
+        CallOwners.Request => !result.AnswersEarly || call.Step < Outcome.Calls.FirstOrDefault(static one => one.Fault is not null)?.Step,
         CallOwners.Other => result.Trial is { Kind: TrialKind.Overlap or TrialKind.Delay, IsBackground: false },
         _ => false,
     };

@@ -22,7 +22,7 @@ internal static partial class SourceReader
 
     // The mistake is often between two calls.
     private static IEnumerable<Line> Read(string path, ILookup<int, int> steps) =>
-        from line in File.ReadLines(path).Index()
+        from line in SourceSecrets.Hide(File.ReadAllText(path).ReplaceLineEndings("\n")).TrimEnd().Split('\n').Index()
         let number = line.Index + 1
         let previous = steps.Where(place => place.Key <= number).Max(static place => (int?)place.Key)
         let next = steps.Where(place => place.Key >= number).Min(static place => (int?)place.Key)

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Restarts, crashes and replicates the hosts of tests/Programs/HandlerTests/Depot.</summary>
 [Slow]
-public sealed class DeploymentSweepTests(PatchingFixture fixture)
+public sealed class DeploymentTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =
     [

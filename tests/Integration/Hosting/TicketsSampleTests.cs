@@ -27,10 +27,42 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
         AssertIsExcerpt(Block(_guide, "output: finding"), report);
         Assert.True(File.Exists(Path.Join(_tool.Folder, "artifacts", "report.html")), "the page that the guide names is missing");
 
+        string replay = await _tool.RunAsync(2, [.. FirstCommand(_guide, "repro"), "--no-build"]);
+        AssertIsExcerpt(Block(_readme, "output: finding"), replay);
+        Assert.DoesNotMatch(@"#\d+ <-\d+", replay);
+
         ApplyEdit("Api/TicketsDb.cs");
         ApplyEdit("Api/BoxOffice.cs");
 
         AssertIsExcerpt(Block(_guide, "output: fixed"), await _tool.RunAsync(0, FirstCommand(_guide, "repro")));
+    }
+
+    [Fact]
+    public async Task A_statement_that_is_refused_after_the_answer_is_lost_work_and_no_leak()
+    {
+        CopySample();
+        string path = Path.Join(_tool.Folder, Sample, "Api", "Program.cs");
+        const string Handler = """
+            async (TicketsDb db) =>
+            {
+                await db.Database.ExecuteSqlRawAsync("UPDATE Shows SET FreeSeats = FreeSeats - 1");
+                _ = Task.Run(async () =>
+                {
+                    await Task.Delay(200);
+                    using IServiceScope later = app.Services.CreateScope();
+                    await later.ServiceProvider.GetRequiredService<TicketsDb>().Database
+                        .ExecuteSqlRawAsync("INSERT INTO Tickets (ShowId) VALUES (1)");
+                });
+            }
+            """;
+        string code = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            path, code.Replace("BoxOffice.SellAsync", Handler, StringComparison.Ordinal), TestContext.Current.CancellationToken);
+
+        string report = await _tool.RunAsync(2, FirstCommand(_guide, "test"));
+
+        Assert.Contains("Rule: lost-work", report, StringComparison.Ordinal);
+        Assert.DoesNotContain("resource-leak", report, StringComparison.Ordinal);
     }
 
     private static string[] FirstCommand(string[] page, string name)

@@ -5,8 +5,8 @@ export function summaryView({ summary: [totals, ...notes], faults, routes }) {
     const rows = routes.map(route => [
         element('span', '', ...breakable(route.name)), ...faults.map(fault => outcomeOf(route, fault)), coverageOf(route),
     ]);
-    const legend = 'A rank leads to its finding. “–” means that the fault was not tried on the route, and “unconfirmed” that a trial '
-        + 'failed, but no finding of this report accounts for it.';
+    const legend = 'A rank leads to its finding. “–” means that the fault was not tried on the route, and “undecided” that a trial '
+        + 'could not be judged or confirmed.';
     const table = [
         element('h2', '', 'Routes and faults'), tableOf('routes', ['route', ...faults, 'coverage'], rows), element('p', 'quiet', legend),
     ];

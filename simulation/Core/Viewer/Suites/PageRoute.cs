@@ -12,7 +12,7 @@ internal sealed record PageRoute(string Name, string State)
     public IReadOnlyList<Cell> Cells { get; init; } = [];
 
     /// <param name="Fault">One of <see cref="SuitePage.Faults"/>.</param>
-    /// <param name="State">"passed", "unconfirmed", or the rank of the finding.</param>
+    /// <param name="State">"passed", "undecided", or the rank of the finding.</param>
     /// <param name="Finding">The <see cref="PageFinding.Id"/> of the worst finding; null if there is none.</param>
     internal sealed record Cell(string Fault, string State, string? Finding);
 }

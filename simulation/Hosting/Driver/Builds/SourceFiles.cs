@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Driver.Builds;
 /// <param name="programs">The paths of programs or test assemblies.</param>
 internal sealed partial class SourceFiles(IReadOnlyList<string> programs)
 {
-    [GeneratedRegex(@"(?<![\w.-])(?<name>[\w.-]+\.(cs|fs|vb|razor|cshtml)):(line )?(?<line>[0-9]{1,8})", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"(?<![\w.{}-])(?<name>[\w.{}-]+\.(cs|fs|vb|razor|cshtml)):(line )?(?<line>[0-9]{1,8})")]
     private static partial Regex Place { get; }
 
     private ILookup<string, SourceFile> ByName => field ??= programs.Where(File.Exists)
@@ -32,7 +32,7 @@ internal sealed partial class SourceFiles(IReadOnlyList<string> programs)
         int line = int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture);
         SourceFile[] files = [.. ByName[place.Groups["name"].Value].Where(file => file.Lines.Contains(line))];
         files = Preferring(files, file => context.Contains(file.Url, StringComparison.Ordinal));
-        files = Preferring(files, file => file.Types.Any(type => context.Contains(type, StringComparison.Ordinal)));
+        files = Preferring(files, file => file.Types.Any(type => Regex.IsMatch(context, $@"(?<![\w.]){Regex.Escape(type)}[.+\[](?!\w+:)")));
         return files.DistinctBy(static file => file.Url).ToArray() is [var only] ? only.Locate(line) : null;
     }
 

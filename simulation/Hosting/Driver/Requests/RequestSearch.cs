@@ -140,7 +140,7 @@ internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partne
             yield break;
         }
 
-        Log.Count(observed, own.Result.RequestVerdict);
+        Log.Count(observed, own.Result.RequestVerdict, isDecided: !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked));
         if (suspect.Expected is { } expected && new RequestJudge(own.Plan).Judge(observed with { Later = [] })?.Cause == expected.Cause)
         {
             // Screening was right, whatever the following hour has changed.
@@ -255,7 +255,7 @@ internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partne
             RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = judge.NeedsRetry(result) };
             if (result.HasStruck)
             {
-                Log.Count(result, verdict);
+                Log.Count(result, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
             }
 
             // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.

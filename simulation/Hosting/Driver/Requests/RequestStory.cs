@@ -47,7 +47,7 @@ internal sealed partial class RequestStory
             _lines.Add((answer, AnswerLabel, $"{result.First.Status}"));
             _lines.Add((answer, FaultLabel, FaultAt(answer, CallFault.Of(_trial.Fault!.Value))));
         }
-        else if (_trial is { Kind: TrialKind.Overlap, Part: CallPart.Request } && fault >= 0)
+        else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind == TrialKind.Overlap || IsHeldForReplica))
         {
             MoveToArrival(_calls[fault]);
         }
@@ -60,6 +60,8 @@ internal sealed partial class RequestStory
     public CallPlaces Places { get; }
 
     public IReadOnlyList<(ObservedCall Call, string Label, string Text)> Entries => _lines;
+
+    private bool IsHeldForReplica => _trial is { Kind: TrialKind.Delay, HasReplica: true };
 
     [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
     private static partial Regex Columns { get; }
@@ -92,8 +94,9 @@ internal sealed partial class RequestStory
     private void MoveToArrival(ObservedCall held)
     {
         int sent = _lines.FindLastIndex(line => ReferenceEquals(line.Call, held));
-        int overtaking = _lines.Skip(sent + 1)
-            .TakeWhile(line => line.Call.Owner != held.Owner && line.Call.At < held.At + RequestTrial.HoldTime).Count();
+        bool Overtakes(ObservedCall call) =>
+            IsHeldForReplica ? call.IsOfReplica : call.Owner != held.Owner && call.At < held.At + RequestTrial.HoldTime;
+        int overtaking = _lines.Skip(sent + 1).TakeWhile(line => Overtakes(line.Call)).Count();
         _lines.Insert(sent + overtaking + 1, _lines[sent]);
         _lines.RemoveAt(sent);
     }
@@ -125,7 +128,7 @@ internal sealed partial class RequestStory
         _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (fault is not null)
         {
-            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request;
+            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind == TrialKind.Crash;
             _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call, fault)));
         }
     }
@@ -146,7 +149,7 @@ internal sealed partial class RequestStory
         TrialKind.Crash => "the host crashes, and a new one starts",
         TrialKind.Timeout => $"the {(_trial.Part == CallPart.Answer ? "answer" : "next call")} arrives after the caller's timeout",
         TrialKind.Delay when _trial.ChecksCache => "the answer is delayed, and the second request begins",
-        TrialKind.Delay when _trial.HasReplica => "the next call is delayed, and a second replica starts",
+        TrialKind.Delay when _trial.HasReplica => "a call is delayed, and a second replica starts",
         TrialKind.Overlap when _trial.Part == CallPart.Commit => "the statement has not yet committed, and the second request begins",
         TrialKind.Overlap => "a call of the first request is delayed, and the second request begins",
         _ => fault.Story(call.Server),

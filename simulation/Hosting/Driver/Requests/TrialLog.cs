@@ -10,6 +10,9 @@ namespace SimGraph.Hosting.Driver.Requests;
 /// <summary>What the search of one request has tried, found and left out.</summary>
 internal sealed class TrialLog(string route)
 {
+    /// <summary>In place of a cause: the trial has neither passed nor failed.</summary>
+    public const string Undecided = "undecided";
+
     // Longer than tokens and the hashes of passwords.
     private const int OpaqueLengthMin = 200;
 
@@ -33,7 +36,7 @@ internal sealed class TrialLog(string route)
     {
         IsReached = true,
         Trials = _causes.Count,
-        Outcomes = [.. _causes.Select(static one => (TrialText.NameOf(one.Key), one.Value)).Distinct()],
+        Outcomes = [.. _causes.Select(static one => new TrialOutcome(TrialText.NameOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && _causes.Count == 0 ? [RequestGaps.NoCalls] : _gaps,
         Generated = [.. _generated],
     };
@@ -50,13 +53,14 @@ internal sealed class TrialLog(string route)
 
     public void Count(RequestTrial trial, string? cause) => _causes[trial] = cause;
 
-    public void Count(TrialResult result, RequestVerdict? verdict)
+    public void Count(TrialResult result, RequestVerdict? verdict, bool isDecided = true)
     {
-        Count(result.Trial, verdict?.Cause);
         RowChange[] rows = [.. Expectation.OutcomesOf(result).SelectMany(static outcome => outcome.Rows)];
+        bool hasUnknownRows = rows.Any(static row => row.Kind == RowChangeKind.Unknown);
+        Count(result.Trial, verdict?.Cause ?? (isDecided && !hasUnknownRows ? null : Undecided));
         Tables.UnionWith(rows.Select(static row => row.Table));
         bool isExplained = verdict is not null || _gaps.Exists(static gap => gap.Kind is GapKind.Unreadable or GapKind.NotCompared);
-        if (!isExplained && rows.Any(static row => row.Kind == RowChangeKind.Unknown))
+        if (!isExplained && hasUnknownRows)
         {
             Add(RequestGaps.UnknownRows);
         }

@@ -9,8 +9,8 @@ internal sealed record RouteCoverage(string Route)
     /// <summary>The number of trials whose fault has struck.</summary>
     public int Trials { get; init; }
 
-    /// <summary>Each kind of fault that has struck, with each cause of a failure under it; null for a pass.</summary>
-    public IReadOnlyList<(string Fault, string? Cause)> Outcomes { get; init; } = [];
+    /// <summary>The distinct outcomes of those trials.</summary>
+    public IReadOnlyList<TrialOutcome> Outcomes { get; init; } = [];
 
     public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 

@@ -110,7 +110,7 @@ internal sealed class VerdictText(Evidence evidence)
         if (evidence.Overlap is { } overlap)
         {
             Effect shared = OmissibleBeside([.. Expected.Orders.Select(order => Expected.Reader.Read(order.Second!))]);
-            string committed = EffectText.Of(Committed.Without(shared), overlap.Nearest.Without(shared));
+            string committed = DescribeRest(Committed, overlap.Nearest, shared);
             IEnumerable<string> orders = Expected.Orders.Select(order => DescribeOrder(order, shared));
             return string.Join('\n', [$"{answer} Committed: {committed}.", .. orders]) + DescribeOmitted(shared);
         }
@@ -130,9 +130,12 @@ internal sealed class VerdictText(Evidence evidence)
 
     private string CompareWithUsual(Effect effect)
     {
-        Effect shared = effect.CommonWith(Expected.Once), actual = effect.Without(shared), usual = Expected.Once.Without(shared);
-        return $"{EffectText.Of(actual, usual)}. Without the fault: {EffectText.Of(usual, actual)}.{DescribeOmitted(shared)}";
+        Effect usual = Expected.Once, shared = effect.CommonWith(usual);
+        return $"{DescribeRest(effect, usual, shared)}. Without the fault: {DescribeRest(usual, effect, shared)}.{DescribeOmitted(shared)}";
     }
+
+    private static string DescribeRest(Effect effect, Effect other, Effect shared) => !shared.IsEmpty && effect.Is(shared)
+        ? $"only {EffectText.Of(effect, other)}" : EffectText.Of(effect.Without(shared), other.Without(shared));
 
     private static string? DescribeOmitted(Effect shared) => shared.Parts.Count switch
     {
@@ -167,7 +170,7 @@ internal sealed class VerdictText(Evidence evidence)
         string answers = order.Trial.Kind == TrialKind.PartnerFirst
             ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
             : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
-        string changes = effect.Is(Committed) ? "the same effect" : EffectText.Of(effect.Without(shared), Committed.Without(shared));
+        string changes = effect.Is(Committed) ? "the same effect" : DescribeRest(effect, Committed, shared);
         return $"{answers}, with {changes}.";
     }
 

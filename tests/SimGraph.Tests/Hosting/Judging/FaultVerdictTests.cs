@@ -174,6 +174,15 @@ public sealed class FaultVerdictTests
     }
 
     [Fact]
+    public void An_execution_with_only_the_common_changes_is_not_called_nothing()
+    {
+        RequestVerdict verdict =
+            new JudgedRequest($"200 {Transfer}").Judge.Judge(Trial($"500 {Debit}", $"200 {Debit} {Paid} {Credit}"))!;
+
+        Assert.Contains("Without the fault: only accounts 1 balance -30", verdict.Explanation, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Of_many_rows_only_those_that_differ_are_shown()
     {
         string others = string.Join(' ', Enumerable.Range(10, 40).Select(static key => $"accounts#{key}:balance=0>1"));

@@ -17,10 +17,10 @@ public sealed class ReportPageTests
         SuitePage page = ReportPage.Of(new ScriptedRoutes(B, C).ToSuite().Explore(Faults));
 
         string id = Assert.Single(page.Findings).Id;
-        Assert.Equal([B, C, A], page.Routes.Select(static route => route.Name));
+        Assert.Equal([B, C, A, "background work"], page.Routes.Select(static route => route.Name));
         Assert.All(page.Routes.Take(2), route => Assert.Contains(new("request lost", "error", id), route.Cells));
         Assert.Contains(new("request lost", "passed", null), page.Routes[2].Cells);
-        Assert.Contains(new("restart", "passed", null), page.Routes[0].Cells);
+        Assert.Contains(new("restart", "passed", null), page.Routes[3].Cells);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public sealed class ReportPageTests
     {
         SuitePage page = ReportPage.Of(new ScriptedRoutes(A).ToSuite().Explore(Faults) with { Findings = [] });
 
-        Assert.Contains(new("request lost", "unconfirmed", null), page.Routes[0].Cells);
+        Assert.Contains(new("request lost", "undecided", null), page.Routes[0].Cells);
     }
 
     [Fact]

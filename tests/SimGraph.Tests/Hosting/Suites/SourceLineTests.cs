@@ -42,14 +42,20 @@ public sealed class SourceLineTests
     [Theory]
     [InlineData("var token = await FindAsync(id);", "var token = await FindAsync(id);")]
     [InlineData("var password = \"hunter2\";", "var password = \"***\";")]
-    [InlineData("var db = Open(\"Host=db;Password=hunter2;\");", "var db = Open(\"Host=db;Password=***;\");")]
+    [InlineData("var db = Open(\"Host=db;Password = hunter2;\");", "var db = Open(\"***\");")]
+    [InlineData("var apiKey = c[\"Api\"] ??\n@\"a b\"; Run(\"select\");", "var apiKey = c[\"Api\"] ??\n\"***\"; Run(\"select\");")]
+    [InlineData("Use(@\"-----BEGIN PRIVATE KEY-----\nAAAA\n-----\");", "Use(\"***\"\n\n);")]
+    [InlineData("Run(\"insert into tokens values ('a1')\");", "Run(\"insert into tokens values ('***')\");")]
     public void An_excerpt_hides_secrets_but_not_code(string line, string expected)
     {
         using var folder = new TemporaryFolder();
         var place = new SourceLocation(Path.Join(folder.Path, "Api.cs"), 1);
         File.WriteAllText(place.Path, line);
 
-        Assert.Equal(expected, string.Concat(SourceReader.ExcerptsOf([(place, 1)]).Single().Lines[0].Parts.Select(PageStrings.Clean)));
+        IEnumerable<string> shown = SourceReader.ExcerptsOf([(place, 1)]).Single().Lines
+            .Select(static one => string.Concat(one.Parts.Select(PageStrings.Clean)));
+
+        Assert.Equal(expected, string.Join('\n', shown));
         Assert.Empty(SourceReader.ExcerptsOf([(place with { IsOutdated = true }, 1)]).Single().Lines);
     }
 }

@@ -141,6 +141,10 @@ internal sealed class SimultaneousSeries : RunSeries
                 _routesOfRaces[race.Subject] = [RouteOf(run)];
                 _runs.Add(run with { Steering = new(race.First.Place, race.Second.Place, Stalls: race.Kind == RaceKind.LockOrder) });
             }
+            else
+            {
+                _tried.Remove(RouteOf(run));
+            }
         }
     }
 }

@@ -1,0 +1,62 @@
+using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Requests;
+using SimGraph.Simulation.Viewer.Suites;
+
+namespace SimGraph.Soak.TestSuites.Pages;
+
+/// <summary>Computes the state of each route under each fault.</summary>
+/// <param name="search">The trials of the routes.</param>
+/// <param name="findings">The findings, by rank.</param>
+internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFinding Shown)[] findings)
+{
+    /// <summary>The rows with the worst findings come first.</summary>
+    public PageRoute[] Rows() =>
+    [
+        .. search.Coverage.Select(RowOf).Concat(RowsOfBackground())
+            .OrderBy(route => route.Cells.Min(cell => PositionOf(cell.Finding)) ?? findings.Length)
+            .ThenBy(static route => route.Cells is []).ThenBy(static route => route.Name, StringComparer.Ordinal),
+        .. search.Unselected.Select(static route => new PageRoute(route, "not selected")),
+        .. search.OfOtherShards.Select(static route => new PageRoute(route, "in another shard")),
+    ];
+
+    private int? PositionOf(string? id) => id is null ? null : Array.FindIndex(findings, one => one.Shown.Id == id);
+
+    private PageRoute[] RowsOfBackground() =>
+        CellsOf(search.Coverage.SelectMany(static route => route.Outcomes).Where(static one => one.IsBackground)) is [_, ..] cells
+            ? [new("background work", string.Empty) { Cells = cells }] : [];
+
+    private PageRoute RowOf(RouteCoverage route)
+    {
+        // A fault of background work concerns the route only if it has damaged the effect of the request.
+        bool IsOwn(TrialOutcome outcome) => !outcome.IsBackground
+            || findings.Any(one => one.Found.Causes.Contains(outcome.Cause) && one.Found.Result.RequestVerdict?.Rows is not null);
+        List<PageRoute.Cell> cells = CellsOf(route.Outcomes.Where(IsOwn));
+        if (search.SimultaneousRoutes.Contains(route.Route))
+        {
+            cells.Add(CellOf(
+                TrialText.NameOf(new(TrialKind.Simultaneous)), one => one.Run.IsSimultaneous && one.Routes.Contains(route.Route),
+                hasPassed: !route.Gaps.Contains(RequestGaps.Unfinished)));
+        }
+
+        string state = route.State switch
+        {
+            RouteState.Checked => "checked",
+            RouteState.PartlyChecked => "partly checked",
+            _ => "not reached",
+        };
+        return new PageRoute(route.Route, state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
+    }
+
+    private List<PageRoute.Cell> CellsOf(IEnumerable<TrialOutcome> outcomes) =>
+    [
+        .. from outcome in outcomes
+           group outcome.Cause by outcome.Fault into causes
+           select CellOf(causes.Key, finding => finding.Causes.Intersect(causes).Any(), causes.All(static cause => cause is null)),
+    ];
+
+    private PageRoute.Cell CellOf(string fault, Predicate<TestFinding> explains, bool hasPassed) =>
+        Array.Find(findings, one => explains(one.Found)).Shown is { } worst ? new(fault, worst.Rank, worst.Id)
+            : new(fault, hasPassed ? "passed" : TrialLog.Undecided, null);
+}
