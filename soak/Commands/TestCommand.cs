@@ -121,24 +121,25 @@ internal static class TestCommand
             throw new UsageException(string.Join("\n  ", skipped.Prepend(arguments.DescribeNoTests(parsed))));
         }
 
-        report = publish(report with
+        report = report with
         {
             IsShard = shard.Count > 1,
             IsFiltered = setup.Filters is not [],
             IsInterrupted = terminal.Interrupted.IsCancellationRequested,
             MustBeComplete = options.FailOn.Incomplete,
-        });
+        };
+        report = publish(report with { Mistake = RouteText.Unmatched(options.Routes, report) });
         recordings.Remove();
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
         string page = shard.Count > 1 ? $"report-{shard.Number}-of-{shard.Count}" : "report";
         SuiteView.Write(report, terminal, ReportPage.Write(report, outputs.FolderOf(parsed), page));
-        return Conclude(report, RouteText.Unmatched(options.Routes, report), terminal);
+        return Conclude(report, terminal);
     }
 
     // A mistake in one pattern must not hide the errors of the other routes.
-    private static int Conclude(SuiteReport report, string? mistake, Terminal terminal)
+    private static int Conclude(SuiteReport report, Terminal terminal)
     {
-        if (mistake is not null)
+        if (report.Mistake is { } mistake)
         {
             if (!report.Findings.Any(static one => one.FailsCommand))
             {

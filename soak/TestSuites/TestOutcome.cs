@@ -17,7 +17,7 @@ internal static class TestOutcome
     {
         Findings = FindingsOf(report),
         Accepted = report.Findings.Count(static one => one.IsAccepted),
-        Shortcoming = report.IsInterrupted ? "interrupted" : report.Shortcoming,
+        Shortcoming = report.IsInterrupted ? "interrupted" : report.Mistake ?? report.Shortcoming,
         Summary = [.. SummaryOf(report), .. report.BaselineNotes],
     };
 

@@ -11,7 +11,7 @@ public sealed class CoyoteReproTests
 {
     private const string Tests = "SimGraph.Coyote.Tests.CoyoteTests.";
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("A_scope_that_loses_a_task_is_found", "planted-lost-task", 2, "a task outlived the stop")]
     [InlineData("A_lost_wakeup_is_found_as_a_deadlock", "planted-lost-wakeup", 3, "Deadlock")]
     public async Task A_Coyote_schedule_is_reproduced(string test, string file, int exitCode, string failure)

@@ -8,7 +8,6 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
 [Collection(Project)]
-[Slow]
 public sealed class HandlerSearchTests(PatchingFixture fixture)
 {
     // Two builds of it must not run at once.
@@ -20,7 +19,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
         "Wallets.TransferAsync partial-write",
     ];
 
-    [Fact]
+    [Fact, Slow]
     public async Task Both_databases_in_memory_show_the_same_bugs()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;

@@ -6,7 +6,6 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>The races and deadlocks of tests/Programs/HandlerTests/Club.Tests/SharedMemory.cs. No seed is needed for any.</summary>
 [Collection(HandlerSearchTests.Project)]
-[Slow]
 public sealed class SharedMemoryTests(PatchingFixture fixture)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };

@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Explores the sample Workers, together with the cases in tests/Programs/StopTests.</summary>
 public sealed class StopCheckTests(PatchingFixture fixture)
 {
-    [Fact, Slow]
+    [Fact]
     public async Task Each_leak_is_reported_and_no_correct_class()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;

@@ -29,7 +29,7 @@ public sealed class MemberCommandTests : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_cluster_of_one_gets_a_second_voter_and_loses_its_first()
     {
         await StartAsync(1, founders: 1);

@@ -38,6 +38,9 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public bool IsInterrupted { get; init; }
 
+    /// <summary>A mistake in the selection of routes, which shows only after the tests have run.</summary>
+    public string? Mistake { get; init; }
+
     /// <summary>Whether a <see cref="Remainder"/> makes it inconclusive.</summary>
     public bool MustBeComplete { get; init; }
 

@@ -8,7 +8,7 @@ internal sealed class WriteSkew : RequestRule
 
     public override string Claim => "Two overlapping requests have the effect of one after the other.";
 
-    public override string Predicate => "acts on a stale read";
+    public override string Predicate => "acts on outdated rows";
 
     public override string Repair =>
         "Let the database decide: use a unique index, a condition in the UPDATE, a concurrency token or SELECT ... FOR UPDATE.";
