@@ -55,7 +55,10 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     public int OfArtifact(RunArtifact artifact, string path)
     {
         string title = RunCapture.TitleOf(scenario, artifact.Profile, artifact.Seed);
-        Begin(FormattableString.Invariant($"{title}, recorded: {artifact.Choices.Count} choices"), ReproduceCommand.For(path, scenario));
+        string heading = scenario is HostedScenario { Plans: [{ Test: { } run }, ..] }
+            ? TestText.Line($"A recorded run of {FindingText.List([.. run.Tests.Select(static test => test.Name)])}")
+            : FormattableString.Invariant($"{title}, recorded: {artifact.Choices.Count} choices");
+        Begin(heading, ReproduceCommand.For(path, scenario));
         if (scenario is HostedScenario hosted && string.Join(", ", hosted.BuildsIn(artifact)) is [_, ..] builds)
         {
             terminal.Out.WriteLine($"Recorded builds: {builds}");

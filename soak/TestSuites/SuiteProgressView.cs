@@ -121,6 +121,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
         { Search: { } search } => Describe(search),
         _ when progress.Runs <= progress.Tests =>
             $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
-        _ => $"{Quantity.Count(progress.Runs, "run")}, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",
+        _ => $"{Quantity.Count(progress.Runs, "run")}, "
+            + $"findings in {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests, "test")}",
     };
 }

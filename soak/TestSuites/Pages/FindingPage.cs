@@ -48,7 +48,7 @@ internal static class FindingPage
     private static IEnumerable<SequenceStep> StepsOf(TestFinding finding, RecordedRun run) => finding.Result switch
     {
         { RequestVerdict: { } verdict, Requests.Trials: [var trial, ..] } =>
-            new RequestDiagram(finding.Run.Requests!, trial).Steps(verdict.Rule.ShowsRetry),
+            new RequestDiagram(finding.Run.Requests!, trial).Steps(verdict),
         { Race: { } race } => [StepOf(race.First), new("no synchronization") { IsFault = true }, StepOf(race.Second)],
         { Stop: { } stop } => stop.Steps.Select(StepOf),
         _ when finding.Run.IsSimultaneous => StepsOfCopies(finding),

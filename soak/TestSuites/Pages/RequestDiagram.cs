@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
@@ -23,7 +24,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private Lane Second => new("second request", result.Trial.HasReplica ? LaneRole.Replica : LaneRole.Host);
 
-    public List<SequenceStep> Steps(bool showsRetry)
+    public List<SequenceStep> Steps(RequestVerdict verdict)
     {
         _rows.Add((null, new(plan.Route, _client, First)));
         foreach ((ObservedCall call, string label, string text) in _story.Entries)
@@ -46,7 +47,9 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         int last = _rows.FindLastIndex(row => row.Call is { } call && PrecedesAnswer(call));
         _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
         List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
-        return (showsRetry || result.Trial.ChecksCache) && result.Second is { } next ? [.. steps, .. StepsOfNext(next)] : steps;
+        steps.AddRange(verdict.Rows is null || HasOther ? [] : MissingWrites());
+        return (verdict.Rule.ShowsRetry || result.Trial.ChecksCache) && result.Second is { } next
+            ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 
     private static SequenceStep StepOf(ObservedCall call, Lane caller, CallPlaces places)
@@ -63,6 +66,21 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
             Place = places.TextOf(call),
             Frames = string.Join('\n', places.FramesOf(call)),
         };
+    }
+
+    // A repair must include the writes that the request has never reached.
+    private IEnumerable<SequenceStep> MissingWrites()
+    {
+        const int WritesMax = 5;
+        IReadOnlyList<ObservedCall> usual = plan.References is [var alone, ..] ? alone.First.Calls : [];
+        var places = new CallPlaces(usual);
+        return usual.Where(static call => call is { Writes: true, Owner: CallOwners.Request })
+            .ExceptBy(Outcome.Calls.Select(static call => call.Name), static call => call.Name).Take(WritesMax)
+            .Select(call => new SequenceStep($"never sent: {RequestStory.Shortened(call.Text)}")
+            {
+                Place = places.TextOf(call),
+                Frames = string.Join('\n', places.FramesOf(call)),
+            });
     }
 
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch

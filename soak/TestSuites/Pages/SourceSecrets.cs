@@ -17,7 +17,7 @@ internal static partial class SourceSecrets
     [GeneratedRegex("'.*?'")]
     private static partial Regex SqlValue { get; }
 
-    /// <summary>A literal is hidden if it contains a secret, or if its statement has mentioned one and it is not an index.</summary>
+    /// <summary>Hides a literal that contains a secret. So it does after the mention of one, except for an index or a message.</summary>
     public static string Hide(string code)
     {
         int statement = 0;
@@ -30,8 +30,8 @@ internal static partial class SourceSecrets
             }
 
             ReadOnlySpan<char> before = code.AsSpan(Math.Max(statement, token.Index - ContextLengthMax)..token.Index);
-            bool isIndex = before is [.., not ' ', '['];
-            bool isSecret = Secrets.FindIn(token.Value).Any() || (!isIndex && Secrets.AreMentionedIn(before));
+            bool isNoValue = before is [.., not ' ', '['] || before.EndsWith("Exception(", StringComparison.Ordinal);
+            bool isSecret = Secrets.FindIn(token.Value).Any() || (!isNoValue && Secrets.AreMentionedIn(before));
             return isSecret ? $"\"{Secrets.Mask}\"{new string('\n', token.ValueSpan.Count('\n'))}"
                 : Secrets.AreMentionedIn(token.Value) ? SqlValue.Replace(token.Value, $"'{Secrets.Mask}'") : token.Value;
         });

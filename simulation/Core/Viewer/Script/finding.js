@@ -12,9 +12,9 @@ export function findingView(finding) {
         parts.push(element('h2', '', 'What happened', threads ? linkTo(`${id}/threads`, 'deeper', 'Threads and events') : ''));
         parts.push(sequenceDiagram(steps, showSourceOf));
     }
-    if (sources.length > 0) parts.push(element('h2', '', 'Your code'), ...sources.map(excerptView));
     parts.push(...commandBlock('Reproduce', command));
     if (command && !threads) parts.push(element('p', 'quiet', 'Add --picture run.html to see the threads of this run.'));
+    if (sources.length > 0) parts.push(element('h2', '', 'Your code'), ...sources.map(excerptView));
     return parts;
 }
 

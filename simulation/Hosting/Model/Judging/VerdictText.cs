@@ -171,7 +171,7 @@ internal sealed class VerdictText(Evidence evidence)
             ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
             : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
         string changes = effect.Is(Committed) ? "the same effect" : DescribeRest(effect, Committed, shared);
-        return $"{answers}, with {changes}.";
+        return $"{answers}, with {(effect.IsEmpty ? "no net change" : changes)}.";
     }
 
     private string? DescribeLaterWork(Judgement judgement)

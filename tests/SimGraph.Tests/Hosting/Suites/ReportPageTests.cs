@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.TestSuites.Pages;
 using SimGraph.Tests.Simulation;
@@ -38,6 +39,17 @@ public sealed class ReportPageTests
 
         Assert.Equal([A, "UPDATE accounts", "the connection is reset", "UPDATE accounts", "500"], steps.Select(static step => step.Text));
         Assert.Equal([false, false, false, true, false], steps.Select(static step => step.IsLost));
+    }
+
+    [Fact]
+    public void The_diagram_names_the_writes_that_were_never_sent()
+    {
+        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
+        TrialResult trial = found.Result.Requests!.Trials[0];
+
+        var diagram = new RequestDiagram(found.Run.Requests!, trial with { First = trial.First with { Calls = [] } });
+
+        Assert.Contains("never sent: UPDATE accounts", diagram.Steps(found.Result.RequestVerdict!).Select(static step => step.Text));
     }
 
     [Fact]
