@@ -18,8 +18,11 @@ internal static partial class AppHost
     /// <summary>Names the file to which the startup hook writes the resources.</summary>
     public const string ResultVariable = "SIMGRAPH_ASPIRE_MODEL";
 
+    /// <summary>Has the id of the process that waits for that file.</summary>
+    public const string DriverVariable = "SIMGRAPH_ASPIRE_DRIVER";
+
     public const string HooksVariable = "DOTNET_STARTUP_HOOKS";
-    public const int TimeoutSeconds = 60;
+    private const int TimeoutSeconds = 60;
 
     private const string ProfileVariable = "DOTNET_LAUNCH_PROFILE";
 
@@ -106,6 +109,7 @@ internal static partial class AppHost
         {
             [HooksVariable] = typeof(AppHost).Assembly.Location,
             [ResultVariable] = result,
+            [DriverVariable] = $"{Environment.ProcessId}",
 
             // Aspire keeps random passwords in the user secrets, which would give each machine other runs.
             ["APPDATA"] = scratch,

@@ -1,6 +1,7 @@
 // The code of this folder runs inside an AppHost, where only this assembly is loaded. It must not use the other assemblies of SimGraph.
 
 using System.Diagnostics;
+using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using SimGraph.Hosting.Driver.Aspire;
@@ -59,7 +60,9 @@ internal sealed class StartupHook(string result) : IObserver<DiagnosticListener>
     // The driver kills an AppHost that hangs, unless the driver is killed first.
     private static void EndOrphan()
     {
-        Thread.Sleep(TimeSpan.FromSeconds(2 * AppHost.TimeoutSeconds));
+        int id = int.Parse(Environment.GetEnvironmentVariable(AppHost.DriverVariable)!, CultureInfo.InvariantCulture);
+        using var driver = Process.GetProcessById(id);
+        driver.WaitForExit();
         Environment.Exit(1);
     }
 
