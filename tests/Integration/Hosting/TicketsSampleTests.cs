@@ -55,7 +55,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
                 });
             }
             """;
-        string code = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
+        string code = "using Microsoft.EntityFrameworkCore;\n" + await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
         await File.WriteAllTextAsync(
             path, code.Replace("BoxOffice.SellAsync", Handler, StringComparison.Ordinal), TestContext.Current.CancellationToken);
 
