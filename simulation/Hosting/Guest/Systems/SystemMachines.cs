@@ -128,7 +128,10 @@ internal sealed class SystemMachines
     {
         Replica replica = ReplicaOf(machine);
         replica.ShouldRun = false;
-        await StopProcessAsync(machine, timeout ?? replica.Service.StopTimeout);
+
+        // A known server's own timeouts are no finding: PostgreSQL waits for a minute if a client went silent during its start.
+        TimeSpan extra = replica.Server is null ? TimeSpan.Zero : TimeSpan.FromMinutes(1);
+        await StopProcessAsync(machine, timeout ?? (replica.Service.StopTimeout + extra));
         Notify();
     }
 
