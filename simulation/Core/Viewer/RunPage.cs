@@ -10,7 +10,7 @@ using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Viewer;
 
-/// <summary>Writes a run as one HTML page that works offline.</summary>
+/// <summary>Writes a run or a report as one HTML page that works offline.</summary>
 internal static class RunPage
 {
     /// <summary>Distinguishes these pages from those of other tools.</summary>

@@ -17,7 +17,7 @@ internal static partial class SourceSecrets
     [GeneratedRegex("'.*?'")]
     private static partial Regex SqlValue { get; }
 
-    /// <summary>Hides a literal that contains a secret. So it does after the mention of one, except for an index or a message.</summary>
+    /// <summary>Hides literals that contain a secret or follow the mention of one. The latter excludes indexes and messages.</summary>
     public static string Hide(string code)
     {
         int statement = 0;

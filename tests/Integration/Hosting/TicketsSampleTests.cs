@@ -42,6 +42,8 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
     {
         CopySample();
         string path = Path.Join(_tool.Folder, Sample, "Api", "Program.cs");
+
+        // The handler runs in the simulator, so its delay takes virtual time.
         const string Handler = """
             async (TicketsDb db) =>
             {
