@@ -56,7 +56,7 @@ internal static class MutantsCommand
         }
 
         IReadOnlyList<PlantedDefect> defects;
-        IDefectTrial trial;
+        IDefectTester tester;
         try
         {
             if (options.OnlyCompiles)
@@ -64,7 +64,7 @@ internal static class MutantsCommand
                 return await PatchCheck.RunAsync(choice.Names, workspace, options.Jobs, terminal);
             }
 
-            (defects, trial) = await choice.SelectAsync(workspace, options, terminal);
+            (defects, tester) = await choice.SelectAsync(workspace, options, terminal);
         }
         catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
         {
@@ -87,7 +87,7 @@ internal static class MutantsCommand
             : $"profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each";
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, {method}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
-        var run = new MutantsRun(defects, trial, options.Jobs, terminal);
+        var run = new MutantsRun(defects, tester, options.Jobs, terminal);
         return await run.RunAsync(result => Report(result, options, choice.Generated is not null, document, terminal));
     }
 

@@ -8,7 +8,7 @@ internal static class StrategyBenchCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var trials = new Option<int>("--campaigns", "--trials")
+        var campaigns = new Option<int>("--campaigns", "--trials")
         {
             Description = "Campaigns for each strategy and bug, each with seeds of its own; the median is reported.",
             HelpName = "N",
@@ -23,11 +23,11 @@ internal static class StrategyBenchCommand
             CustomParser = static result => Parsing.Number<long>(result, "--schedules", 1, 10_000_000),
         };
         var command = new Command(
-            "strategies", "Schedules to the first failure, for each strategy and each known ordering bug.") { trials, schedules };
+            "strategies", "Schedules to the first failure, for each strategy and each known ordering bug.") { campaigns, schedules };
         command.SetAction(parsed =>
         {
             BenchView.WriteMachine(terminal);
-            var bench = new StrategyBench(parsed.GetValue(trials), parsed.GetValue(schedules), terminal.Interrupted);
+            var bench = new StrategyBench(parsed.GetValue(campaigns), parsed.GetValue(schedules), terminal.Interrupted);
             StrategyBenchView.Write(bench, terminal);
             BenchView.WriteLoad(terminal);
             return ExitCodes.Held;

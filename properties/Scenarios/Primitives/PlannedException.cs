@@ -1,4 +1,4 @@
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A failure that the trial injects.</summary>
+/// <summary>A failure that the workload injects.</summary>
 internal sealed class PlannedException() : Exception("planned");

@@ -20,7 +20,7 @@ public sealed class PrimitivesScenario : IScenario
         "Task scopes, mailboxes, signals and locks, used at random and compared with models of them: no network, no disk, no crash.";
 
     public IReadOnlyList<string> RequiredProbes { get; } =
-        [ScopeTrial.LateProbe, MailboxTrial.WithdrawnProbe, LockTrial.LateProbe, SignalTrial.RememberedProbe];
+        [ScopeWorkload.LateProbe, MailboxWorkload.WithdrawnProbe, LockWorkload.LateProbe, SignalWorkload.RememberedProbe];
 
     public ScenarioOutcome Run(ScenarioRequest request)
     {
@@ -60,18 +60,21 @@ public sealed class PrimitivesScenario : IScenario
     {
         // After a pause, a timeout and the event that should have preceded it become ready at the same time. Only the scope model allows
         // either order.
-        PrimitiveTrial[] trials = paused ? [new ScopeTrial(world, machine, platform, isPunctual: false)] :
+        PrimitiveWorkload[] workloads = paused ? [new ScopeWorkload(world, machine, platform, isPunctual: false)] :
         [
-            new ScopeTrial(world, machine, platform, isPunctual: true), new MailboxTrial(world, machine, platform),
-            new SignalTrial(world, machine, platform),
-            new LockTrial(world, machine, platform), new EndSignalTrial(world, machine, platform), new JoinTrial(world, machine, platform),
-            new LinkTrial(world, machine, platform),
+            new ScopeWorkload(world, machine, platform, isPunctual: true),
+            new MailboxWorkload(world, machine, platform),
+            new SignalWorkload(world, machine, platform),
+            new LockWorkload(world, machine, platform),
+            new EndSignalWorkload(world, machine, platform),
+            new JoinWorkload(world, machine, platform),
+            new LinkWorkload(world, machine, platform),
         ];
         for (int round = 0; round < rounds; round++)
         {
-            foreach (PrimitiveTrial trial in trials)
+            foreach (PrimitiveWorkload workload in workloads)
             {
-                await trial.RunAsync();
+                await workload.RunAsync();
                 world.Count("primitives.trials");
             }
         }

@@ -8,35 +8,35 @@ using SimGraph.Simulation.Strategies;
 namespace SimGraph.Soak.Tools.Bench;
 
 /// <summary>Measures the number of schedules until the first failure.</summary>
-internal sealed class StrategyBench(int trials, long schedulesMax, CancellationToken abort)
+internal sealed class StrategyBench(int campaigns, long schedulesMax, CancellationToken abort)
 {
-    /// <summary>The size of each trial's seed range. No campaign has more schedules, so the ranges do not overlap.</summary>
-    private const ulong SeedsOfTrial = 1UL << 32;
+    /// <summary>The size of each campaign's seed range. No campaign has more schedules, so the ranges do not overlap.</summary>
+    private const ulong SeedsOfCampaign = 1UL << 32;
 
-    public int Trials => trials;
+    public int Campaigns => campaigns;
 
     public long SchedulesMax => schedulesMax;
 
     public static IReadOnlyList<IScenario> Bugs => InterleavingScenarios.Broken;
 
     /// <summary>
-    /// Runs the trials of a strategy against a bug. Depth-first search behaves the same in every trial, so it runs only one.
+    /// Runs the campaigns of a strategy against a bug. Depth-first search behaves the same in every campaign, so it runs only one.
     /// </summary>
     public StrategyNeed Measure(string strategy, IScenario bug)
     {
-        int count = strategy == StrategyCatalog.DepthFirst ? 1 : trials;
+        int count = strategy == StrategyCatalog.DepthFirst ? 1 : campaigns;
         long?[] needed = new long?[count];
-        for (int trial = 0; trial < count; trial++)
+        for (int campaign = 0; campaign < count; campaign++)
         {
             abort.ThrowIfCancellationRequested();
             var options = new StrategyCampaignOptions
             {
                 Strategy = strategy,
-                FromSeed = 1 + ((ulong)trial * SeedsOfTrial),
+                FromSeed = 1 + ((ulong)campaign * SeedsOfCampaign),
                 Seeds = schedulesMax,
             };
             StrategyReport report = new StrategyCampaign(bug, options).Run(abort).Strategies[0];
-            needed[trial] = report.Findings.Count > 0 ? report.Findings[0].FirstRun : null;
+            needed[campaign] = report.Findings.Count > 0 ? report.Findings[0].FirstRun : null;
         }
 
         abort.ThrowIfCancellationRequested();

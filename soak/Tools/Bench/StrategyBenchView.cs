@@ -12,7 +12,7 @@ internal static class StrategyBenchView
     {
         BenchView.Head(
             terminal,
-            $"Schedules to the first failure: median of {bench.Trials} campaigns of at most {Quantity.Count(bench.SchedulesMax)} (dfs: "
+            $"Schedules to the first failure: median of {bench.Campaigns} campaigns of at most {Quantity.Count(bench.SchedulesMax)} (dfs: "
                 + "one)");
         terminal.Out.WriteLine($"| bug | depth | {string.Join(" | ", StrategyCatalog.Names)} |");
         terminal.Out.WriteLine($"|---|---|{string.Concat(StrategyCatalog.Names.Select(_ => "---|"))}");
@@ -31,6 +31,6 @@ internal static class StrategyBenchView
     private static string Text(StrategyNeed need)
     {
         string median = need.Median is { } schedules ? Quantity.Count(schedules) : "-";
-        return need.Found == need.Trials || need.Trials == 1 ? median : $"{median} ({need.Found}/{need.Trials})";
+        return need.Found == need.Campaigns || need.Campaigns == 1 ? median : $"{median} ({need.Found}/{need.Campaigns})";
     }
 }

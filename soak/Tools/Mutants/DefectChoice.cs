@@ -11,25 +11,25 @@ namespace SimGraph.Soak.Tools.Mutants;
 /// <param name="OfLocks">Whether the generated mutants change locks, which no scenario can reveal.</param>
 internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests, bool OfLocks)
 {
-    /// <summary>Returns the defects, and the trial that tests them.</summary>
+    /// <summary>Returns the defects, and their tester.</summary>
     /// <exception cref="UsageException">A name is unknown, or the checkout is missing or does not build.</exception>
-    public async Task<(IReadOnlyList<PlantedDefect> Defects, IDefectTrial Trial)> SelectAsync(
+    public async Task<(IReadOnlyList<PlantedDefect> Defects, IDefectTester Tester)> SelectAsync(
         Workspace workspace, MutantsOptions options, Terminal terminal)
     {
         if (Generated is not { } count)
         {
             var checkout = Checkout.Find(Environment.CurrentDirectory);
-            return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTrial(checkout, workspace, options));
+            return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTester(checkout, workspace, options));
         }
 
         if (OfLocks)
         {
             terminal.Error.WriteLine("Preparing the server and the Coyote tests.");
             await workspace.PrepareAsync(
-                Checkout.Find(Environment.CurrentDirectory), LockTrial.Projects, options.Jobs, terminal.Interrupted);
+                Checkout.Find(Environment.CurrentDirectory), LockTester.Projects, options.Jobs, terminal.Interrupted);
             var catalogue = new MutationCatalogue(workspace.OutputOf(Workspace.ServerProject));
             IReadOnlyList<Mutation> locks = Select(count, catalogue.FindAll(MutationArea.All));
-            return ([.. locks.Select(static mutation => mutation.ToDefect())], new LockTrial(locks, workspace));
+            return ([.. locks.Select(static mutation => mutation.ToDefect())], new LockTester(locks, workspace));
         }
 
         // The server is not part of this program, so its mutation sites are known only after the tests are built.
@@ -45,7 +45,7 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
             tests is null
                 ? new MutationCatalogue(AppContext.BaseDirectory).FindAll(MutationArea.Simulated)
                 : new MutationCatalogue(tests.Built).FindAll(MutationArea.All));
-        return ([.. mutations.Select(static mutation => mutation.ToDefect())], new MutationTrial(mutations, workspace, tests, options));
+        return ([.. mutations.Select(static mutation => mutation.ToDefect())], new MutationTester(mutations, workspace, tests, options));
     }
 
     private IReadOnlyList<Mutation> Select(int count, IReadOnlyList<Mutation> all)

@@ -1,9 +1,9 @@
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>
-/// Tries defects concurrently, and keeps their outcomes in order. Partial results are reported after an interrupt or a failed trial.
+/// Tries defects concurrently, and keeps their outcomes in order. Partial results are reported after an interrupt or an exception.
 /// </summary>
-internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTrial trial, int jobs, Terminal terminal)
+internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTester tester, int jobs, Terminal terminal)
 {
     private readonly DefectOutcome?[] _outcomes = new DefectOutcome?[defects.Count];
 
@@ -15,7 +15,7 @@ internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTr
         {
             await MutantsProgress.WatchAsync(terminal, async progress =>
             {
-                await trial.PrepareAsync(progress.Stage, terminal.Interrupted);
+                await tester.PrepareAsync(progress.Stage, terminal.Interrupted);
                 begun = true;
                 await TryAllAsync(progress);
             });
@@ -44,7 +44,7 @@ internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTr
         return Parallel.ForAsync(0, defects.Count, options, async (i, cancellation) =>
         {
             string place = $"{i + 1} of {defects.Count}, {defects[i].Patch}";
-            DefectOutcome outcome = await trial.TryAsync(defects[i], stage => progress.Stage($"{place}: {stage}"), cancellation);
+            DefectOutcome outcome = await tester.TryAsync(defects[i], stage => progress.Stage($"{place}: {stage}"), cancellation);
             lock (_outcomes)
             {
                 _outcomes[i] = outcome;

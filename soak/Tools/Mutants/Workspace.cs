@@ -260,12 +260,12 @@ internal sealed class Workspace : IDisposable
 
     public string PatchOf(PlantedDefect defect) => Path.Combine(Checkout.PlantedFolderIn(Tree), defect.Patch + PlantedIndex.PatchEnding);
 
-    /// <summary>Creates a folder for a defect's trial. It is inside the copy, so that tests find the files of the checkout.</summary>
-    public string NewTrialFolder(PlantedDefect defect) =>
-        Directory.CreateDirectory(Path.Combine(Tree, "obj", "trials", defect.Patch)).FullName;
+    /// <summary>Creates a folder for testing a defect. It is inside the copy, so that tests find the files of the checkout.</summary>
+    public string CreateDefectFolder(PlantedDefect defect) =>
+        Directory.CreateDirectory(Path.Combine(Tree, "obj", "defects", defect.Patch)).FullName;
 
-    /// <summary>Deletes a trial folder, unless the copy is kept.</summary>
-    public void EndTrial(string folder)
+    /// <summary>Deletes the folder of a defect, unless the copy is kept.</summary>
+    public void DeleteDefectFolder(string folder)
     {
         if (!_isKept)
         {

@@ -101,7 +101,7 @@ public sealed class MutantsTests
     public async Task When_all_defects_are_found_the_table_lists_their_violations_and_the_targets_are_met()
     {
         (int exitCode, string output) = await RunAsync(
-            new FakeTrial(
+            new FakeTester(
                 Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2),
                 Found("X02-b", ViolationClass.Leak, "test.second", seed: 1, cpuSeconds: 4),
                 Tested("X03-c", DefectVerdict.FoundByTest)));
@@ -130,7 +130,7 @@ public sealed class MutantsTests
     public async Task A_surviving_defect_gives_exit_code_2_and_misses_the_target()
     {
         (int exitCode, string output) = await RunAsync(
-            new FakeTrial(
+            new FakeTester(
                 Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 20),
                 new DefectOutcome { Defect = Explored("X02-b"), Verdict = DefectVerdict.Survived, Runs = 50,
                 WallTime = TimeSpan.FromMinutes(11) },
@@ -146,7 +146,7 @@ public sealed class MutantsTests
     public async Task A_defect_survives_if_its_test_passes()
     {
         (int exitCode, string output) = await RunAsync(
-            new FakeTrial(Tested("X01-a", DefectVerdict.Survived), Tested("X02-b", DefectVerdict.FoundByTest)));
+            new FakeTester(Tested("X01-a", DefectVerdict.Survived), Tested("X02-b", DefectVerdict.FoundByTest)));
         Assert.Equal(2, exitCode);
         Assert.Contains("X01  SURVIVED Tests.Fails: title of X01-a", output, StringComparison.Ordinal);
         Assert.Contains("0 found, 1 found by a test, 1 survived, 0 not tried", output, StringComparison.Ordinal);
@@ -158,7 +158,7 @@ public sealed class MutantsTests
     public async Task A_defect_that_cannot_be_tried_fails_the_command()
     {
         (int exitCode, string output) = await RunAsync(
-            new FakeTrial(NotTried("X01-a"), Found("X02-b", ViolationClass.Unhandled, "Exception", seed: 1, cpuSeconds: 1)));
+            new FakeTester(NotTried("X01-a"), Found("X02-b", ViolationClass.Unhandled, "Exception", seed: 1, cpuSeconds: 1)));
         Assert.Equal(ExitCodes.Harness, exitCode);
         Assert.Contains("NOT TRIED: the patch does not apply", output, StringComparison.Ordinal);
     }
@@ -167,13 +167,13 @@ public sealed class MutantsTests
     public async Task An_interrupt_prints_partial_results_and_exits_with_130()
     {
         using var interrupt = new CancellationTokenSource();
-        var trial = new FakeTrial(
+        var tester = new FakeTester(
             Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2),
             Found("X02-b", ViolationClass.Safety, "test.second", seed: 1, cpuSeconds: 2))
         {
             AfterFirst = interrupt.Cancel,
         };
-        (int exitCode, string output) = await RunUntilAsync(trial, interrupt.Token);
+        (int exitCode, string output) = await RunUntilAsync(tester, interrupt.Token);
         Assert.Equal(130, exitCode);
         Assert.Contains("1 found, 0 survived", output, StringComparison.Ordinal);
         Assert.Contains("Interrupted.", output, StringComparison.Ordinal);
@@ -206,7 +206,7 @@ public sealed class MutantsTests
         };
         const string Target = "shrunk to 10 operations, 3 faults in 60 s, median: 15.5, 0.5, 31.5 s";
         const string Reached = "shrunk to at most 10 operations and 3 faults: 1 of 2";
-        (_, string output) = await RunAsync(new FakeTrial(first, second));
+        (_, string output) = await RunAsync(new FakeTester(first, second));
         Assert.Contains("X01-a: 1 operation, 0 faults in 3.0 s\n", output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains(Reached, output, StringComparison.Ordinal);
         Assert.Contains($"missed  {Target}", output, StringComparison.Ordinal);
@@ -223,7 +223,7 @@ public sealed class MutantsTests
         DefectOutcome found = Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2);
         DefectOutcome missed = found with { Verdict = DefectVerdict.Survived, CpuTime = TimeSpan.FromSeconds(10) };
         (_, string output) = await RunAsync(
-            new FakeTrial(found with { Campaigns = new([found, missed, found]), EditedCampaigns = new([missed, missed, missed]) }));
+            new FakeTester(found with { Campaigns = new([found, missed, found]), EditedCampaigns = new([missed, missed, missed]) }));
         Assert.Contains(
             "X01-a: found in 2 of 3 campaigns, 7.0 s of CPU time for each find; with the edit: found in 0 of 3 campaigns\n", output,
             StringComparison.Ordinal);
@@ -258,14 +258,14 @@ public sealed class MutantsTests
         Assert.True(summary.CpuSeconds >= 0 && summary.WallSeconds > 0);
     }
 
-    private static Task<(int ExitCode, string Out)> RunAsync(FakeTrial trial) =>
-        RunUntilAsync(trial, TestContext.Current.CancellationToken);
+    private static Task<(int ExitCode, string Out)> RunAsync(FakeTester tester) =>
+        RunUntilAsync(tester, TestContext.Current.CancellationToken);
 
-    private static async Task<(int ExitCode, string Out)> RunUntilAsync(FakeTrial trial, CancellationToken interrupted)
+    private static async Task<(int ExitCode, string Out)> RunUntilAsync(FakeTester tester, CancellationToken interrupted)
     {
         using var output = new StringWriter();
         var terminal = Terminal.Of(output, TextWriter.Null, isInteractive: false, interrupted);
-        int exitCode = await new MutantsRun([.. trial.Defects], trial, jobs: 1, terminal)
+        int exitCode = await new MutantsRun([.. tester.Defects], tester, jobs: 1, terminal)
             .RunAsync(result => MutantsView.Write(result, terminal));
         return (exitCode, output.ToString().ReplaceLineEndings("\n"));
     }

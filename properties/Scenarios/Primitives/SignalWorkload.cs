@@ -5,7 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>One waiter, which sometimes cancels, and several setters.</summary>
-internal sealed class SignalTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "signal")
+internal sealed class SignalWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "signal")
 {
     internal const string RememberedProbe = "primitives.signal.remembered";
     private AsyncSignal _signal = new();

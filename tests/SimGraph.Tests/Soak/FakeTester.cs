@@ -3,7 +3,7 @@ using SimGraph.Soak.Tools.Mutants;
 namespace SimGraph.Tests.Soak;
 
 /// <summary>Returns a predefined outcome for each defect.</summary>
-internal sealed class FakeTrial(params DefectOutcome[] outcomes) : IDefectTrial
+internal sealed class FakeTester(params DefectOutcome[] outcomes) : IDefectTester
 {
     private bool _prepared;
 

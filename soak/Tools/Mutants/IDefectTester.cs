@@ -1,9 +1,9 @@
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>Tries planted defects.</summary>
-internal interface IDefectTrial
+internal interface IDefectTester
 {
-    /// <summary>Called once, before the first trial.</summary>
+    /// <summary>Called once, before the first defect.</summary>
     Task PrepareAsync(Action<string> onStage, CancellationToken cancellation);
 
     /// <summary>Plants a defect, explores it, and removes it again.</summary>

@@ -15,7 +15,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Exercises one primitive for a while and compares it with a model.</summary>
-internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform platform, string name)
+internal abstract class PrimitiveWorkload(World world, Machine machine, IPlatform platform, string name)
 {
     /// <summary>In virtual time: a task that is still waiting by then waits forever.</summary>
     private static readonly TimeSpan StuckTimeout = TimeSpan.FromMinutes(5);

@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Mutants.Compilation;
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>Builds a program for each patch from a copy of the checkout, and explores it.</summary>
-internal sealed class DefectTrial(Checkout checkout, Workspace workspace, MutantsOptions options) : IDefectTrial
+internal sealed class DefectTester(Checkout checkout, Workspace workspace, MutantsOptions options) : IDefectTester
 {
     private readonly PatchBuild _build = new(workspace);
     private readonly DefectExploration _exploration = new(workspace, options);
@@ -19,7 +19,7 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
 
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
-        string folder = workspace.NewTrialFolder(defect);
+        string folder = workspace.CreateDefectFolder(defect);
         try
         {
             return defect.Test is null
@@ -28,7 +28,7 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
         }
         finally
         {
-            workspace.EndTrial(folder);
+            workspace.DeleteDefectFolder(folder);
         }
     }
 

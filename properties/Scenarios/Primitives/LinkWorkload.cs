@@ -5,7 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>A token that is linked to two others until the link is disposed.</summary>
-internal sealed class LinkTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "link")
+internal sealed class LinkWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "link")
 {
     public override Task RunAsync()
     {

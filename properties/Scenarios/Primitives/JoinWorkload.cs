@@ -5,7 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Joins tasks, some of which fail or are cancelled.</summary>
-internal sealed class JoinTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "join")
+internal sealed class JoinWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "join")
 {
     public override async Task RunAsync()
     {

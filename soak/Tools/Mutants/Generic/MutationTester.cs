@@ -3,8 +3,8 @@ namespace SimGraph.Soak.Tools.Mutants.Generic;
 /// <summary>
 /// Mutates copies of this program without rebuilding, and explores each. Survivors are tried against the unit tests, if those are enabled.
 /// </summary>
-internal sealed class MutationTrial(
-    IReadOnlyList<Mutation> mutations, Workspace workspace, UnitTests? tests, MutantsOptions options) : IDefectTrial
+internal sealed class MutationTester(
+    IReadOnlyList<Mutation> mutations, Workspace workspace, UnitTests? tests, MutantsOptions options) : IDefectTester
 {
     private readonly Dictionary<string, Mutation> _mutations = mutations.ToDictionary(mutation => mutation.Id, StringComparer.Ordinal);
     private readonly DefectExploration _exploration = new(workspace, options);
@@ -19,7 +19,7 @@ internal sealed class MutationTrial(
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
         Mutation mutation = _mutations[defect.Patch];
-        string folder = workspace.NewTrialFolder(defect);
+        string folder = workspace.CreateDefectFolder(defect);
         try
         {
             var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
@@ -37,7 +37,7 @@ internal sealed class MutationTrial(
         }
         finally
         {
-            workspace.EndTrial(folder);
+            workspace.DeleteDefectFolder(folder);
         }
     }
 }

@@ -5,7 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Several tasks compete for a lock: waiting indefinitely, until cancelled, or with a timeout.</summary>
-internal sealed class LockTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "lock")
+internal sealed class LockWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "lock")
 {
     internal const string LateProbe = "primitives.lock.late";
     private readonly LinkedList<Expectation> _waiting = new();

@@ -5,8 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Several tasks wait for an end signal with a timeout.</summary>
-internal sealed class EndSignalTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(
-    world, machine, platform, "end-signal")
+internal sealed class EndSignalWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "end-signal")
 {
     public override async Task RunAsync()
     {

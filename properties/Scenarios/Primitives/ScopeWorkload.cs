@@ -6,8 +6,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Starts tasks of all kinds in a tree of scopes while parts of the tree are being stopped.</summary>
-internal sealed class ScopeTrial(World world, Machine machine, IPlatform platform, bool isPunctual) : PrimitiveTrial(
-    world, machine, platform, "scope")
+internal sealed class ScopeWorkload(World world, Machine machine, IPlatform platform, bool isPunctual)
+    : PrimitiveWorkload(world, machine, platform, "scope")
 {
     internal const string LateProbe = "primitives.scope.late";
     private const int DepthMax = 3;

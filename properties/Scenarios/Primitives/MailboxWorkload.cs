@@ -5,7 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Primitives;
 
 /// <summary>Several writers, some of which cancel, one reader, and a task that closes the mailbox.</summary>
-internal sealed class MailboxTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "mailbox")
+internal sealed class MailboxWorkload(World world, Machine machine, IPlatform platform)
+    : PrimitiveWorkload(world, machine, platform, "mailbox")
 {
     internal const string WithdrawnProbe = "primitives.mailbox.withdrawn";
     private const int WeightsMax = 5;

@@ -5,7 +5,7 @@ namespace SimGraph.Soak.Tools.Mutants.Generic;
 
 /// <summary>Tries mutated locks with the Coyote tests, and the survivors with the race detector on the shipped server.</summary>
 #pragma warning disable CA1001 // The semaphore has no handle.
-internal sealed class LockTrial(IReadOnlyList<Mutation> mutations, Workspace workspace) : IDefectTrial
+internal sealed class LockTester(IReadOnlyList<Mutation> mutations, Workspace workspace) : IDefectTester
 #pragma warning restore CA1001
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(30);
@@ -25,7 +25,7 @@ internal sealed class LockTrial(IReadOnlyList<Mutation> mutations, Workspace wor
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
         Mutation mutation = mutations.First(candidate => candidate.Id == defect.Patch);
-        string folder = workspace.NewTrialFolder(defect);
+        string folder = workspace.CreateDefectFolder(defect);
         try
         {
             foreach (string suite in Suites.Where(suite => Contains(suite, mutation)))
@@ -42,7 +42,7 @@ internal sealed class LockTrial(IReadOnlyList<Mutation> mutations, Workspace wor
         }
         finally
         {
-            workspace.EndTrial(folder);
+            workspace.DeleteDefectFolder(folder);
         }
     }
 
