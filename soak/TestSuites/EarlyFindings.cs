@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
@@ -8,12 +8,9 @@ using SimGraph.Soak.Rendering;
 namespace SimGraph.Soak.TestSuites;
 
 /// <summary>Announces the findings of a search before its report. No line begins like one of the report, which scripts count.</summary>
-internal sealed partial class EarlyFindings(FindingFiles files)
+internal sealed class EarlyFindings(FindingFiles files)
 {
     private readonly List<TestFinding> _announced = [];
-
-    [GeneratedRegex(@"[\w.-]+\.(cs|fs|vb):(line )?\d+", RegexOptions.CultureInvariant)]
-    private static partial Regex SourceLine { get; }
 
     /// <summary>Saves the recording of a finding, and returns the lines to print.</summary>
     public string[] Announce(TestFinding finding)
@@ -40,7 +37,9 @@ internal sealed partial class EarlyFindings(FindingFiles files)
     {
         if (finding.Result is not { RequestVerdict: not null, Requests.Trials: [var trial, ..] })
         {
-            return SourceLine.Match(finding.Result.Message) is { Success: true } line ? line.Value : finding.Test;
+            return SourceFiles.FirstPlaceIn(FindingText.StackOf(finding.Result))
+                ?? SourceFiles.FirstPlaceIn(finding.Result.Message)
+                ?? finding.Test;
         }
 
         var places = new CallPlaces(trial.First.Calls);

@@ -66,6 +66,12 @@ internal static class FindingText
             ? $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}"
             : $"{finding.Test} {VerbOf(finding.Result)} {FrequencyOf(finding)}");
 
+    /// <summary>The frames of a test's exception. They locate it better than its message, which may name any file.</summary>
+    public static string StackOf(TestRunResult result) =>
+        result.Verdict == TestVerdict.Failed ? string.Join('\n', result.Message.Split('\n').Where(IsFrame)) : string.Empty;
+
+    public static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
+
     private static string VerbOf(TestRunResult result) => result.Verdict switch
     {
         TestVerdict.Hung => result.IsDeadlock ? "deadlocks" : "hangs",
@@ -107,7 +113,10 @@ internal static class FindingText
             frames = [places.MainFrameOf(call), .. places.FramesOf(call)];
         }
 
-        return frames.OfType<string>().Concat(finding.Result.Explanation).Concat(Story(finding, int.MaxValue))
+        return frames.OfType<string>()
+            .Concat(finding.Result.Explanation)
+            .Append(StackOf(finding.Result))
+            .Concat(Story(finding, int.MaxValue))
             .SelectMany(finding.Sources.In);
     }
 

@@ -186,7 +186,7 @@ internal static class SuiteView
     private static TestRunResult Shortened(TestRunResult result)
     {
         string[] lines = result.Message.Split('\n');
-        bool IsFrame(int index) => index >= 0 && lines[index].TrimStart().StartsWith("at ", StringComparison.Ordinal);
+        bool IsFrame(int index) => index >= 0 && FindingText.IsFrame(lines[index]);
         IEnumerable<string> kept = lines.Where((_, index) => !Enumerable.Range(index - FramesMax, FramesMax + 1).All(IsFrame));
         return result with { Message = string.Join('\n', kept) };
     }

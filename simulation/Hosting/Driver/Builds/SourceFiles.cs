@@ -21,6 +21,10 @@ internal sealed partial class SourceFiles(IReadOnlyList<string> programs)
         .SelectMany(OwnAssemblies.Of, static (program, name) => Path.GetFullPath(Path.Join(Path.GetDirectoryName(program), $"{name}.dll")))
         .Distinct().SelectMany(FilesOf).ToLookup(static file => NameOf(file.Url));
 
+    /// <summary>Returns the first file name and line in a text, without reading symbols; null if there is none.</summary>
+    public static string? FirstPlaceIn(string text) =>
+        Place.Match(text) is { Success: true } place ? $"{place.Groups["name"]}:{place.Groups["line"]}" : null;
+
     /// <summary>Returns the lines that a text names, as <c>Cart.cs:12</c> or in stack frames. An ambiguous name has no result.</summary>
     public IEnumerable<SourceLocation> In(string text) =>
         text.Split('\n').SelectMany(static line => Place.Matches(line), Find).OfType<SourceLocation>().Distinct();

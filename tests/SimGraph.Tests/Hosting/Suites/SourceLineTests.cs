@@ -1,9 +1,12 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
+using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -22,6 +25,24 @@ public sealed class SourceLineTests
 
         Assert.False(found.IsOutdated);
         Assert.Contains("new StackFrame", File.ReadLines(found.Path).ElementAt(found.Line - 1), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_failed_test_is_located_by_its_stack_even_if_its_message_names_another_line()
+    {
+        int mentioned = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        int thrown = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        var result = new TestRunResult
+        {
+            Verdict = TestVerdict.Failed,
+            Message = $"Expected SourceLineTests.cs:{mentioned}\n   at Cart.Adds() in SourceLineTests.cs:line {thrown}",
+        };
+        var finding = new TestFinding(FindingRank.Error, "Shop", new TestRun([], 1), result)
+        {
+            Sources = new([typeof(SourceLineTests).Assembly.Location]),
+        };
+
+        Assert.Equal([thrown, mentioned], FindingText.Describe(finding).Locations.Select(static location => location.Line));
     }
 
     [Fact]
