@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 
@@ -10,12 +11,9 @@ internal sealed class LastLines(HostedPlan plan)
     private const int ServerLinesMax = 5;
 
     private readonly List<string> _lines = [];
-
-    // A line consists of the time, the machine, a bar and the text.
     private readonly string[] _servers =
     [
-        .. PlanServers.Of(plan).Where(static service => Preset.OfServer(service) is not null).SelectMany(SystemPlan.MachinesOf)
-            .Select(static machine => $" {machine} "),
+        .. PlanServers.Of(plan).Where(static service => Preset.OfServer(service) is not null).SelectMany(SystemPlan.MachinesOf),
     ];
 
     public IReadOnlyList<string> Lines => _lines;
@@ -35,6 +33,5 @@ internal sealed class LastLines(HostedPlan plan)
         }
     }
 
-    private bool IsOfServer(string line) =>
-        Array.Exists(_servers, server => line.AsSpan(0, Math.Max(0, line.IndexOf('|'))).EndsWith(server, StringComparison.Ordinal));
+    private bool IsOfServer(string line) => _servers.Contains(OutputLine.Parse(line).Machine);
 }

@@ -181,7 +181,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
 
         void Keep(string line)
         {
-            printed.Add($"  {line.Split(" | ", 2)[^1]}");
+            printed.Add($"  {OutputLine.Parse(line).Text}");
             printed.RemoveRange(0, Math.Max(0, printed.Count - PrintedMax));
         }
     }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -20,12 +21,7 @@ internal sealed class StandInEvidence
     /// <summary>Reads a line of any program's output, because a test often sees only a server error.</summary>
     public void Observe(string line)
     {
-        // A line consists of the time, the machine, a bar and the text.
-        if (line.TrimStart().Split(' ', 3) is [_, var machine, _])
-        {
-            _lastLines[machine] = line;
-        }
-
+        _lastLines[OutputLine.Parse(line).Machine] = line;
         if (Explain(line) is { } cause)
         {
             _printed = cause;
