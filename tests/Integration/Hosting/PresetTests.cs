@@ -189,6 +189,23 @@ public sealed class PresetTests : IDisposable
         Assert.Contains("no-such-option", failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_server_may_wait_for_its_own_timeout_when_it_stops_but_not_forever()
+    {
+        Task<string> RunAsync(int stopSeconds)
+        {
+            HostedService cache = HostedService.Redis("cache");
+            string script = $"trap 'sleep {stopSeconds}; kill $!; wait; exit 0' TERM; redis-server & wait";
+            cache = cache with { Program = cache.Program with { Path = "/bin/sh", Arguments = ["-c", script] } };
+            var system = new HostedSystem([cache, Shell("true")], "client") { RandomFaults = [] };
+            return WorldOf(system).RunAsync(1, TestContext.Current.CancellationToken);
+        }
+
+        Assert.Contains("ready to exit", await RunAsync(stopSeconds: 60), StringComparison.Ordinal);
+        HostedViolationException failure = await Assert.ThrowsAsync<HostedViolationException>(() => RunAsync(stopSeconds: 100));
+        Assert.Contains("did not stop", failure.Message, StringComparison.Ordinal);
+    }
+
     private static TimeSpan Seconds(double seconds) => TimeSpan.FromSeconds(seconds);
 
     private static IEnumerable<string> LinesOf(string machine, string output) =>
