@@ -40,6 +40,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Null unless wrong rows or calls are its reason.</summary>
     public RowTable? Rows { get; init; }
 
+    /// <summary>The tables that lack a change of the execution without a fault.</summary>
+    public IReadOnlyList<string> IncompleteTables { get; init; } = [];
+
     /// <summary>The lines that name its rule and its repair.</summary>
     public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Rule.Repair}"];
 

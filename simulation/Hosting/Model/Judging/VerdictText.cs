@@ -58,6 +58,7 @@ internal sealed class VerdictText(Evidence evidence)
             Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
             Rows = CompareRows(rule, judgement),
+            IncompleteTables = Expected.CanCompare(Trial) ? Expected.Once.Without(Committed).Tables : [],
             IsMinor = judgement.IsMinor,
             Tables = tables,
             DoubtfulTable = judgement.DoubtfulTable,
@@ -109,17 +110,14 @@ internal sealed class VerdictText(Evidence evidence)
 
         if (evidence.Overlap is { } overlap)
         {
-            Effect shared = OmissibleBeside([.. Expected.Orders.Select(order => Expected.Reader.Read(order.Second!))]);
+            Effect[] inSequence = [.. Expected.Orders.Select(order => Expected.Reader.Read(order.Second!))];
+            Effect shared = OmissibleBeside(inSequence);
+            string? common = inSequence.Append(Committed).Any(effect => HasOnly(effect, shared))
+                ? $"\nCommon to all: {EffectText.Of(shared, Effect.None)}."
+                : DescribeOmitted(shared);
             string committed = DescribeRest(Committed, overlap.Nearest, shared);
             IEnumerable<string> orders = Expected.Orders.Select(order => DescribeOrder(order, shared));
-            return string.Join('\n', [$"{answer} Committed: {committed}.", .. orders]) + DescribeOmitted(shared);
-        }
-
-        if (!Committed.IsEmpty && Committed.Without(Expected.Once).IsEmpty)
-        {
-            Effect missing = Expected.Once.Without(Committed);
-            string rest = missing.IsEmpty ? "Without the fault: the same" : $"Missing: {EffectText.Of(missing, Committed)}";
-            return $"{answer} Committed: {EffectText.Of(Committed, missing)}. {rest}.";
+            return string.Join('\n', [$"{answer} Committed: {committed}.", .. orders]) + common;
         }
 
         return $"{answer} Committed: {CompareWithUsual(Committed)}";
@@ -131,11 +129,25 @@ internal sealed class VerdictText(Evidence evidence)
     private string CompareWithUsual(Effect effect)
     {
         Effect usual = Expected.Once, shared = effect.CommonWith(usual);
+        if (!effect.IsEmpty && effect.Without(usual).IsEmpty)
+        {
+            Effect missing = usual.Without(effect);
+            string rest = missing.IsEmpty ? "Without the fault: the same" : $"Missing: {EffectText.Of(missing, effect)}";
+            return $"{EffectText.Of(effect, missing)}. {rest}.";
+        }
+
+        if (HasOnly(usual, shared))
+        {
+            return $"the usual changes. Extra: {EffectText.Of(effect.Without(shared), usual)}.";
+        }
+
         return $"{DescribeRest(effect, usual, shared)}. Without the fault: {DescribeRest(usual, effect, shared)}.{DescribeOmitted(shared)}";
     }
 
-    private static string DescribeRest(Effect effect, Effect other, Effect shared) => !shared.IsEmpty && effect.Is(shared)
-        ? $"only {EffectText.Of(effect, other)}" : EffectText.Of(effect.Without(shared), other.Without(shared));
+    private static bool HasOnly(Effect effect, Effect shared) => !shared.IsEmpty && effect.Is(shared);
+
+    private static string DescribeRest(Effect effect, Effect other, Effect shared) =>
+        HasOnly(effect, shared) ? "only the common changes" : EffectText.Of(effect.Without(shared), other.Without(shared));
 
     private static string? DescribeOmitted(Effect shared) => shared.Parts.Count switch
     {

@@ -174,12 +174,16 @@ public sealed class FaultVerdictTests
     }
 
     [Fact]
-    public void An_execution_with_only_the_common_changes_is_not_called_nothing()
+    public void A_partial_write_names_the_tables_that_lack_a_change() =>
+        Assert.Equal(["gifts"], new JudgedRequest($"200 {Debit} +gifts").Judge.Judge(Trial($"500 {Debit}"))!.IncompleteTables);
+
+    [Fact]
+    public void Changes_beyond_the_usual_ones_are_called_extra()
     {
         RequestVerdict verdict =
             new JudgedRequest($"200 {Transfer}").Judge.Judge(Trial($"500 {Debit}", $"200 {Debit} {Paid} {Credit}"))!;
 
-        Assert.Contains("Without the fault: only accounts 1 balance -30", verdict.Explanation, StringComparison.Ordinal);
+        Assert.Contains("Committed by both: the usual changes. Extra: ", verdict.Explanation, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -80,6 +80,16 @@ public sealed class OverlapVerdictTests
             request.Judge.Judge(Trial($"200/500 {Shipped}", kind: TrialKind.Overlap, partner: 0))?.Title);
     }
 
+    [Fact]
+    public void The_common_changes_are_listed_if_an_execution_has_no_others()
+    {
+        var request = new JudgedRequest($"200 {One} +prizes") { Twice = $"200 {Two} +prizes" };
+
+        Assert.Matches(
+            "Committed: only the common changes.\nIn sequence: .*new prizes.*\nCommon to all: stock 1 count -2",
+            request.Judge.Judge(Trial($"200/200 {Two}", kind: TrialKind.Overlap))!.Explanation);
+    }
+
     private static JudgedRequest Pair(string own, string thenPartner, string partner, string thenOwn) => new(own)
     {
         Orders = [Trial(own, thenPartner, TrialKind.Sequence, partner: 0), Trial(partner, thenOwn, TrialKind.PartnerFirst, partner: 0)],
