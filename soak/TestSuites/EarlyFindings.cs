@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Requests;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
@@ -37,9 +38,8 @@ internal sealed class EarlyFindings(FindingFiles files)
     {
         if (finding.Result is not { RequestVerdict: not null, Requests.Trials: [var trial, ..] })
         {
-            return SourceFiles.FirstPlaceIn(FindingText.StackOf(finding.Result))
-                ?? SourceFiles.FirstPlaceIn(finding.Result.Message)
-                ?? finding.Test;
+            string[] texts = [.. TestFailureText.StackOf(finding.Result), finding.Result.Message];
+            return SourceFiles.FirstPlaceIn(string.Join('\n', texts)) ?? finding.Test;
         }
 
         var places = new CallPlaces(trial.First.Calls);

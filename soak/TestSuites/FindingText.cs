@@ -6,6 +6,7 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
@@ -66,12 +67,6 @@ internal static class FindingText
             ? $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}"
             : $"{finding.Test} {VerbOf(finding.Result)} {FrequencyOf(finding)}");
 
-    /// <summary>The frames of a test's exception. They locate it better than its message, which may name any file.</summary>
-    public static string StackOf(TestRunResult result) =>
-        result.Verdict == TestVerdict.Failed ? string.Join('\n', result.Message.Split('\n').Where(IsFrame)) : string.Empty;
-
-    public static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
-
     private static string VerbOf(TestRunResult result) => result.Verdict switch
     {
         TestVerdict.Hung => result.IsDeadlock ? "deadlocks" : "hangs",
@@ -115,7 +110,7 @@ internal static class FindingText
 
         return frames.OfType<string>()
             .Concat(finding.Result.Explanation)
-            .Append(StackOf(finding.Result))
+            .Concat(TestFailureText.StackOf(finding.Result))
             .Concat(Story(finding, int.MaxValue))
             .SelectMany(finding.Sources.In);
     }
@@ -158,11 +153,19 @@ internal static class FindingText
 
     private static string[] OfTest(TestFinding finding, int linesMax) =>
     [
-        .. TestText.Lines(finding.Result.Message, finding.Result.IsDeadlock ? int.MaxValue : linesMax),
+        .. MessageOf(finding.Result, linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
         .. finding.Result.Stop is null ? [] : TestText.Lines($"Test: {finding.Test}", 1),
     ];
+
+    // The innermost frame remains even if a long message is cut.
+    private static string[] MessageOf(TestRunResult result, int linesMax)
+    {
+        string[] lines = [.. TestText.Lines(result.Message, result.IsDeadlock ? int.MaxValue : linesMax)];
+        string innermost = TestFailureText.StackOf(result).FirstOrDefault(string.Empty);
+        return [.. lines, .. TestText.Lines(innermost, 1).Except(lines)];
+    }
 
     private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)
     {

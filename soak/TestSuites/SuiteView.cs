@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 
@@ -35,6 +36,7 @@ internal static class SuiteView
     {
         using var text = new StringWriter();
         WriteVerdict(report, text);
+        text.WriteLine(report.Mistake);
         WriteCoverage(report, text);
         return text.ToString().Split(text.NewLine, StringSplitOptions.RemoveEmptyEntries);
     }
@@ -186,7 +188,7 @@ internal static class SuiteView
     private static TestRunResult Shortened(TestRunResult result)
     {
         string[] lines = result.Message.Split('\n');
-        bool IsFrame(int index) => index >= 0 && FindingText.IsFrame(lines[index]);
+        bool IsFrame(int index) => index >= 0 && TestFailureText.IsFrame(lines[index]);
         IEnumerable<string> kept = lines.Where((_, index) => !Enumerable.Range(index - FramesMax, FramesMax + 1).All(IsFrame));
         return result with { Message = string.Join('\n', kept) };
     }

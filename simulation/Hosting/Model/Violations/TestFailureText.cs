@@ -9,6 +9,7 @@ internal static class TestFailureText
 {
     private const int FramesMax = 12;
     private const int MessageLengthMax = 4000;
+    private const string FrameIndent = "   ";
 
     private static readonly string[] TestLibraries =
     [
@@ -68,8 +69,12 @@ internal static class TestFailureText
     public static string[] UserFrames(string? stack) =>
     [
         .. (stack ?? string.Empty).Split('\n', StringSplitOptions.TrimEntries).Where(IsUserFrame).Distinct().Take(FramesMax)
-            .Select(static frame => $"   {frame}"),
+            .Select(static frame => FrameIndent + frame),
     ];
+
+    /// <summary>The frames of a test's exception. They locate it better than its message, which may name any file.</summary>
+    public static string[] StackOf(TestRunResult result) => result.Verdict != TestVerdict.Failed ? []
+        : Array.FindAll(result.Message.Split('\n'), static line => line.StartsWith($"{FrameIndent}at ", StringComparison.Ordinal));
 
     public static TestVerdict VerdictOf(Violation violation) => violation switch
     {
@@ -81,7 +86,7 @@ internal static class TestFailureText
         _ => TestVerdict.Failed,
     };
 
-    private static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
+    public static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
 
     private static bool HasUserFrame(List<string> block) => block.Exists(static line => IsUserFrame(line.Trim()));
 

@@ -35,7 +35,7 @@ public sealed class SourceLineTests
         var result = new TestRunResult
         {
             Verdict = TestVerdict.Failed,
-            Message = $"Expected SourceLineTests.cs:{mentioned}\n   at Cart.Adds() in SourceLineTests.cs:line {thrown}",
+            Message = $"Expected\nat most SourceLineTests.cs:{mentioned}\n   at Cart.Adds() in SourceLineTests.cs:line {thrown}",
         };
         var finding = new TestFinding(FindingRank.Error, "Shop", new TestRun([], 1), result)
         {
@@ -43,6 +43,7 @@ public sealed class SourceLineTests
         };
 
         Assert.Equal([thrown, mentioned], FindingText.Describe(finding).Locations.Select(static location => location.Line));
+        Assert.Contains($"   at Cart.Adds() in SourceLineTests.cs:line {thrown}", FindingText.Abridge(finding, linesMax: 2).Story);
     }
 
     [Fact]
