@@ -33,6 +33,7 @@ internal sealed class ResultFiles
         }
     }
 
+    /// <exception cref="UsageException">A file cannot be written. The others are complete.</exception>
     public void Write(SearchResults results) => WriteAll(format => format.Write(results));
 
     /// <exception cref="UsageException">The file is missing or malformed.</exception>
@@ -59,13 +60,23 @@ internal sealed class ResultFiles
 
     private void WriteAll(Func<ResultFormat, string> textOf)
     {
-        foreach ((ResultFormat format, string? path) in _paths)
+        List<string> problems = [];
+        foreach ((ResultFormat format, string? path) in _paths.Where(static file => file.Value is not null))
         {
-            if (Parsing.Create(format.Option, path) is { } file)
+            try
             {
-                using var writer = new StreamWriter(file);
+                using var writer = new StreamWriter(File.Create(path!));
                 writer.Write(textOf(format));
             }
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            {
+                problems.Add($"{format.Option}: {exception.Message}");
+            }
+        }
+
+        if (problems is not [])
+        {
+            throw new UsageException(string.Join("; ", problems));
         }
     }
 }

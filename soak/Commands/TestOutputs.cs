@@ -34,8 +34,16 @@ internal sealed class TestOutputs
             files.Update(report.Findings.Select(FindingText.Describe), output);
             report = SuiteBaseline.Apply(files.Baseline, report);
             report = recordings.SaveRecordings(report, output);
-            files.Write(TestOutcome.ResultsOf(report));
-            return report;
+            try
+            {
+                files.Write(TestOutcome.ResultsOf(report));
+                return report;
+            }
+            catch (UsageException exception)
+            {
+                // A full disk must not keep the findings from the terminal.
+                return report with { Mistake = $"{report.Mistake} {exception.Message}".TrimStart() };
+            }
         };
     }
 }

@@ -5,6 +5,8 @@ using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;
@@ -125,6 +127,19 @@ public sealed class PullRequestFileTests : IDisposable
             .AssertIsUsageError("--sarif");
 
         Assert.Equal("text", File.ReadAllText(PathOf("kept")));
+    }
+
+    [Fact]
+    public void A_file_that_fails_after_the_search_is_named_and_the_others_are_written()
+    {
+        var files = new ResultFiles(null, false, ResultFormat.All.ToDictionary(static one => one, string? (one) => PathOf(one.Option)));
+        File.Delete(PathOf("--junit"));
+        Directory.CreateDirectory(PathOf("--junit"));
+
+        UsageException error = Assert.Throws<UsageException>(() => files.Write(With(Lost)));
+
+        Assert.StartsWith("--junit: ", error.Message, StringComparison.Ordinal);
+        Assert.NotEmpty(File.ReadAllText(PathOf("--markdown")));
     }
 
     private static SearchResults With(params Finding[] findings) => new([], default) { Findings = findings };

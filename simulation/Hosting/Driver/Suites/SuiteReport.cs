@@ -38,7 +38,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public bool IsInterrupted { get; init; }
 
-    /// <summary>A mistake in the selection of routes, which shows only after the tests have run.</summary>
+    /// <summary>A usage error that shows only after the tests have run: a route that matches nothing, or a failed file.</summary>
     public string? Mistake { get; init; }
 
     /// <summary>Whether a <see cref="Remainder"/> makes it inconclusive.</summary>
