@@ -47,7 +47,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         int last = _rows.FindLastIndex(row => row.Call is { } call && PrecedesAnswer(call));
         _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
         List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
-        steps.AddRange(verdict.Rows is null || HasOther ? [] : MissingWrites());
+        steps.AddRange(verdict.Rows is null || HasOther ? [] : MissingWrites(verdict));
         return (verdict.Rule.ShowsRetry || result.Trial.ChecksCache) && result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
@@ -69,19 +69,45 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
     }
 
     // A repair must include the writes that the request has never reached.
-    private IEnumerable<SequenceStep> MissingWrites()
+    private IEnumerable<SequenceStep> MissingWrites(RequestVerdict verdict)
     {
         const int WritesMax = 5;
         IReadOnlyList<ObservedCall> usual = plan.References is [var alone, ..] ? alone.First.Calls : [];
         var places = new CallPlaces(usual);
-        return usual.Where(static call => call is { Writes: true, Owner: CallOwners.Request })
-            .ExceptBy(Outcome.Calls.Select(static call => call.Name), static call => call.Name).Take(WritesMax)
-            .Select(call => new SequenceStep($"never sent: {RequestStory.Shortened(call.Text)}")
+        ObservedCall[] missing = [.. NotSent(usual).Where(call => MayExplain(call, verdict))];
+        foreach (ObservedCall call in missing.Take(WritesMax))
+        {
+            yield return new($"never sent: {RequestStory.Shortened(call.Text)}")
             {
                 Place = places.TextOf(call),
                 Frames = string.Join('\n', places.FramesOf(call)),
-            });
+            };
+        }
+
+        if (missing.Length > WritesMax)
+        {
+            yield return new($"never sent: {missing.Length - WritesMax} more");
+        }
     }
+
+    // A debit and a credit can have the same name, so each call that was sent accounts for only one.
+    private IEnumerable<ObservedCall> NotSent(IEnumerable<ObservedCall> usual)
+    {
+        List<string> sent = [.. Outcome.Calls.Where(static call => call.Owner == CallOwners.Request).Select(static call => call.Name)];
+        foreach (ObservedCall call in usual.Where(static call => call.Owner == CallOwners.Request))
+        {
+            if (!sent.Remove(call.Name))
+            {
+                yield return call;
+            }
+        }
+    }
+
+    // If its table lacks no change, the write changes nothing, or another statement has replaced it.
+    private static bool MayExplain(ObservedCall call, RequestVerdict verdict) =>
+        call.Writes
+        && !call.Statements.All(SqlText.BeginsOrEndsTransaction)
+        && (!TableNames.WrittenBy(call).Any() || verdict.IncompleteTables.Any(table => TableNames.IsWritten(table, call)));
 
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {

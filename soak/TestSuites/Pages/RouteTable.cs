@@ -11,6 +11,11 @@ namespace SimGraph.Soak.TestSuites.Pages;
 /// <param name="findings">The findings, by rank.</param>
 internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFinding Shown)[] findings)
 {
+    private const string Passed = "passed";
+
+    private static readonly string Overlap = TrialText.NameOf(new(TrialKind.Overlap));
+    private static readonly string Replica = TrialText.NameOf(new(TrialKind.Overlap) { HasReplica = true });
+
     /// <summary>The rows with the worst findings come first.</summary>
     public PageRoute[] Rows() =>
     [
@@ -25,7 +30,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
 
     private PageRoute[] RowsOfBackground() =>
         CellsOf(search.Coverage.SelectMany(static route => route.Outcomes).Where(static one => one.IsBackground)) is [_, ..] cells
-            ? [new("background work", string.Empty) { Cells = cells }] : [];
+            ? [new("host and background work", string.Empty) { Cells = cells }] : [];
 
     private PageRoute RowOf(RouteCoverage route)
     {
@@ -33,6 +38,13 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         bool IsOwn(TrialOutcome outcome) => !outcome.IsBackground
             || findings.Any(one => one.Found.Causes.Contains(outcome.Cause) && one.Found.Result.RequestVerdict?.Rows is not null);
         List<PageRoute.Cell> cells = CellsOf(route.Outcomes.Where(IsOwn));
+
+        // An overlap that fails on one host is not repeated with a replica, so the remaining trials there prove nothing.
+        if (cells.Exists(static cell => cell.Fault == Overlap && cell.Finding is not null))
+        {
+            cells.Remove(new(Replica, Passed, null));
+        }
+
         if (search.SimultaneousRoutes.Contains(route.Route))
         {
             cells.Add(CellOf(
@@ -58,5 +70,5 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
 
     private PageRoute.Cell CellOf(string fault, Predicate<TestFinding> explains, bool hasPassed) =>
         Array.Find(findings, one => explains(one.Found)).Shown is { } worst ? new(fault, worst.Rank, worst.Id)
-            : new(fault, hasPassed ? "passed" : TrialLog.Undecided, null);
+            : new(fault, hasPassed ? Passed : TrialLog.Undecided, null);
 }

@@ -1,6 +1,9 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Viewer.Suites;
+using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -18,7 +21,7 @@ public sealed class ReportPageTests
         SuitePage page = ReportPage.Of(new ScriptedRoutes(B, C).ToSuite().Explore(Faults));
 
         string id = Assert.Single(page.Findings).Id;
-        Assert.Equal([B, C, A, "background work"], page.Routes.Select(static route => route.Name));
+        Assert.Equal([B, C, A, "host and background work"], page.Routes.Select(static route => route.Name));
         Assert.All(page.Routes.Take(2), route => Assert.Contains(new("request lost", "error", id), route.Cells));
         Assert.Contains(new("request lost", "passed", null), page.Routes[2].Cells);
         Assert.Contains(new("restart", "passed", null), page.Routes[3].Cells);
@@ -41,16 +44,34 @@ public sealed class ReportPageTests
         Assert.Equal([false, false, false, true, false], steps.Select(static step => step.IsLost));
     }
 
+    [Theory]
+    [InlineData("accounts", 1, new string[0])]
+    [InlineData("accounts accounts", 1, new[] { "UPDATE accounts 1" })]
+    [InlineData("a b c d e f accounts", 0, new[] { "UPDATE accounts 6" })]
+    public void The_diagram_names_the_unsent_writes_to_tables_that_differ(string tables, int sent, string[] expected) =>
+        Assert.Equal(expected, NeverSent(tables.Split(' '), sent));
+
     [Fact]
-    public void The_diagram_names_the_writes_that_were_never_sent()
+    public void The_diagram_counts_the_unsent_writes_that_it_omits() =>
+        Assert.Equal("3 more", NeverSent(Enumerable.Repeat("accounts", 9), sent: 1)[^1]);
+
+    [Fact]
+    public void A_route_that_fails_an_overlap_on_one_host_does_not_pass_with_a_replica()
     {
-        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
-        TrialResult trial = found.Result.Requests!.Trials[0];
+        SuiteReport report = new ScriptedRoutes(A).ToSuite().Explore(Faults);
+        IEnumerable<string> FaultsShown(string? cause)
+        {
+            var route = new RouteCoverage(A) { Outcomes = [new("overlap", false, cause), new("second replica", false, null)] };
+            return ReportPage.Of(report with { Search = new() { Coverage = [route] } }).Faults;
+        }
 
-        var diagram = new RequestDiagram(found.Run.Requests!, trial with { First = trial.First with { Calls = [] } });
-
-        Assert.Contains("never sent: UPDATE accounts", diagram.Steps(found.Result.RequestVerdict!).Select(static step => step.Text));
+        Assert.Equal(["overlap", "second replica"], FaultsShown(cause: null));
+        Assert.Equal(["overlap"], FaultsShown(report.Findings[0].Causes[0]));
     }
+
+    [Fact]
+    public void The_summary_names_a_mistake_of_the_command() =>
+        Assert.Contains("no such route", SuiteView.Summary(new SuiteReport([], [], TimeSpan.Zero) { Mistake = "no such route" }));
 
     [Fact]
     public void A_page_replaces_an_earlier_one_but_not_the_report_of_another_tool()
@@ -65,5 +86,23 @@ public sealed class ReportPageTests
         Assert.Equal(Path.Join(folder.Path, "simgraph-report.html"), ReportPage.Write(report, folder.Path, "report"));
         Assert.StartsWith("none: ", ReportPage.Write(report, path, "report"), StringComparison.Ordinal);
         Assert.Equal("coverage", File.ReadAllText(path));
+    }
+
+    private static string[] NeverSent(IEnumerable<string> tables, int sent)
+    {
+        const string Prefix = "never sent: ";
+        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
+        TrialResult trial = found.Result.Requests!.Trials[0];
+        IEnumerable<ObservedCall> writes = tables.Select(static (table, index) =>
+            new ObservedCall($"UPDATE {table}", $"UPDATE {table} {index}") { Owner = CallOwners.Request, Writes = true });
+        TrialResult With(IEnumerable<ObservedCall> calls) => trial with { First = trial.First with { Calls = [.. calls] } };
+
+        var diagram = new RequestDiagram(found.Run.Requests! with { References = [With(writes)] }, With(writes.Take(sent)));
+        return
+        [
+            .. from step in diagram.Steps(found.Result.RequestVerdict!)
+               where step.Text.StartsWith(Prefix, StringComparison.Ordinal)
+               select step.Text[Prefix.Length..],
+        ];
     }
 }
