@@ -74,7 +74,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         const int WritesMax = 5;
         IReadOnlyList<ObservedCall> usual = plan.References is [var alone, ..] ? alone.First.Calls : [];
         var places = new CallPlaces(usual);
-        ObservedCall[] missing = [.. NotSent(usual).Where(call => MayExplain(call, verdict))];
+        ObservedCall[] missing = UnsentWrites.Of(usual, Outcome.Calls, verdict.IncompleteTables);
         foreach (ObservedCall call in missing.Take(WritesMax))
         {
             yield return new($"never sent: {RequestStory.Shortened(call.Text)}")
@@ -89,25 +89,6 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
             yield return new($"never sent: {missing.Length - WritesMax} more");
         }
     }
-
-    // A debit and a credit can have the same name, so each call that was sent accounts for only one.
-    private IEnumerable<ObservedCall> NotSent(IEnumerable<ObservedCall> usual)
-    {
-        List<string> sent = [.. Outcome.Calls.Where(static call => call.Owner == CallOwners.Request).Select(static call => call.Name)];
-        foreach (ObservedCall call in usual.Where(static call => call.Owner == CallOwners.Request))
-        {
-            if (!sent.Remove(call.Name))
-            {
-                yield return call;
-            }
-        }
-    }
-
-    // If its table lacks no change, the write changes nothing, or another statement has replaced it.
-    private static bool MayExplain(ObservedCall call, RequestVerdict verdict) =>
-        call.Writes
-        && !call.Statements.All(SqlText.BeginsOrEndsTransaction)
-        && (!TableNames.WrittenBy(call).Any() || verdict.IncompleteTables.Any(table => TableNames.IsWritten(table, call)));
 
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {

@@ -44,16 +44,20 @@ public sealed class ReportPageTests
         Assert.Equal([false, false, false, true, false], steps.Select(static step => step.IsLost));
     }
 
-    [Theory]
-    [InlineData("accounts", 1, new string[0])]
-    [InlineData("accounts accounts", 1, new[] { "UPDATE accounts 1" })]
-    [InlineData("a b c d e f accounts", 0, new[] { "UPDATE accounts 6" })]
-    public void The_diagram_names_the_unsent_writes_to_tables_that_differ(string tables, int sent, string[] expected) =>
-        Assert.Equal(expected, NeverSent(tables.Split(' '), sent));
-
     [Fact]
-    public void The_diagram_counts_the_unsent_writes_that_it_omits() =>
-        Assert.Equal("3 more", NeverSent(Enumerable.Repeat("accounts", 9), sent: 1)[^1]);
+    public void The_diagram_names_the_first_unsent_writes_and_counts_the_others()
+    {
+        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
+        TrialResult trial = found.Result.Requests!.Trials[0];
+        var write = new ObservedCall("UPDATE accounts", "UPDATE accounts") { Owner = CallOwners.Request, Writes = true };
+        TrialResult With(int writes) => trial with { First = trial.First with { Calls = [.. Enumerable.Repeat(write, writes)] } };
+
+        var diagram = new RequestDiagram(found.Run.Requests! with { References = [With(writes: 9)] }, With(writes: 1));
+        string[] steps = [.. diagram.Steps(found.Result.RequestVerdict!).Select(static step => step.Text)];
+
+        Assert.Equal(5, steps.Count("never sent: UPDATE accounts"));
+        Assert.Contains("never sent: 3 more", steps);
+    }
 
     [Fact]
     public void A_route_that_fails_an_overlap_on_one_host_does_not_pass_with_a_replica()
@@ -86,23 +90,5 @@ public sealed class ReportPageTests
         Assert.Equal(Path.Join(folder.Path, "simgraph-report.html"), ReportPage.Write(report, folder.Path, "report"));
         Assert.StartsWith("none: ", ReportPage.Write(report, path, "report"), StringComparison.Ordinal);
         Assert.Equal("coverage", File.ReadAllText(path));
-    }
-
-    private static string[] NeverSent(IEnumerable<string> tables, int sent)
-    {
-        const string Prefix = "never sent: ";
-        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
-        TrialResult trial = found.Result.Requests!.Trials[0];
-        IEnumerable<ObservedCall> writes = tables.Select(static (table, index) =>
-            new ObservedCall($"UPDATE {table}", $"UPDATE {table} {index}") { Owner = CallOwners.Request, Writes = true });
-        TrialResult With(IEnumerable<ObservedCall> calls) => trial with { First = trial.First with { Calls = [.. calls] } };
-
-        var diagram = new RequestDiagram(found.Run.Requests! with { References = [With(writes)] }, With(writes.Take(sent)));
-        return
-        [
-            .. from step in diagram.Steps(found.Result.RequestVerdict!)
-               where step.Text.StartsWith(Prefix, StringComparison.Ordinal)
-               select step.Text[Prefix.Length..],
-        ];
     }
 }

@@ -1,0 +1,47 @@
+using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Judging;
+using SimGraph.Hosting.Model.Requests;
+
+namespace SimGraph.Soak.TestSuites.Pages;
+
+/// <summary>Finds the writes that a request has not sent because of a fault, and that can explain its missing changes.</summary>
+internal static class UnsentWrites
+{
+    /// <param name="usual">The calls without the fault.</param>
+    /// <param name="actual">The calls under the fault.</param>
+    /// <param name="tables">The tables that lack a change.</param>
+    public static ObservedCall[] Of(IReadOnlyList<ObservedCall> usual, IReadOnlyList<ObservedCall> actual, IReadOnlyList<string> tables)
+    {
+        List<ObservedCall> unsent = WritesOf(usual), sent = WritesOf(actual);
+
+        // A debit and a credit can differ only in their values. If those are generated, only the place identifies a write.
+        RemovePairs(unsent, sent, static call => call.Text);
+        RemovePairs(unsent, sent, static call => $"{call.Name} {call.Source} {call.OuterSource}");
+
+        // A view or a trigger changes a table that no statement names, so any write may then be the cause.
+        bool hasUnnamedTable = tables.Any(table => !usual.Any(call => TableNames.IsWritten(table, call)));
+        return [.. unsent.Where(call => hasUnnamedTable || MayChange(call, tables))];
+    }
+
+    private static List<ObservedCall> WritesOf(IEnumerable<ObservedCall> calls) =>
+    [
+        .. from call in calls
+           where call is { Writes: true, Owner: CallOwners.Request } && !call.Statements.All(SqlText.BeginsOrEndsTransaction)
+           select call,
+    ];
+
+    private static void RemovePairs(List<ObservedCall> usual, List<ObservedCall> sent, Func<ObservedCall, string> keyOf)
+    {
+        foreach (ObservedCall call in sent.ToArray())
+        {
+            if (usual.Find(one => keyOf(one) == keyOf(call)) is { } same)
+            {
+                usual.Remove(same);
+                sent.Remove(call);
+            }
+        }
+    }
+
+    private static bool MayChange(ObservedCall call, IReadOnlyList<string> tables) =>
+        !TableNames.WrittenBy(call).Any() || tables.Any(table => TableNames.IsWritten(table, call));
+}
