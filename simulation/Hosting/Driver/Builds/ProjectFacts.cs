@@ -9,7 +9,7 @@ internal sealed class ProjectFacts(JsonNode result)
     [
         "-getItem:PackageReference",
         "-getProperty:TargetPath,TargetFramework,TargetFrameworks,IsTestProject,UsingMSTestSdk,RunSettingsFilePath,VSTestSetting",
-        "-getProperty:TargetFrameworkIdentifier,TargetFrameworkVersion,TargetPlatformIdentifier",
+        "-getProperty:TargetFrameworkIdentifier,TargetFrameworkVersion,TargetPlatformIdentifier,UsingMicrosoftNETSdk",
     ];
 
     /// <summary>Null if the project has several frameworks, and none was chosen.</summary>
@@ -17,7 +17,8 @@ internal sealed class ProjectFacts(JsonNode result)
 
     public bool NeedsFramework => Property("TargetFramework") is null;
 
-    public string Frameworks => Property("TargetFramework") ?? Property("TargetFrameworks") ?? ".NET Framework";
+    public string Frameworks => Property("TargetFramework") ?? Property("TargetFrameworks")
+        ?? (Property("UsingMicrosoftNETSdk") is null ? ".NET Framework" : "an empty TargetFramework");
 
     /// <summary>A single framework may have any alias, and one for Windows runs on Linux unless it has a user interface.</summary>
     public string[] Runnable => !NeedsFramework && Property("TargetPlatformIdentifier")?.ToUpperInvariant() is null or "WINDOWS"
