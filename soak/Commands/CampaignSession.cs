@@ -10,14 +10,16 @@ namespace SimGraph.Soak.Commands;
 /// <summary>What a command does around its campaigns, whatever their cases are: baseline, reports of failures, and result files.</summary>
 internal sealed class CampaignSession(ResultFiles files, string? summaryPath, ReportOptions reporting, Terminal terminal) : IDisposable
 {
-    private readonly FileStream? _summary = Parsing.Create("--summary", summaryPath);
+    // With a buffer, a failed write would fail again in Dispose.
+    private readonly FileStream? _summary = Parsing.Create("--summary", summaryPath, bufferSize: 0);
     private SearchResults _results = new([], TimeSpan.Zero);
     private CampaignReport? _decisive;
+    private bool _hasFailedFile;
 
     public bool IsVerbose => reporting.IsVerbose;
 
     /// <summary>The exit code and the summary are those of the first campaign, unless only a later one has a violation.</summary>
-    public int ExitCode => _decisive!.ExitCode;
+    public int ExitCode => _decisive!.ExitCode == ExitCodes.Held && _hasFailedFile ? ExitCodes.Usage : _decisive.ExitCode;
 
     /// <param name="scenario">The scenario.</param>
     /// <param name="options">The limits.</param>
@@ -51,7 +53,7 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             .Where(line => line.Suite == Finding.Simulation && (line.Subject == scenario.Name || line.Subject == Finding.AnySubject));
         files.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
         AddResults(scenario, report, failures, accepted: known.Length - report.Races.Count);
-        files.Write(_results);
+        files.Write(_results).ForEach(ReportFailedFile);
         return report;
     }
 
@@ -103,7 +105,19 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             _summary.SetLength(0);
         }
 
-        RunSummary.Of(report, options).WriteTo(_summary);
-        _summary.Flush();
+        try
+        {
+            RunSummary.Of(report, options).WriteTo(_summary);
+        }
+        catch (IOException exception)
+        {
+            ReportFailedFile($"--summary: {exception.Message}");
+        }
+    }
+
+    private void ReportFailedFile(string problem)
+    {
+        _hasFailedFile = true;
+        terminal.Error.WriteLine($"simgraph: {problem}");
     }
 }

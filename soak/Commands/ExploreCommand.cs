@@ -44,7 +44,8 @@ internal static class ExploreCommand
             IScenario scenario = what.Of(parsed).Wanted;
             using CampaignSession session = campaign.Open(parsed, terminal);
             terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, seeds from {options.FromSeed}");
-            return session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal)).ExitCode;
+            session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal));
+            return session.ExitCode;
         });
         return command;
     }

@@ -55,7 +55,8 @@ internal static class GuideCommand
             IPlannedScenario scenario =
                 wanted as IPlannedScenario ?? throw new UsageException($"scenario {wanted.Name} has no plans that could be varied");
             using CampaignSession session = campaign.Open(parsed, terminal);
-            return session.Run(scenario, options, limits => Explore(scenario, guidance, limits, session.IsVerbose, terminal)).ExitCode;
+            session.Run(scenario, options, limits => Explore(scenario, guidance, limits, session.IsVerbose, terminal));
+            return session.ExitCode;
         });
         return command;
     }

@@ -85,7 +85,8 @@ internal static class HostCommand
             HostedScenario scenario =
                 HostedPrograms.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);
             scenario.ShrinksWarm = reuse.AllowsReuse(parsed);
-            return RunCommand.Run(scenario, Variant.Parse(parsed.GetRequiredValue(variant)), options, session, terminal).ExitCode;
+            RunCommand.Run(scenario, Variant.Parse(parsed.GetRequiredValue(variant)), options, session, terminal);
+            return session.ExitCode;
         });
         return command;
     }

@@ -66,11 +66,11 @@ internal static class Parsing
     /// Creates an output file before the work begins, so that a bad path fails immediately. Returns null if no path is given.
     /// </summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
-    public static FileStream? Create(string option, string? path)
+    public static FileStream? Create(string option, string? path, int bufferSize = 4096)
     {
         try
         {
-            return path is null ? null : File.Create(path);
+            return path is null ? null : File.Create(path, bufferSize);
         }
         catch (Exception exception)
             when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)

@@ -15,7 +15,10 @@ internal sealed class ResultFiles
         Baseline = OpenBaseline(baseline, updatesBaseline);
         _updatedPath = updatesBaseline ? baseline : null;
         _paths = paths;
-        WriteAll(static _ => string.Empty);
+        if (WriteAll(static _ => string.Empty) is [var problem, ..])
+        {
+            throw new UsageException(problem);
+        }
     }
 
     public Baseline Baseline { get; }
@@ -33,8 +36,8 @@ internal sealed class ResultFiles
         }
     }
 
-    /// <exception cref="UsageException">A file cannot be written. The others are complete.</exception>
-    public void Write(SearchResults results) => WriteAll(format => format.Write(results));
+    /// <summary>Returns a message for each file that has failed, because a full disk must not hide the findings.</summary>
+    public List<string> Write(SearchResults results) => WriteAll(format => format.Write(results));
 
     /// <exception cref="UsageException">The file is missing or malformed.</exception>
     public static Baseline OpenBaseline(string? path, bool updates)
@@ -58,7 +61,7 @@ internal sealed class ResultFiles
         return Baseline.Parse(Parsing.Read(path), path);
     }
 
-    private void WriteAll(Func<ResultFormat, string> textOf)
+    private List<string> WriteAll(Func<ResultFormat, string> textOf)
     {
         List<string> problems = [];
         foreach ((ResultFormat format, string? path) in _paths.Where(static file => file.Value is not null))
@@ -74,9 +77,6 @@ internal sealed class ResultFiles
             }
         }
 
-        if (problems is not [])
-        {
-            throw new UsageException(string.Join("; ", problems));
-        }
+        return problems;
     }
 }

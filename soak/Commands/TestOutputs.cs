@@ -34,16 +34,8 @@ internal sealed class TestOutputs
             files.Update(report.Findings.Select(FindingText.Describe), output);
             report = SuiteBaseline.Apply(files.Baseline, report);
             report = recordings.SaveRecordings(report, output);
-            try
-            {
-                files.Write(TestOutcome.ResultsOf(report));
-                return report;
-            }
-            catch (UsageException exception)
-            {
-                // A full disk must not keep the findings from the terminal.
-                return report with { Mistake = $"{report.Mistake} {exception.Message}".TrimStart() };
-            }
+            List<string> problems = files.Write(TestOutcome.ResultsOf(report));
+            return problems is [] ? report : report with { Mistake = $"{report.Mistake} {string.Join("; ", problems)}".TrimStart() };
         };
     }
 }

@@ -129,17 +129,23 @@ public sealed class PullRequestFileTests : IDisposable
         Assert.Equal("text", File.ReadAllText(PathOf("kept")));
     }
 
-    [Fact]
-    public void A_file_that_fails_after_the_search_is_named_and_the_others_are_written()
+    [Theory]
+    [InlineData("throws", "--summary", (int)ViolationClass.Safety)]
+    [InlineData("throws", "--junit", (int)ViolationClass.Safety)]
+    [InlineData("passes", "--summary", ExitCodes.Usage)]
+    [InlineData("passes", "--junit", ExitCodes.Usage)]
+    public void A_full_disk_costs_one_file_but_neither_the_findings_nor_their_exit_code(string scenario, string option, int exitCode)
     {
-        var files = new ResultFiles(null, false, ResultFormat.All.ToDictionary(static one => one, string? (one) => PathOf(one.Option)));
-        File.Delete(PathOf("--junit"));
-        Directory.CreateDirectory(PathOf("--junit"));
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux has /dev/full");
 
-        UsageException error = Assert.Throws<UsageException>(() => files.Write(With(Lost)));
+        var run = CommandRun.Of(
+            [.. Scenarios, new ExplorationScenario("passes", static (_, _) => Task.CompletedTask)],
+            "run", "--scenario", scenario, "--seeds", "1", "--shrink-time", "0", "--artifacts", _folder.Path,
+            option, "/dev/full", "--markdown", PathOf("m"));
 
-        Assert.StartsWith("--junit: ", error.Message, StringComparison.Ordinal);
-        Assert.NotEmpty(File.ReadAllText(PathOf("--markdown")));
+        Assert.Equal(exitCode, run.ExitCode);
+        Assert.StartsWith($"simgraph: {option}: ", run.Error, StringComparison.Ordinal);
+        Assert.NotEmpty(File.ReadAllText(PathOf("m")));
     }
 
     private static SearchResults With(params Finding[] findings) => new([], default) { Findings = findings };
