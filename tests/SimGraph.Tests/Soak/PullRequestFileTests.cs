@@ -130,14 +130,13 @@ public sealed class PullRequestFileTests : IDisposable
     }
 
     [Theory]
+    [LinuxOnly("the test writes to /dev/full")]
     [InlineData("throws", "--summary", (int)ViolationClass.Safety)]
     [InlineData("throws", "--junit", (int)ViolationClass.Safety)]
     [InlineData("passes", "--summary", ExitCodes.Usage)]
     [InlineData("passes", "--junit", ExitCodes.Usage)]
     public void A_full_disk_costs_one_file_but_neither_the_findings_nor_their_exit_code(string scenario, string option, int exitCode)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux has /dev/full");
-
         var run = CommandRun.Of(
             [.. Scenarios, new ExplorationScenario("passes", static (_, _) => Task.CompletedTask)],
             "run", "--scenario", scenario, "--seeds", "1", "--shrink-time", "0", "--artifacts", _folder.Path,
