@@ -55,7 +55,10 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private static string NameOf(TraceRecord fault) => fault.Kind != TraceKind.Fault
         ? $"the {FaultNouns.Of(fault.Kind.ToString())} of {fault.Machine}"
-        : $"the {FaultNouns.Of(fault.Text?.Split(' ')[0] ?? "fault")}";
+        : $"the {FaultNouns.Of(fault.Text?.Split(' ').FirstOrDefault(IsName) ?? "fault")}";
+
+    // The description of a planned fault may begin with its time.
+    private static bool IsName(string word) => word is [var first, ..] && char.IsLetter(first);
 
     private static bool IsMinor(TraceRecord fault) => fault.Text is "network.partial-read" or "network.segmentation";
 

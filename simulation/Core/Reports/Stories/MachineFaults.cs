@@ -68,6 +68,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         ("disk.full", var file) => $"has a full disk when it writes {file}",
         ("disk.bit-rot", var file) => $"has corrupted bytes in {file}",
         ("disk.misdirected-write", var file) => $"writes to {file}, but the disk stores the bytes elsewhere",
+        ("disk.stall", "") => "has a stalled disk",
         ("disk.stall", var file) => $"waits for a stalled disk at {file}",
         ("disk.ignored-flush", var file) => $"flushes {file}, but the disk ignores it",
         ("disk.loss", _) => words[^1],
