@@ -1,4 +1,5 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Storage.Lsm;
 
@@ -28,12 +29,36 @@ public sealed partial class LsmTree
         try
         {
             Invariant.Check(replacement.Sequence > _core.LastSequence, "sequences ascend");
-            await _manifest.ReplaceContentAsync(replacement.Tables, replacement.Sequence, cancellationToken);
+            await CommitAsync(replacement, cancellationToken);
             _core.Platform.Probes.Reachable("lsm.replaced");
         }
         finally
         {
             Volatile.Write(ref _writing, 0);
+        }
+    }
+
+    // The caller's task writes the manifest. A stop waits for that write before it closes the file, and ends the retries on a full disk.
+    private async Task CommitAsync(LsmReplacement replacement, CancellationToken cancellationToken)
+    {
+        if (!_operations.TryEnter())
+        {
+            throw new LsmClosedException(_core.Options.Folder);
+        }
+
+        try
+        {
+            using var either = new LinkedCancellation(cancellationToken, _scope.Stopping);
+            await _manifest.ReplaceContentAsync(replacement.Tables, replacement.Sequence, either.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            throw new LsmClosedException(_core.Options.Folder);
+        }
+        finally
+        {
+            _operations.Exit();
         }
     }
 }

@@ -1,4 +1,4 @@
-// Counts the reads that use open tables, so that a stop closes the files only after the last read ends. The state is one integer: the
+// Counts the calls that use open files, so that a stop closes the files only after the last call ends. The state is one integer: the
 // count, plus a large number once the gate is closed.
 
 namespace SimGraph.Storage.Lsm.Tree;

@@ -1,4 +1,4 @@
-// Deletes the files of tables that no version refers to. At shutdown it closes all files, after the workers and the last read have ended.
+// Deletes the files of tables that no version refers to. At shutdown it closes all files, after the workers and the last call have ended.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;

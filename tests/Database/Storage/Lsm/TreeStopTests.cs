@@ -1,5 +1,7 @@
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Lsm;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Storage.Lsm;
@@ -49,6 +51,16 @@ public sealed class TreeStopTests
         await using TreeLab again = await TreeLab.OpenAsync(disk, model);
         await again.AssertEqualsModelAsync();
     }
+
+    [Fact]
+    public void A_stop_waits_for_a_replacement_whose_write_is_stalled() => StopDuringReplacement(
+        static machine => machine.Disk.StallFor(TimeSpan.FromSeconds(2)),
+        static replacing => Assert.True(replacing.IsCompletedSuccessfully, $"{replacing.Exception}"));
+
+    [Fact]
+    public void A_stop_ends_a_replacement_that_waits_for_a_full_disk() => StopDuringReplacement(
+        static machine => machine.Disk.FillFor(TimeSpan.FromHours(1)),
+        static replacing => Assert.IsType<LsmClosedException>(replacing.Exception?.InnerException));
 
     [Fact, Slow]
     public async Task Stopping_during_concurrent_reads_writes_and_compactions_leaks_nothing()
@@ -125,5 +137,28 @@ public sealed class TreeStopTests
                 await cursor.MoveNextAsync(None);
             }
         }
+    }
+
+    private static void StopDuringReplacement(Action<Machine> injectFault, Action<Task> check)
+    {
+        Task? replacing = null;
+        RunResult result = Worlds.Run(1, async (world, _) =>
+        {
+            Machine machine = world.AddMachine("m", new MachineOptions());
+            await machine.Boot(async (platform, _) =>
+            {
+                await using TreeLab lab = await TreeLab.OpenAsync(platform);
+                LsmReplacement replacement = lab.Tree.BeginReplacement(sequence: 7);
+                await replacement.AddAsync(TreeModel.Bytes("k"), TreeModel.Bytes("v"), None);
+                await replacement.FinishAsync(None);
+                injectFault(machine);
+                replacing = lab.Tree.ReplaceAsync(replacement, None);
+                await lab.Tree.StopAsync();
+                await Task.WhenAny(replacing);
+            }).Exited;
+        });
+
+        Assert.Null(result.Violation);
+        check(replacing!);
     }
 }
