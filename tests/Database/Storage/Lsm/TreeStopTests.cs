@@ -1,4 +1,5 @@
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Simulation;
@@ -58,8 +59,8 @@ public sealed class TreeStopTests
         static replacing => Assert.True(replacing.IsCompletedSuccessfully, $"{replacing.Exception}"));
 
     [Fact]
-    public void A_stop_ends_a_replacement_that_waits_for_a_full_disk() => StopDuringReplacement(
-        static machine => machine.Disk.FillFor(TimeSpan.FromHours(1)),
+    public void A_stop_ends_a_replacement_that_retries_a_failing_write() => StopDuringReplacement(
+        static machine => machine.Disk.FailFromNowOn(DiskFaultKind.WriteError),
         static replacing => Assert.IsType<LsmClosedException>(replacing.Exception?.InnerException));
 
     [Fact, Slow]
