@@ -14,7 +14,7 @@ internal static class UnsentWrites
     {
         List<ObservedCall> unsent = WritesOf(usual), sent = WritesOf(actual);
 
-        // A debit and a credit can differ only in their values. If those are generated, only the place identifies a write.
+        // Values distinguish a debit from a credit. A write with generated values is matched by its source line instead.
         RemovePairs(unsent, sent, static call => call.Text);
         RemovePairs(unsent, sent, static call => $"{call.Name} {call.Source} {call.OuterSource}");
 

@@ -38,7 +38,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public bool IsInterrupted { get; init; }
 
-    /// <summary>A usage error that shows only after the tests have run: a route that matches nothing, or a failed file.</summary>
+    /// <summary>A usage error that shows only after the tests have run: an unmatched route, or an unwritable file.</summary>
     public string? Mistake { get; init; }
 
     /// <summary>Whether a <see cref="Remainder"/> makes it inconclusive.</summary>

@@ -40,7 +40,7 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Null unless wrong rows or calls are its reason.</summary>
     public RowTable? Rows { get; init; }
 
-    /// <summary>The tables that lack a change of the execution without a fault.</summary>
+    /// <summary>The tables in which an expected change is missing.</summary>
     public IReadOnlyList<string> IncompleteTables { get; init; } = [];
 
     /// <summary>The lines that name its rule and its repair.</summary>
