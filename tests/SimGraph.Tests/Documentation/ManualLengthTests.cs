@@ -2,17 +2,25 @@ using Xunit;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>Keeps the manual short enough to read. Words are counted as by <c>wc -w</c>.</summary>
+/// <summary>
+/// Keeps each page short enough to read at once. Words are counted as by <c>wc -w</c>. If a page is too long, remove a topic or split the
+/// page; do not remove an example or compress sentences.
+/// </summary>
 public sealed class ManualLengthTests
 {
     [Fact]
-    public void The_guide_has_at_most_11000_words() => Assert.InRange(WordsIn("docs", "guide"), 1, 11_000);
+    public void The_guide_has_at_most_13000_words() => Assert.InRange(PagesIn("docs", "guide").Sum(WordsIn), 1, 13_000);
 
     [Fact]
-    public void The_manual_without_the_decisions_has_at_most_66000_words() =>
-        Assert.InRange(WordsIn("docs") - WordsIn("docs", "decisions"), 1, 66_000);
+    public void A_page_of_the_guide_has_at_most_1800_words() =>
+        Assert.All(PagesIn("docs", "guide"), static page => Assert.InRange(WordsIn(page), 1, 1_800));
 
-    private static int WordsIn(params string[] folder) => Directory
-        .EnumerateFiles(RepositoryFiles.Find(folder), "*.md", SearchOption.AllDirectories)
-        .Sum(static page => File.ReadAllText(page).Split().Count(static word => word.Length > 0));
+    [Fact]
+    public void Any_other_page_has_at_most_3500_words() =>
+        Assert.All(PagesIn("docs"), static page => Assert.InRange(WordsIn(page), 1, 3_500));
+
+    private static string[] PagesIn(params string[] folder) =>
+        Directory.GetFiles(RepositoryFiles.Find(folder), "*.md", SearchOption.AllDirectories);
+
+    private static int WordsIn(string page) => File.ReadAllText(page).Split().Count(static word => word.Length > 0);
 }
