@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
@@ -69,8 +70,11 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         string runs = $"{report.Scenario}, profile {report.Profile}: {Quantity.Count(report.Runs + report.Sweeps, "run")}.";
         string[] missed = report.RequiredProbesMissed.Count == 0 ? []
             : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
-        _results = new SearchResults([.. _results.Rows, RowOf(report, failures)], _results.Elapsed + report.WallTime)
+        string[] gaps = [.. RunGaps.Sentences(report.Counters).Except(_results.Gaps)];
+        ResultRow[] rows = [.. _results.Rows, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
+        _results = new SearchResults(rows, _results.Elapsed + report.WallTime)
         {
+            Gaps = [.. _results.Gaps, .. gaps],
             Findings = [.. _results.Findings, .. failures.Concat(races).Select(new ScenarioSources(scenario).Locate)],
             Accepted = _results.Accepted + accepted,
             Shortcoming = _decisive!.Interrupted ? "interrupted" : _decisive.Shortcoming,

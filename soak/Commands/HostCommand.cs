@@ -64,7 +64,7 @@ internal static class HostCommand
             string profileName = parsed.GetRequiredValue(profile);
             if (parsed.GetValue(seed) is { } single)
             {
-                if (campaign.FindResultOption(parsed) is { } ignored)
+                if ((programs.PolicyOf(parsed).Incomplete ? "--fail-on incomplete" : campaign.FindResultOption(parsed)) is { } ignored)
                 {
                     throw new UsageException($"--seed cannot be combined with {ignored}; use --from {single} --seeds 1");
                 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -68,10 +69,11 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
         DefaultValueFactory = static _ => [],
     };
 
-    private readonly Option<string?> _failOn = new Option<string?>("--fail-on")
+    private readonly Option<string[]> _failOn = new Option<string[]>("--fail-on")
     {
-        Description = "Like --races, and every data race is a violation instead of a warning.",
-    }.AcceptOnlyFromAmong("race");
+        Description = "race: like --races, and every data race is a violation. incomplete: exit with 7 if something is \"Not checked\".",
+        HelpName = "KIND",
+    }.AcceptOnlyFromAmong("race", "incomplete", "race,incomplete", "incomplete,race");
 
     private readonly Option<bool> _races = new("--races")
     {
@@ -144,7 +146,16 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
         }
     }
 
+    public FailPolicy PolicyOf(ParseResult parsed) => FailOnArgument.Parse(parsed.GetValue(_failOn) ?? []);
+
     public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm, bool listsAllNotes, string[]? files = null)
+    {
+        HostedScenario scenario = Create(parsed, print, warm, listsAllNotes, files);
+        scenario.MustBeComplete = PolicyOf(parsed).Incomplete;
+        return scenario;
+    }
+
+    private HostedScenario Create(ParseResult parsed, Action<string>? print, WarmPool? warm, bool listsAllNotes, string[]? files)
     {
         files ??= parsed.GetValue(_files) ?? [];
 
@@ -156,7 +167,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
         string[] machines = parsed.GetRequiredValue(_machines);
         files = files is [] && machines is [] && !parsed.GetValue(_shipped) ? ["."] : files;
-        bool forbidsRaces = parsed.GetValue(_failOn) is not null;
+        bool forbidsRaces = PolicyOf(parsed).Races;
         HostedScenario ScenarioOf(HostedPlan complete) =>
             new(complete with { System = complete.System with { ForbidsRaces = forbidsRaces } }) { Print = print, Warm = warm };
         var plan = new HostedPlan

@@ -296,6 +296,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             ToleratedView.Write(result.Counters, terminal);
         }
 
+        GapText.Write(result.Counters, terminal);
         RaceView.Write(result, options.IsVerbose, terminal);
     }
 

@@ -146,6 +146,7 @@ internal static class SoakCommand
             Exercised =
             [
                 .. tests.HasOnlyTrials ? [] : ExerciseText.Sentences(state.Counters),
+                .. GapText.Lines(state.Counters),
                 .. SessionWarnings.Sentences(state.Counters),
                 .. tests.BaselineNotes,
                 .. RouteText.Lines(tests).Append(RouteText.Incomplete(tests)).OfType<string>(),

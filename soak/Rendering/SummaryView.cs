@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -37,6 +38,7 @@ internal static class SummaryView
             }
         }
 
+        GapText.Write(report.Counters, terminal);
         WriteVerdict(report, isVerbose, console);
     }
 
@@ -66,7 +68,7 @@ internal static class SummaryView
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.RequestsPrefix, StringComparison.Ordinal))
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.LeftoverPrefix, StringComparison.Ordinal))
-            .Where(static counter => !Premises.Includes(counter.Key))
+            .Where(static counter => !Premises.Includes(counter.Key) && !RunGaps.Includes(counter.Key))
             .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {
             string label = name == Counters.Commits ? "commits" : name;

@@ -20,6 +20,10 @@ internal sealed record ResultRow(string Suite, string Class, string Name, TimeSp
 
     public bool IsSkipped => !HasFailed && SkipReason is not null;
 
+    /// <summary>The skipped row of something that whole runs have not checked.</summary>
+    public static ResultRow OfGap(string gap) =>
+        new(Finding.Simulation, "gaps", gap, TimeSpan.Zero) { Title = "a gap of the runs", SkipReason = $"not checked: {gap}" };
+
     internal sealed record Failure(string Type, string Summary, string Details)
     {
         public static Failure Of(Finding finding) => new(finding.Name, finding.Violation.Message.Split('\n')[0], finding.ToString());

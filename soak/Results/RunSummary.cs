@@ -2,6 +2,7 @@
 // unknown members.
 
 using System.Text.Json;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Results;
@@ -50,6 +51,9 @@ internal sealed record RunSummary
     /// <summary>The fields and objects of the warnings about data races; null if there are none.</summary>
     public IReadOnlyList<string>? Races { get; init; }
 
+    /// <summary>What the runs of hosted programs have not checked; null if there is no such gap.</summary>
+    public IReadOnlyList<string>? Gaps { get; init; }
+
     public static RunSummary Of(CampaignReport report, ExplorerOptions options) => new()
     {
         Scenario = report.Scenario,
@@ -70,6 +74,7 @@ internal sealed record RunSummary
         RequiredProbesMissed = report.RequiredProbesMissed,
         Violations = [.. report.Violations.Select(RunSummaryViolation.Of)],
         Races = report.Races.Count == 0 ? null : [.. report.Races.Select(static seen => seen.Race.Subject).Distinct()],
+        Gaps = RunGaps.Sentences(report.Counters) is [_, ..] gaps ? gaps : null,
     };
 
     public void WriteTo(Stream file) => JsonSerializer.Serialize(file, this, SoakJson.Default.RunSummary);

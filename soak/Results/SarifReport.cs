@@ -53,13 +53,20 @@ internal sealed class SarifReport(RepositoryPaths paths)
     private static JsonObject InvocationOf(SearchResults results)
     {
         var invocation = new JsonObject { ["executionSuccessful"] = results.Shortcoming is null };
-        if (results.Shortcoming is { } reason)
+        JsonObject[] notifications =
+        [
+            .. results.Shortcoming is { } reason ? new[] { Notification("error", reason) } : [],
+            .. results.Gaps.Select(static gap => Notification("warning", $"Not checked: {gap}")),
+        ];
+        if (notifications is not [])
         {
-            invocation["toolExecutionNotifications"] = new JsonArray(new JsonObject { ["level"] = "error", ["message"] = Message(reason) });
+            invocation["toolExecutionNotifications"] = new JsonArray(notifications);
         }
 
         return invocation;
     }
+
+    private static JsonObject Notification(string level, string text) => new() { ["level"] = level, ["message"] = Message(text) };
 
     // Even in plain text, SARIF reads {0} as a placeholder, and [text](target) as a link.
     private static JsonObject Message(string text) => new()

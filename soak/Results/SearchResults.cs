@@ -18,6 +18,9 @@ internal sealed record SearchResults(IReadOnlyList<ResultRow> Rows, TimeSpan Ela
     /// <summary>Why the absence of further findings proves too little; null if it does not.</summary>
     public string? Shortcoming { get; init; }
 
+    /// <summary>What whole runs have not checked. The <see cref="Rows"/> have a <see cref="ResultRow.OfGap"/> for each.</summary>
+    public IReadOnlyList<string> Gaps { get; init; } = [];
+
     /// <summary>Sentences about what has run.</summary>
     public IReadOnlyList<string> Summary { get; init; } = [];
 }

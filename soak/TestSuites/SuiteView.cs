@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Reports;
@@ -85,6 +86,7 @@ internal static class SuiteView
     private static string TotalsOf(SuiteReport report)
     {
         ILookup<FindingRank, TestFinding> ranks = RanksOf(report);
+        int gaps = RunGaps.In(report.Counters).Length;
         (long Count, string Text)[] extras =
         [
             (MinorOf(report).Count(), "minor"),
@@ -96,6 +98,7 @@ internal static class SuiteView
             (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
             (report.Unfinished.Count(static test => test.IsSlow), "set aside"),
             (report.Unfinished.Count(static test => !test.IsSlow), "not reached"),
+            (gaps, gaps == 1 ? "gap" : "gaps"),
         ];
         string start = report.IsInterrupted ? "Interrupted after " : string.Empty;
         long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns + (report.Search?.Runs ?? 0);
@@ -110,7 +113,7 @@ internal static class SuiteView
         WriteSkipped(report, output);
         output.WriteLine();
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
-        Array.ForEach([.. exercised, .. RouteText.Lines(report)], output.WriteLine);
+        Array.ForEach([.. exercised, .. RouteText.Lines(report), .. GapText.Lines(report.Counters)], output.WriteLine);
         WriteFaults(report.Tests, output);
         WriteNotes(report, output);
         if (MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)

@@ -18,6 +18,7 @@ internal static class TestOutcome
         Findings = FindingsOf(report),
         Accepted = report.Findings.Count(static one => one.IsAccepted),
         Shortcoming = report.IsInterrupted ? "interrupted" : report.Mistake ?? report.Shortcoming,
+        Gaps = RunGaps.Sentences(report.Counters),
         Summary = [.. SummaryOf(report), .. report.BaselineNotes],
     };
 
@@ -56,6 +57,7 @@ internal static class TestOutcome
                 Title = one.Name,
                 SkipReason = one.Reason,
             }),
+            .. RunGaps.Sentences(report.Counters).Select(ResultRow.OfGap),
         ];
         var campaign = new ResultRow(Finding.Simulation, "campaign", "conclusive", TimeSpan.Zero);
         return report.Shortcoming is { } reason ? [.. rows, campaign with { Failures = [new("inconclusive", reason, reason)] }] : rows;

@@ -43,8 +43,8 @@ public sealed class ArchitectureTests
     {
         ["SimGraph.Hosting"] =
         [
-            "Caller", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls", "ThreadControl",
-            "VolumeContent",
+            "Caller", "NotedGaps", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",
+            "ThreadControl", "VolumeContent",
         ],
     };
 

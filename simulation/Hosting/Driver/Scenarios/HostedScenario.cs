@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Sweeps;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -78,6 +79,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// </summary>
     public bool ForwardsChoices { get; set; }
 
+    /// <summary>Whether one of the <see cref="RunGaps"/> makes a campaign of a system inconclusive.</summary>
+    public bool MustBeComplete { get; set; }
+
     public override string Name => Label;
 
     public override string Description => "programs as they were built";
@@ -146,7 +150,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         {
             var standIns = new StandInEvidence();
             ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static _ => PortSetup.Closed);
-            return outcome with { Result = standIns.Annotate(outcome.Result) };
+            RunResult result = standIns.Annotate(outcome.Result);
+            return outcome with { Result = MustBeComplete ? RunGaps.Forbid(result) : result };
         }
 
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };

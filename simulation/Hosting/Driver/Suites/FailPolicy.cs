@@ -15,7 +15,7 @@ internal sealed record FailPolicy
 
     public bool AlwaysFailing { get; init; }
 
-    /// <summary>Whether a limit must not leave tests or requests untried.</summary>
+    /// <summary>Whether a limit must not leave tests or requests untried, and no run may have a gap.</summary>
     public bool Incomplete { get; init; }
 
     /// <summary>The largest margin that fails; null if none does.</summary>

@@ -41,7 +41,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>A usage error that shows only after the tests have run: an unmatched route, or an unwritable file.</summary>
     public string? Mistake { get; init; }
 
-    /// <summary>Whether a <see cref="Remainder"/> makes it inconclusive.</summary>
+    /// <summary>Whether a <see cref="Remainder"/> or one of the <see cref="RunGaps"/> makes it inconclusive.</summary>
     public bool MustBeComplete { get; init; }
 
     /// <summary>Sentences about the lines of the baseline that have matched nothing.</summary>
@@ -95,6 +95,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
             .. Search is null || IsShard ? [] : new[] { PremiseOf(Search) },
             .. Omissions().Select(static reason => Premises.Of(isMet: false, reason)),
+            .. MustBeComplete && RunGaps.In(Counters) is not [] ? new[] { RunGaps.Forbidden } : [],
         ];
     }
 

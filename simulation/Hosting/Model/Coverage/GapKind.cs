@@ -1,9 +1,9 @@
 namespace SimGraph.Hosting.Model.Coverage;
 
-/// <summary>Why a route is only partly checked.</summary>
+/// <summary>Why a route or a run is only partly checked.</summary>
 internal enum GapKind
 {
-    /// <summary>Some faults could not be injected.</summary>
+    /// <summary>Some faults could not be injected, or a check could not be made.</summary>
     NotTried,
 
     /// <summary>A part of the effect is not compared.</summary>
