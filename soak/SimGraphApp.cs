@@ -3,10 +3,10 @@
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak;
 
@@ -24,7 +24,9 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             ParseResult parsed = root.Parse(args);
             if (parsed.Errors.Count > 0)
             {
-                throw new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult)} --help)");
+                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult)} --help)");
+                return parsed.CommandResult.Command.Action is ReportingAction action
+                    ? action.Refuse(parsed, CommandFailure.Of(mistake, terminal.Interrupted)) : throw mistake;
             }
 
             return parsed.Invoke(new InvocationConfiguration
@@ -35,24 +37,13 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
                 ProcessTerminationTimeout = null,
             });
         }
-        catch (Exception exception) when (exception is UsageException or ArtifactException or BrokenServerException)
-        {
-            // A message keeps its lines only if it has indented details, such as the errors of a build.
-            bool hasDetails = exception.Message.Contains("\n  ", StringComparison.Ordinal);
-            terminal.Error.WriteLine($"simgraph: {exception.Message.ReplaceLineEndings(hasDetails ? Environment.NewLine : " ")}");
-            return ExitCodes.Usage;
-        }
-        catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
-        {
-            terminal.Error.WriteLine("simgraph: interrupted");
-            return ExitCodes.Interrupted;
-        }
 #pragma warning disable CA1031 // Last resort: report a harness failure with its stack trace.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            terminal.Error.WriteLine($"simgraph: the simulator failed: {exception}");
-            return ExitCodes.Harness;
+            var failure = CommandFailure.Of(exception, terminal.Interrupted);
+            terminal.Error.WriteLine($"simgraph: {failure.Message}");
+            return failure.ExitCode;
         }
     }
 

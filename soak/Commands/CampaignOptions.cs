@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -21,7 +22,9 @@ internal sealed class CampaignOptions(Option<long?>? seeds = null)
         Description = "Continue after a violation, and group violations by class and name.",
     };
 
-    private readonly Option<string?> _summary = ResultArguments.FileOption("--summary", "Also write the summary to this file, as JSON.");
+    private readonly Option<string?> _summary =
+        ResultArguments.FileOption(RunSummary.Option, "Also write the summary to this file, as JSON.");
+
     private readonly ResultArguments _results = new("each has seeds of its own, and applies the limits to them");
     private readonly ReportArguments _reporting = new();
 
@@ -66,7 +69,10 @@ internal sealed class CampaignOptions(Option<long?>? seeds = null)
     public string? FindResultOption(ParseResult parsed) =>
         _results.Options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false })?.Name;
 
-    /// <exception cref="UsageException">A file cannot be read or written.</exception>
-    public CampaignSession Open(ParseResult parsed, Terminal terminal) =>
-        new(_results.Open(parsed, parsed.GetValue(_summary)), parsed.GetValue(_summary), _reporting.Of(parsed), terminal);
+    public IEnumerable<ResultFile> FilesOf(ParseResult parsed) =>
+        ReportingAction.FileOf(parsed, _summary, RunSummary.FileAt).Concat(_results.FilesOf(parsed));
+
+    /// <exception cref="UsageException">The baseline cannot be read or created.</exception>
+    public CampaignSession Open(ParseResult parsed, ResultFiles files, Terminal terminal) =>
+        new(files, _results.OpenBaseline(parsed), _reporting.Of(parsed), terminal);
 }

@@ -9,18 +9,15 @@ using SimGraph.Soak.Scenarios;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>What a command does around its campaigns, whatever their cases are: baseline, reports of failures, and result files.</summary>
-internal sealed class CampaignSession(ResultFiles files, string? summaryPath, ReportOptions reporting, Terminal terminal) : IDisposable
+internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, ReportOptions reporting, Terminal terminal)
 {
-    // With a buffer, a failed write would fail again in Dispose.
-    private readonly FileStream? _summary = Parsing.Create("--summary", summaryPath, bufferSize: 0);
     private SearchResults _results = new([], TimeSpan.Zero);
     private CampaignReport? _decisive;
-    private bool _hasFailedFile;
 
     public bool IsVerbose => reporting.IsVerbose;
 
     /// <summary>The exit code and the summary are those of the first campaign, unless only a later one has a violation.</summary>
-    public int ExitCode => _decisive!.ExitCode == ExitCodes.Held && _hasFailedFile ? ExitCodes.Usage : _decisive.ExitCode;
+    public int ExitCode => _decisive!.ExitCode;
 
     /// <param name="scenario">The scenario.</param>
     /// <param name="options">The limits.</param>
@@ -30,37 +27,40 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
         Finding FindingOf(Violation found) => Finding.Of(found, scenario.Name);
 
         // A failure of the harness says nothing about the system.
-        bool Accepts(Violation found) =>
-            found.Class != ViolationClass.Harness && (files.UpdatesBaseline || files.Baseline.Accepts(FindingOf(found)));
+        bool Accepts(Violation found) => found.Class != ViolationClass.Harness && IsAccepted(FindingOf(found));
 
-        CampaignReport report = explore(files is { Baseline.IsEmpty: true, UpdatesBaseline: false } ? options
+        CampaignReport report = explore(baseline is { Baseline.IsEmpty: true, Updates: false } ? options
             : options with { Accepts = Accepts });
         Finding[] known =
             [.. report.Accepted.Select(group => FindingOf(group.First)), .. report.Races.Select(static seen => Finding.Of(seen.Race))];
-        files.Update(known, terminal.Out);
-        report = report with { Races = [.. report.Races.Where(seen => !files.Baseline.Accepts(Finding.Of(seen.Race)))] };
-
-        // A second Ctrl-C during shrinking ends the process at once, so the summary is written first.
+        report = report with { Races = [.. report.Races.Where(seen => !IsAccepted(Finding.Of(seen.Race)))] };
         if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
         {
             _decisive = report;
-            Summarize(report, options);
+            files.Publish(RunSummary.Option, RunSummary.Of(report, options).ToJson);
         }
 
-        IReadOnlyList<Finding> failures =
-            new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }.Write(report);
+        // Shrinking takes a while, and a second Ctrl-C ends the process at once, so the files first get the findings without stories.
+        int accepted = known.Length - report.Races.Count;
+        var reports = new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs };
+        if (report.Violations.Count > 0)
+        {
+            files.Publish(ResultsWith(scenario, report, reports.WithoutStories(report), accepted));
+        }
+
+        _results = ResultsWith(scenario, report, reports.Write(report), accepted);
+        files.Publish(_results);
         RaceView.Write(report, IsVerbose, terminal);
-        IEnumerable<BaselineLine> unused = files.Baseline.Unused(known, usedTables: [])
+        baseline.Update(known, terminal.Out);
+        IEnumerable<BaselineLine> unused = baseline.Baseline.Unused(known, usedTables: [])
             .Where(line => line.Suite == Finding.Simulation && (line.Subject == scenario.Name || line.Subject == Finding.AnySubject));
-        files.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
-        AddResults(scenario, report, failures, accepted: known.Length - report.Races.Count);
-        files.Write(_results).ForEach(ReportFailedFile);
+        baseline.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
         return report;
     }
 
-    public void Dispose() => _summary?.Dispose();
+    private bool IsAccepted(Finding finding) => baseline.Updates || baseline.Baseline.Accepts(finding);
 
-    private void AddResults(IScenario scenario, CampaignReport report, IReadOnlyList<Finding> failures, int accepted)
+    private SearchResults ResultsWith(IScenario scenario, CampaignReport report, IReadOnlyList<Finding> failures, int accepted)
     {
         IEnumerable<Finding> races = report.Races.Select(static seen => Finding.Of(seen.Race) with
         {
@@ -72,7 +72,7 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
             : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
         string[] gaps = [.. RunGaps.Sentences(report.Counters).Except(_results.Gaps)];
         ResultRow[] rows = [.. _results.Rows, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
-        _results = new SearchResults(rows, _results.Elapsed + report.WallTime)
+        return new SearchResults(rows, _results.Elapsed + report.WallTime)
         {
             Gaps = [.. _results.Gaps, .. gaps],
             Findings = [.. _results.Findings, .. failures.Concat(races).Select(new ScenarioSources(scenario).Locate)],
@@ -94,34 +94,5 @@ internal sealed class CampaignSession(ResultFiles files, string? summaryPath, Re
                 .Concat(report.Races.SelectMany(static seen => seen.Race.Lines()))
                 .Concat(ExerciseText.Sentences(report.CountersAndFaults()))),
         };
-    }
-
-    private void Summarize(CampaignReport report, ExplorerOptions options)
-    {
-        if (_summary is null)
-        {
-            return;
-        }
-
-        // A second summary replaces the first, except in a pipe.
-        if (_summary is { CanSeek: true, Position: > 0 })
-        {
-            _summary.SetLength(0);
-        }
-
-        try
-        {
-            RunSummary.Of(report, options).WriteTo(_summary);
-        }
-        catch (IOException exception)
-        {
-            ReportFailedFile($"--summary: {exception.Message}");
-        }
-    }
-
-    private void ReportFailedFile(string problem)
-    {
-        _hasFailedFile = true;
-        terminal.Error.WriteLine($"simgraph: {problem}");
     }
 }

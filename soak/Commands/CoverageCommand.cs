@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.CodeCoverage;
 using SimGraph.Soak.Tools.Mutants.Generic;
 
@@ -9,6 +10,8 @@ namespace SimGraph.Soak.Commands;
 internal static class CoverageCommand
 {
     public const string Name = "coverage";
+
+    private const string Lines = "--lines";
 
     private const string Description =
         """
@@ -27,7 +30,7 @@ internal static class CoverageCommand
     {
         Option<int> seeds = Parsing.Bound("--seeds", "Seeds of each scenario; a tenth for those of storage.", 100, 1, int.MaxValue);
         Option<int?> jobs = CampaignArguments.Jobs();
-        var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
+        var lines = new Option<string?>(Lines) { Description = "Write the statements to this file.", HelpName = "FILE" };
         var known = new Option<string?>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" };
         var quick = new Option<bool>("--quick") { Description = "Stop as soon as the runs have called every method that must be called." };
         string[] all = [.. MutationArea.Simulated.SelectMany(static area => area.Scenarios).Distinct()];
@@ -37,7 +40,7 @@ internal static class CoverageCommand
             HelpName = "NAME",
         }.AcceptOnlyFromAmong(all);
         var command = new Command(Name, Description) { seeds, scenarios, jobs, lines, known, quick };
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, parsed => ReportingAction.FileOf(parsed, lines, ResultFile.Text), (parsed, files) =>
         {
             KnownGaps? gaps = parsed.GetValue(known) is not { } file ? null
                 : File.Exists(file) ? new KnownGaps(File.ReadLines(file)) : throw new UsageException($"--known: there is no file {file}");
@@ -46,15 +49,14 @@ internal static class CoverageCommand
                 throw new UsageException("--quick needs --known");
             }
 
-            using var list = new StreamWriter(Parsing.Create("--lines", parsed.GetValue(lines)) ?? Stream.Null);
             string[] chosen = parsed.GetValue(scenarios) is [_, ..] named ? named : all;
             var plan = new CoveragePlan(chosen, parsed.GetValue(seeds), parsed.GetValue(quick));
-            return Run(plan, parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
+            return Run(plan, parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, files, terminal);
         });
         return command;
     }
 
-    private static int Run(CoveragePlan plan, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
+    private static int Run(CoveragePlan plan, int jobs, KnownGaps? gaps, ResultFiles files, Terminal terminal)
     {
         var system = new InstrumentedSystem();
         foreach ((string scenario, int from, int runs) in plan.Batches(() => [.. gaps!.Unlisted(system.Blocks)]))
@@ -69,7 +71,10 @@ internal static class CoverageCommand
 
         CodeBlock[] blocks = [.. system.Blocks.OrderBy(static one => one.File, StringComparer.Ordinal).ThenBy(static one => one.Line)];
         CoverageView.WriteComponents(blocks, terminal.Out);
+        using var list = new StringWriter();
         CoverageView.WriteLines(blocks, list);
+        string statements = list.ToString();
+        files.Publish(Lines, failure => ResultFile.After(failure, statements));
         List<string> unlisted = [.. gaps?.Unlisted(blocks) ?? []];
         gaps?.Unused(blocks).ToList().ForEach(entry => terminal.Out.WriteLine($"Listed, but called or gone: {entry}"));
         unlisted.ForEach(method => terminal.Out.WriteLine($"No run calls {method}. Extend a scenario, or list it with the reason."));

@@ -35,14 +35,14 @@ internal static class ExploreCommand
             strategy.Strategy, what.Scenario, what.Assembly, profile, strategy.Depth, strategy.Delays, decisions,
         };
         campaign.AddTo(command);
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
             string name = strategy.NameOf(parsed)!;
             IReadOnlyList<IStrategy> strategies =
                 StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) });
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario scenario = what.Of(parsed).Wanted;
-            using CampaignSession session = campaign.Open(parsed, terminal);
+            CampaignSession session = campaign.Open(parsed, files, terminal);
             terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, seeds from {options.FromSeed}");
             session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal));
             return session.ExitCode;

@@ -54,6 +54,10 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
         return [.. written, .. failures.Skip(ReportsMax).Select(rest => WithoutStory(rest.Found))];
     }
 
+    /// <summary>Returns the findings at once, and prints nothing.</summary>
+    public IReadOnlyList<Finding> WithoutStories(CampaignReport report) =>
+        [.. report.Violations.Select(group => WithoutStory(ReportedFailure.Of(group, scenario, profile).Found))];
+
     private Finding WithoutStory(FoundFailure found) => Finding.Of(found.Violation, scenario.Name) with { Command = found.Commands.Repeat };
 
     private void Write(ReportedFailure failure, ShownFailure shown)

@@ -41,7 +41,7 @@ internal static class GuideCommand
         Option<string> profile = Parsing.ProfileOption();
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, flat, fresh };
         campaign.AddTo(command);
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile), hasOwnLimit: parsed.GetValue(flat) is not null);
             var guidance = new GuidedOptions
@@ -54,7 +54,7 @@ internal static class GuideCommand
             IScenario wanted = what.Of(parsed).Wanted;
             IPlannedScenario scenario =
                 wanted as IPlannedScenario ?? throw new UsageException($"scenario {wanted.Name} has no plans that could be varied");
-            using CampaignSession session = campaign.Open(parsed, terminal);
+            CampaignSession session = campaign.Open(parsed, files, terminal);
             session.Run(scenario, options, limits => Explore(scenario, guidance, limits, session.IsVerbose, terminal));
             return session.ExitCode;
         });

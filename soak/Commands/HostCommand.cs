@@ -57,7 +57,7 @@ internal static class HostCommand
         campaign.AddTo(command);
         Option<string> variant = RunCommand.VariantOption();
         command.Options.Add(variant);
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
             terminal.RequireHosting();
             ReproOptions shown = view.Of(parsed, printsEvents: false) with { IsVerbose = campaign.IsVerbose(parsed) };
@@ -80,7 +80,7 @@ internal static class HostCommand
 
             // Hosted runs enforce their own time limit.
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue, CountsChildProcesses = true };
-            using CampaignSession session = campaign.Open(parsed, terminal);
+            CampaignSession session = campaign.Open(parsed, files, terminal);
             using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario =
                 HostedPrograms.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);

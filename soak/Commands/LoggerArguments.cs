@@ -1,4 +1,5 @@
 using System.CommandLine;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -22,24 +23,25 @@ internal sealed class LoggerArguments
 
     public IEnumerable<Option> Options => [_loggers, _folder];
 
-    /// <summary>Returns the requested files, and creates their folders.</summary>
+    /// <summary>Returns the requested files, and creates their folders. An unknown logger is reported after the others.</summary>
     /// <exception cref="UsageException">A logger is unknown, or a folder cannot be created.</exception>
-    public (string? JUnit, string? Trx) FilesOf(ParseResult parsed)
+    public IEnumerable<ResultFile> FilesOf(ParseResult parsed)
     {
-        (string? JUnit, string? Trx) files = default;
-        string folder = parsed.GetRequiredValue(_folder);
-        foreach (string[] logger in (parsed.GetValue(_loggers) ?? []).Select(static one => one.Split(';', StringSplitOptions.TrimEntries)))
+        (string Name, ResultFormat Format, string Extension)[] known =
+            [("junit", ResultFormat.JUnit, "xml"), ("trx", ResultFormat.Trx, "trx")];
+        ILookup<string, string[]> loggers = (parsed.GetValue(_loggers) ?? [])
+            .Select(static one => one.Split(';', StringSplitOptions.TrimEntries))
+            .ToLookup(static parts => parts[0], StringComparer.OrdinalIgnoreCase);
+        foreach ((string name, ResultFormat format, string extension) in known.Where(one => loggers.Contains(one.Name)))
         {
-            files = logger[0].ToUpperInvariant() switch
-            {
-                "CONSOLE" => files,
-                "JUNIT" => (FileOf(logger, folder, "xml"), files.Trx),
-                "TRX" => (files.JUnit, FileOf(logger, folder, "trx")),
-                _ => throw new UsageException($"--logger: there is no '{logger[0]}'; there are: trx, junit, console"),
-            };
+            yield return format.FileAt(FileOf(loggers[name].Last(), parsed.GetRequiredValue(_folder), extension));
         }
 
-        return files;
+        string[] names = ["console", .. known.Select(static one => one.Name)];
+        if (loggers.Select(static same => same.Key).Except(names, StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } unknown)
+        {
+            throw new UsageException($"--logger: there is no '{unknown}'; there are: trx, junit, console");
+        }
     }
 
     private static string FileOf(string[] logger, string folder, string extension)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Compilation;
@@ -40,14 +41,15 @@ internal static class MutantsCommand
         var arguments = new MutantsArguments();
         var command = new Command(Name, Description);
         arguments.AddTo(command);
-        command.SetAction((parsed, _) => RunAsync(
-            arguments.ChoiceOf(parsed), scenarios, arguments.OptionsOf(parsed), parsed.GetValue(arguments.List),
-            parsed.GetValue(arguments.Markdown), terminal));
+        IEnumerable<ResultFile> FilesOf(ParseResult parsed) => ReportingAction.FileOf(parsed, arguments.Markdown, ResultFile.Text);
+        command.Action = ReportingAction.OfAsync(terminal, FilesOf, (parsed, files) => RunAsync(
+            arguments.ChoiceOf(parsed), scenarios, arguments.OptionsOf(parsed), parsed.GetValue(arguments.List), files, terminal));
         return command;
     }
 
     private static async Task<int> RunAsync(
-        DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, string? markdown, Terminal terminal)
+        DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, ResultFiles files,
+        Terminal terminal)
     {
         using var workspace = Workspace.Create(onlyList ? null : options.KeepFolder, terminal.Error);
         if (options.UsesExistingBuild)
@@ -82,27 +84,29 @@ internal static class MutantsCommand
             return ExitCodes.Held;
         }
 
-        using FileStream? document = Parsing.Create("--markdown", markdown);
         string method = choice.OfLocks ? "the Coyote tests and the race detector"
             : $"profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each";
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, {method}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
         var run = new MutantsRun(defects, tester, options.Jobs, terminal);
-        return await run.RunAsync(result => Report(result, options, choice.Generated is not null, document, terminal));
+        return await run.RunAsync(result => Report(result, options, choice.Generated is not null, files, terminal));
     }
 
-    private static void Report(MutantsResult result, MutantsOptions options, bool isGeneric, FileStream? document, Terminal terminal)
+    private static void Report(MutantsResult result, MutantsOptions options, bool isGeneric, ResultFiles files, Terminal terminal)
     {
-        using StreamWriter? writer = document is null ? null : new StreamWriter(document);
+        using var writer = new StringWriter();
         if (isGeneric)
         {
             GenericMutantsView.Write(result, terminal.Out);
-            GenericMutantsView.Write(result, writer ?? TextWriter.Null);
+            GenericMutantsView.Write(result, writer);
         }
         else
         {
             MutantsView.Write(result, terminal);
-            MutantsMarkdown.Write(result, options, writer ?? TextWriter.Null);
+            MutantsMarkdown.Write(result, options, writer);
         }
+
+        string table = writer.ToString();
+        files.Publish(ResultFormat.Markdown.Option, failure => ResultFile.After(failure, table));
     }
 }

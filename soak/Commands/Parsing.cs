@@ -62,23 +62,6 @@ internal static class Parsing
         CustomParser = result => Duration(result, name),
     };
 
-    /// <summary>
-    /// Creates an output file before the work begins, so that a bad path fails immediately. Returns null if no path is given.
-    /// </summary>
-    /// <exception cref="UsageException">The file cannot be written.</exception>
-    public static FileStream? Create(string option, string? path, int bufferSize = 4096)
-    {
-        try
-        {
-            return path is null ? null : File.Create(path, bufferSize);
-        }
-        catch (Exception exception)
-            when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
-        {
-            throw new UsageException($"{option}: {exception.Message}");
-        }
-    }
-
     /// <summary>Checks the files that are written after the work, without changing them. Options without a path are skipped.</summary>
     /// <exception cref="UsageException">A file cannot be written, or two options name the same one.</exception>
     public static void RequireWritable(params ReadOnlySpan<(string Option, string? Path)> outputs)

@@ -11,6 +11,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
 
@@ -169,23 +170,10 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
                 throw new UsageException($"--history: scenario {scenario.Name} has no clients whose history could be written");
             }
 
-            WriteFile("--history", history, string.Join(string.Empty, lines.Select(static line => line + Environment.NewLine)));
+            OutputFile.Write("--history", history, string.Concat(lines.Select(static line => line + Environment.NewLine)));
         }
 
         return outcome;
-    }
-
-    private static void WriteFile(string option, string path, string content)
-    {
-        try
-        {
-            File.WriteAllText(path, content);
-        }
-        catch (Exception exception)
-            when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
-        {
-            throw new UsageException($"{option}: {path} cannot be written: {exception.Message}");
-        }
     }
 
     private ScenarioOutcome ShowEvents(Func<ScenarioRequest, ScenarioOutcome> run, ScenarioRequest request)
@@ -252,7 +240,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
         if (options.Picture is { } picture)
         {
-            WriteFile("--picture", picture, ofTests is null ? RunPage.Write(run) : FindingPage.HtmlOf(ofTests, run));
+            OutputFile.Write("--picture", picture, ofTests is null ? RunPage.Write(run) : FindingPage.HtmlOf(ofTests, run));
         }
 
         terminal.Out.WriteLine();

@@ -33,14 +33,14 @@ internal static class RunCommand
         Option<string> variant = VariantOption();
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, variant };
         campaign.AddTo(command);
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
             IScenario scenario = what.Of(parsed).Wanted;
             var varied = Variant.Parse(parsed.GetRequiredValue(variant));
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario? second = what.IsDefault(parsed) && options.Seeds is null
                 ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Second) : null;
-            using CampaignSession session = campaign.Open(parsed, terminal);
+            CampaignSession session = campaign.Open(parsed, files, terminal);
             CampaignReport first =
                 Run(scenario, varied, second is null ? options : Share(options, DefaultMix.MainShare), session, terminal);
             if (second is not null && !terminal.Interrupted.IsCancellationRequested && (first.Violations is [] || options.KeepGoing))

@@ -1,4 +1,3 @@
-using System.Text;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
@@ -17,7 +16,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 {
     public bool IsVerbose { get; init; }
 
-    public int Run(string artifactFolder, string? testFile, string? summaryFile)
+    public int Run(string artifactFolder, string? testFile, ResultFiles files)
     {
         terminal.Out.WriteLine($"{RunCapture.TitleOf(target.Scenario, target.Profile, target.Case.Seed)}: "
             + $"for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time");
@@ -31,8 +30,8 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
             throw new UsageException("--test: the system of this run was read from no Compose file, so a test cannot load it");
         }
 
-        using FileStream? test = Parsing.Create("--test", testFile);
-        using FileStream? summary = Parsing.Create("--summary", summaryFile);
+        // An earlier test is source code, which stays until there is a new one.
+        Parsing.RequireWritable(("--test", testFile));
         (ShrinkReport report, ShownFailure? shown) = Search(artifactFolder);
         if (shown is null && target.Scenario is HostedScenario { Warm: not null } hosted)
         {
@@ -48,13 +47,13 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         }
 
         ShrinkView.Write(report, target.Case, terminal);
-        if (summary is not null)
+        files.Publish(RunSummary.Option, ShrinkSummary.Of(report).ToJson);
+        if (testFile is not null)
         {
-            ShrinkSummary.Of(report).Write(summary);
+            string test = RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile);
+            OutputFile.Write("--test", testFile, test);
         }
 
-        test?.Write(
-            Encoding.UTF8.GetBytes(RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile!)));
         TestFinding? ofTests = TestRecording.FindingOf(shown, report.Smallest.Plan as HostedPlan);
         shown = shown.With("recording", shown.Recording!);
         SuiteView.WriteReplay(testFile is null ? shown : shown.With("test", testFile), ofTests, terminal);

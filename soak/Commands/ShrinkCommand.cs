@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -36,11 +37,12 @@ internal static class ShrinkCommand
         Option<int?> jobs = CampaignArguments.Jobs();
         Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recording of the shrunk run.");
         var test = new Option<string?>("--test") { Description = "Write an xunit test of it to this file.", HelpName = "FILE.cs" };
-        var summary = new Option<string?>("--summary") { Description = "Also write the result to this file, as JSON.", HelpName = "FILE" };
+        Option<string?> summary = ResultArguments.FileOption(RunSummary.Option, "Also write the result to this file, as JSON.");
         Option<bool> verbose = ReportArguments.VerboseOption();
         var command = new Command(
             Name, Description) { target, what.Scenario, what.Assembly, profile, time, jobs, artifacts, test, summary, verbose };
-        command.SetAction(parsed =>
+        IEnumerable<ResultFile> FilesOf(ParseResult parsed) => ReportingAction.FileOf(parsed, summary, ShrinkSummary.FileAt);
+        command.Action = new ReportingAction(terminal, FilesOf, (parsed, files) =>
         {
             var failing = FailingTarget.Of(
                 what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
@@ -48,7 +50,7 @@ internal static class ShrinkCommand
             (failing.Scenario as HostedScenario)?.Warm = pool;
             var options = new ShrinkOptions { Time = parsed.GetValue(time), Jobs = parsed.GetValue(jobs) ?? Environment.ProcessorCount };
             return new Shrink(failing, options, terminal) { IsVerbose = parsed.GetValue(verbose) }
-                .Run(parsed.GetRequiredValue(artifacts), parsed.GetValue(test), parsed.GetValue(summary));
+                .Run(parsed.GetRequiredValue(artifacts), parsed.GetValue(test), files);
         });
         return command;
     }

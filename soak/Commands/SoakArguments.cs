@@ -193,7 +193,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             Tests = tests,
             Shard = Shard.Parse(parsed.GetValue(_shard)),
             InjectsFaults = parsed.GetValue(_faults),
-            Baseline = ResultFiles.OpenBaseline(parsed.GetValue(_baseline), updates: false),
+            Baseline = BaselineFile.Open(parsed.GetValue(_baseline), updates: false),
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),

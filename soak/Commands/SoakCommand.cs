@@ -13,6 +13,7 @@ using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;
@@ -49,7 +50,7 @@ internal static class SoakCommand
         var command = new Command(Name, Description);
         arguments.Options.Concat(fleetArguments.Options).ToList().ForEach(command.Add);
         files.AddTo(command);
-        command.SetAction(async (parsed, _) =>
+        command.Action = ReportingAction.OfAsync(terminal, files.FilesOf, async (parsed, results) =>
         {
             if (arguments.NeedsHosting(parsed))
             {
@@ -77,18 +78,17 @@ internal static class SoakCommand
                     terminal.Out.WriteLine($"{other}: new sessions: {SoakState.Merge(database, other)}");
                 }
 
-                Action<SoakReport> write = files.Open(parsed);
                 SoakReport report = await RunAsync(wanted, database, options, fleet, terminal);
+                SoakReportFiles.Publish(report, results);
                 terminal.Out.Write($"\n{TextReport.Plain(report)}");
-                write(report);
                 return CommandExit.CodeOf(
                     report.Reasons.Select(static failure => failure.Class), terminal.Interrupted.IsCancellationRequested,
                     isInconclusive: report.Shortcoming is not null);
             }
             catch (DbException exception)
             {
-                terminal.Error.WriteLine($"simgraph: the database failed: {exception.Message}; the same command continues the session");
-                return ExitCodes.Harness;
+                string message = $"the database failed: {exception.Message}; the same command continues the session";
+                return results.Fail(new CommandFailure(ExitCodes.Harness, message));
             }
         });
         return command;

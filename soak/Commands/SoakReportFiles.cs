@@ -1,53 +1,31 @@
 using System.CommandLine;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Results;
-using static SimGraph.Soak.Commands.ResultArguments;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The report files of a session. They are opened before it begins, so that a bad path fails immediately.</summary>
+/// <summary>The options for the result files of a session.</summary>
 internal sealed class SoakReportFiles
 {
-    private readonly (Option<string?> Option, Func<SoakReport, string> Format)[] _files =
-    [
-        (FileOption("--html", "Write a page with failures, their pictures, and trends."), HtmlReport.Write),
+    private const string Html = "--html";
+
+    private readonly Option<string?> _html = ResultArguments.FileOption(Html, "Write a page with failures, their pictures, and trends.");
+    private readonly FormatArguments _formats = new();
+
+    public static void Publish(SoakReport report, ResultFiles files)
+    {
+        files.Publish(Html, failure => HtmlReport.Write(report.After(failure)));
 
         // A session's summary also has the history of each failure.
-        (FileOption(ResultFormat.Markdown.Option, ResultFormat.Markdown.Description), TextReport.Markdown),
-        .. ResultFormat.All.Except([ResultFormat.Markdown]).Select(FileOf),
-    ];
-
-    public void AddTo(Command command)
-    {
-        foreach ((Option<string?> option, _) in _files)
+        files.Publish(ResultFormat.Markdown.Option, failure => TextReport.Markdown(report.After(failure)));
+        foreach (ResultFormat format in ResultFormat.All.Except([ResultFormat.Markdown]))
         {
-            command.Options.Add(option);
+            files.Publish(format.Option, failure => format.Write(SoakResults.Of(report).After(failure)));
         }
     }
 
-    /// <returns>An action that writes a report to all files and closes them.</returns>
-    /// <exception cref="UsageException">A file cannot be written.</exception>
-    public Action<SoakReport> Open(ParseResult parsed)
-    {
-        RequireOwnFiles(
-            [.. _files.Select(file => (file.Option.Name, parsed.GetValue(file.Option)))],
-            parsed.GetValue<string>("--state"), parsed.GetValue<string>("--baseline"));
-        Action<SoakReport> write = static _ => { };
-        foreach ((Option<string?> option, Func<SoakReport, string> format) in _files)
-        {
-            if (Parsing.Create(option.Name, parsed.GetValue(option)) is { } file)
-            {
-                write += report =>
-                {
-                    using var writer = new StreamWriter(file);
-                    writer.Write(format(report));
-                };
-            }
-        }
+    public void AddTo(Command command) => _formats.Options.Prepend(_html).ToList().ForEach(command.Add);
 
-        return write;
-    }
-
-    private static (Option<string?>, Func<SoakReport, string>) FileOf(ResultFormat format) =>
-        (FileOption(format.Option, format.Description), report => format.Write(SoakResults.Of(report)));
+    public IEnumerable<ResultFile> FilesOf(ParseResult parsed) =>
+        ReportingAction.FileOf(parsed, _html, ResultFile.Page).Concat(_formats.FilesOf(parsed));
 }

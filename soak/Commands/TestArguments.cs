@@ -124,6 +124,10 @@ internal sealed class TestArguments
 
     public bool ListsTests(ParseResult parsed) => parsed.GetValue(_list);
 
+    /// <summary>False if the command lists tests, or repeats one run. It works on a command line with errors.</summary>
+    public bool Searches(ParseResult parsed) =>
+        parsed.GetResult(_seed) is null && (parsed.GetResult(_list) is not { Implicit: false } || !ListsTests(parsed));
+
     /// <summary>Returns null unless a single run is requested.</summary>
     /// <exception cref="UsageException">The options contradict each other.</exception>
     public TestReplayOptions? ReplayOf(ParseResult parsed)

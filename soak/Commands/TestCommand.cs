@@ -5,7 +5,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
-using SimGraph.Soak.TestSuites.Pages;
 
 namespace SimGraph.Soak.Commands;
 
@@ -48,7 +47,7 @@ internal static class TestCommand
         arguments.AddTo(command);
         command.Add(failOn.Option);
         outputs.Options.ToList().ForEach(command.Add);
-        command.SetAction(parsed =>
+        command.Action = new ReportingAction(terminal, parsed => outputs.FilesOf(parsed, arguments.Searches(parsed)), (parsed, files) =>
         {
             SuiteSetup setup = arguments.SetupOf(parsed);
             BuiltSuites Build() => BuiltSuites.Of(arguments.PathsOf(parsed), terminal, setup);
@@ -67,7 +66,7 @@ internal static class TestCommand
                 return tests is [] ? throw new UsageException(arguments.DescribeNoTests(parsed)) : ExitCodes.Held;
             }
 
-            return Explore(parsed, arguments, outputs, options, terminal);
+            return Explore(parsed, arguments, outputs, options, files, terminal);
         });
         return command;
     }
@@ -81,12 +80,35 @@ internal static class TestCommand
         return CommandExit.CodeOf(report.IsInterrupted ? [] : errors, report.IsInterrupted, isInconclusive: report.Shortcoming is not null);
     }
 
-    private static int Explore(ParseResult parsed, TestArguments arguments, TestOutputs outputs, SuiteOptions options, Terminal terminal)
+    /// <summary>Marks the accepted findings. New ones are published before an update, and stay open if it fails.</summary>
+    internal static (SuiteReport Report, UsageException? Unsaved) Accept(
+        SuiteReport report, BaselineFile baseline, Action<SuiteReport> publish, TextWriter output)
+    {
+        SuiteReport open = SuiteBaseline.Apply(baseline.Baseline, report);
+        if (!baseline.Updates)
+        {
+            return (open, null);
+        }
+
+        publish(open);
+        try
+        {
+            baseline.Update(report.Findings.Select(FindingText.Describe), output);
+            return (SuiteBaseline.Apply(baseline.Baseline, report), null);
+        }
+        catch (UsageException exception)
+        {
+            return (open, exception);
+        }
+    }
+
+    private static int Explore(
+        ParseResult parsed, TestArguments arguments, TestOutputs outputs, SuiteOptions options, ResultFiles results, Terminal terminal)
     {
         SuiteSetup setup = arguments.SetupOf(parsed);
         Shard shard = outputs.ShardOf(parsed);
         var files = new FindingFiles(outputs.FolderOf(parsed));
-        Func<SuiteReport, SuiteReport> publish = outputs.Open(parsed, files, terminal.Out);
+        BaselineFile baseline = outputs.OpenBaseline(parsed);
 
         // A shard may be empty, but a filter that matches no test of any shard is a mistake.
         bool hasMatch = false;
@@ -106,8 +128,8 @@ internal static class TestCommand
             RouteShard = options.InjectsFaults ? shard.Includes : null,
             Found = recordings.Save,
             Confirmed = finding => view.Print(early.Announce(finding)),
-            Accepts = finding => outputs.Baseline.Accepts(FindingText.Describe(finding)),
-            AcceptedTables = outputs.Baseline.Tables,
+            Accepts = finding => baseline.Baseline.Accepts(FindingText.Describe(finding)),
+            AcceptedTables = baseline.Baseline.Tables,
             StopsSlowRuns = true,
 
             // A number of seeds promises the same findings whatever ran before.
@@ -128,12 +150,14 @@ internal static class TestCommand
             IsInterrupted = terminal.Interrupted.IsCancellationRequested,
             MustBeComplete = options.FailOn.Incomplete,
         };
-        report = publish(report with { Mistake = RouteText.Unmatched(options.Routes, report) });
+        report = report with { Mistake = RouteText.Unmatched(options.Routes, report) };
+        (report, UsageException? unsaved) = Accept(report, baseline, open => outputs.Publish(parsed, open, results), terminal.Out);
+        report = files.SaveRecordings(report, terminal.Out);
+        string page = outputs.Publish(parsed, report, results);
         recordings.Remove();
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
-        string page = shard.Count > 1 ? $"report-{shard.Number}-of-{shard.Count}" : "report";
-        SuiteView.Write(report, terminal, ReportPage.Write(report, outputs.FolderOf(parsed), page));
-        return Conclude(report, terminal);
+        SuiteView.Write(report, terminal, page);
+        return unsaved is null ? Conclude(report, terminal) : throw unsaved;
     }
 
     // A mistake in one pattern must not hide the errors of the other routes.

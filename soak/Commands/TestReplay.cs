@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
 
@@ -107,8 +108,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         TraceFile.Write(options.Trace, recorded);
         if (options.Picture is { } path)
         {
-            using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
-            writer.Write(finding.Result.IsFailure ? FindingPage.HtmlOf(finding, recorded) : RunPage.Write(recorded));
+            OutputFile.Write("--picture", path, finding.Result.IsFailure ? FindingPage.HtmlOf(finding, recorded) : RunPage.Write(recorded));
             ViolationView.Line(terminal, "page", TestText.Line(path));
         }
     }

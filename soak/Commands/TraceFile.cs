@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Text;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Export;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -19,17 +21,11 @@ internal static class TraceFile
     /// <exception cref="UsageException">The file cannot be written.</exception>
     public static void Write(string? path, RecordedRun run)
     {
-        try
+        if (path is not null)
         {
-            using FileStream? file = Parsing.Create(OptionName, path);
-            if (file is not null)
-            {
-                ChromeTrace.Write(run, file);
-            }
-        }
-        catch (IOException exception)
-        {
-            throw new UsageException($"{OptionName}: {path} could not be written to its end: {exception.Message}");
+            using var json = new MemoryStream();
+            ChromeTrace.Write(run, json);
+            OutputFile.Write(OptionName, path, Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length));
         }
     }
 }

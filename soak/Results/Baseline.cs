@@ -102,7 +102,7 @@ internal sealed class Baseline
     {
         try
         {
-            WholeFile.Write(path, ToText());
+            WholeFile.Write(OutputFile.TargetOf(path), ToText());
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {

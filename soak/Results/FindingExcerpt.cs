@@ -7,6 +7,7 @@ namespace SimGraph.Soak.Results;
 internal static class FindingExcerpt
 {
     private const int ReportLengthMax = 8000;
+    private const string Gap = " … ";
 
     public static string Of(Finding finding) => Of(finding.ToString(), ReportLengthMax);
 
@@ -14,7 +15,7 @@ internal static class FindingExcerpt
     public static string Of(string text, int lengthMax)
     {
         string safe = SafeText.Of(text);
-        int half = lengthMax / 2;
-        return safe.Length <= lengthMax ? safe : SafeText.Printable($"{safe[..half]} … {safe[^half..]}");
+        int half = (lengthMax - Gap.Length) / 2;
+        return safe.Length <= lengthMax ? safe : SafeText.Printable($"{safe[..half]}{Gap}{safe[^half..]}");
     }
 }

@@ -10,7 +10,7 @@ internal sealed class MarkdownReport(RepositoryPaths paths)
     private const int TextLengthMax = 2000;
     private const int NamesMax = 20;
 
-    /// <summary>GitHub drops a summary of more than 1 MiB.</summary>
+    /// <summary>Each of the three sections gets its share of <see cref="GitHubLimits.StepSummaryBytes"/>.</summary>
     private const int SectionBytesMax = 300_000;
 
     public static string Escape(string text) =>
@@ -18,6 +18,20 @@ internal sealed class MarkdownReport(RepositoryPaths paths)
 
     /// <summary>Unlike a fence, indentation cannot be ended by the text itself.</summary>
     public static string CodeBlock(string text) => $"    {text.ReplaceLineEndings("\n    ")}";
+
+    /// <summary>Omits the last lines of a text that has more bytes than that.</summary>
+    public static string Fit(string text, int bytesMax)
+    {
+        const string Note = "\n\nThe rest does not fit into a summary. `--junit` lists everything.\n";
+        byte[] bytes = Encoding.UTF8.GetBytes(text);
+        if (bytes.Length <= bytesMax)
+        {
+            return text;
+        }
+
+        int end = bytes.AsSpan(0, Math.Max(0, bytesMax - Note.Length)).LastIndexOf((byte)'\n');
+        return bytesMax < Note.Length ? string.Empty : Encoding.UTF8.GetString(bytes, 0, Math.Max(0, end)) + Note;
+    }
 
     public string Write(SearchResults results)
     {
@@ -34,7 +48,7 @@ internal sealed class MarkdownReport(RepositoryPaths paths)
             blocks.AddRange("### Not checked, or only in part", string.Join('\n', ["| what | why |", "|---|---|", .. Bounded(rows)]));
         }
 
-        return $"{string.Join("\n\n", blocks)}\n";
+        return Fit($"{string.Join("\n\n", blocks)}\n", GitHubLimits.StepSummaryBytes);
     }
 
     private static string Text(string text) => Escape(FindingExcerpt.Of(text, TextLengthMax));

@@ -24,6 +24,11 @@ internal sealed record ResultRow(string Suite, string Class, string Name, TimeSp
     public static ResultRow OfGap(string gap) =>
         new(Finding.Simulation, "gaps", gap, TimeSpan.Zero) { Title = "a gap of the runs", SkipReason = $"not checked: {gap}" };
 
+    public static ResultRow Inconclusive(string reason) => new(Finding.Simulation, "campaign", "conclusive", TimeSpan.Zero)
+    {
+        Failures = [new("inconclusive", reason.Split('\n')[0], reason)],
+    };
+
     internal sealed record Failure(string Type, string Summary, string Details)
     {
         public static Failure Of(Finding finding) => new(finding.Name, finding.Violation.Message.Split('\n')[0], finding.ToString());

@@ -4,12 +4,16 @@
 using System.Text.Json;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
 /// <summary>A campaign as JSON.</summary>
 internal sealed record RunSummary
 {
+    public const string Option = "--summary";
+
+    /// <summary>Empty if no campaign has ended.</summary>
     public required string Scenario { get; init; }
 
     public required string Profile { get; init; }
@@ -40,7 +44,7 @@ internal sealed record RunSummary
 
     public required int ExitCode { get; init; }
 
-    /// <summary>Why the campaign is inconclusive.</summary>
+    /// <summary>Why the campaign is inconclusive, or why the command did not finish.</summary>
     public string? Shortcoming { get; init; }
 
     public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
@@ -77,14 +81,42 @@ internal sealed record RunSummary
         Gaps = RunGaps.Sentences(report.Counters) is [_, ..] gaps ? gaps : null,
     };
 
-    public void WriteTo(Stream file) => JsonSerializer.Serialize(file, this, SoakJson.Default.RunSummary);
+    public static ResultFile FileAt(string option, string path) => new(option, path, new RunSummary
+    {
+        Scenario = string.Empty,
+        Profile = string.Empty,
+        FromSeed = 0,
+        Jobs = 0,
+        Runs = 0,
+        RunsTwice = 0,
+        Steps = 0,
+        VirtualSeconds = 0,
+        WallSeconds = 0,
+        CpuSeconds = 0,
+        Interrupted = false,
+        ExitCode = ExitCodes.Harness,
+        RequiredProbesMissed = [],
+        Violations = [],
+    }.ToJson);
 
-    /// <summary>Returns null if the file is missing or is not a complete summary.</summary>
+    public string ToJson(CommandFailure? failure)
+    {
+        RunSummary summary = failure is null ? this : this with
+        {
+            ExitCode = failure.ExitCode,
+            Interrupted = Interrupted || failure.ExitCode == ExitCodes.Interrupted,
+            Shortcoming = SafeText.Of(failure.Reason),
+        };
+        return JsonSerializer.Serialize(summary, SoakJson.Default.RunSummary);
+    }
+
+    /// <summary>Returns null if the file is missing or malformed, or if the command has ended before its campaign.</summary>
     public static RunSummary? TryRead(string path)
     {
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllText(path), SoakJson.Default.RunSummary);
+            RunSummary? summary = JsonSerializer.Deserialize(File.ReadAllText(path), SoakJson.Default.RunSummary);
+            return summary is { Scenario.Length: > 0 } ? summary : null;
         }
         catch (Exception exception) when (exception is IOException or JsonException)
         {

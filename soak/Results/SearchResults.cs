@@ -23,4 +23,20 @@ internal sealed record SearchResults(IReadOnlyList<ResultRow> Rows, TimeSpan Ela
 
     /// <summary>Sentences about what has run.</summary>
     public IReadOnlyList<string> Summary { get; init; } = [];
+
+    /// <summary>Null if the command has reached its regular end.</summary>
+    public CommandFailure? Failure { get; private init; }
+
+    /// <summary>The rows for JUnit and TRX. Their readers take a file without a failed case for a pass.</summary>
+    public IReadOnlyList<ResultRow> Cases
+    {
+        get
+        {
+            bool needsCase = Failure is not null || !Rows.Any(static row => row.HasFailed);
+            return needsCase && Shortcoming is { } reason ? [.. Rows, ResultRow.Inconclusive(reason)] : Rows;
+        }
+    }
+
+    public SearchResults After(CommandFailure? failure) =>
+        failure is null ? this : this with { Failure = failure, Shortcoming = failure.Reason };
 }

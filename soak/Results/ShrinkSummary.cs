@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
@@ -31,6 +32,12 @@ internal sealed record ShrinkSummary
     /// <summary>Whether nothing smaller was left to try.</summary>
     public required bool IsFinished { get; init; }
 
+    /// <summary>Why the command did not finish; null if it did.</summary>
+    public string? Shortcoming { get; init; }
+
+    public static ResultFile FileAt(string option, string path) => new(
+        option, path, new ShrinkSummary { Operations = 0, Faults = 0, Steps = 0, Runs = 0, WallSeconds = 0, IsFinished = false }.ToJson);
+
     public static ShrinkSummary Of(ShrinkReport report) => new()
     {
         Operations = OperationsOf(report.Last),
@@ -53,7 +60,9 @@ internal sealed record ShrinkSummary
             ? reported.Value
             : outcome.Result.Faults.Values.Sum();
 
-    public void Write(Stream stream) => JsonSerializer.Serialize(stream, this, SoakJson.Default.ShrinkSummary);
+    public string ToJson(CommandFailure? failure) => JsonSerializer.Serialize(
+        failure is null ? this : this with { IsFinished = false, Shortcoming = SafeText.Of(failure.Reason) },
+        SoakJson.Default.ShrinkSummary);
 
     /// <summary>Returns null if the file is missing or invalid.</summary>
     public static ShrinkSummary? TryRead(string path)

@@ -59,8 +59,7 @@ internal static class TestOutcome
             }),
             .. RunGaps.Sentences(report.Counters).Select(ResultRow.OfGap),
         ];
-        var campaign = new ResultRow(Finding.Simulation, "campaign", "conclusive", TimeSpan.Zero);
-        return report.Shortcoming is { } reason ? [.. rows, campaign with { Failures = [new("inconclusive", reason, reason)] }] : rows;
+        return report.Shortcoming is { } reason ? [.. rows, ResultRow.Inconclusive(reason)] : rows;
     }
 
     /// <summary>The row of a route without its findings. Only a route that is fully checked passes.</summary>

@@ -14,6 +14,11 @@ internal static class WholeFile
         try
         {
             File.WriteAllBytes(temporary, bytes);
+            if (!OperatingSystem.IsWindows() && new FileInfo(path) is { Exists: true, LinkTarget: null } old)
+            {
+                File.SetUnixFileMode(temporary, old.UnixFileMode);
+            }
+
             File.Move(temporary, path, overwrite: true);
         }
         finally

@@ -28,7 +28,7 @@ internal static class HtmlReport
         var body = new XElement(
             "body", Text("h1", title), report.Summary.Select(static line => Text("p", line)), Text("p", Introduction),
             report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report)),
-            Trend(report.History.Sessions()), Scenarios(report.Totals), Probes(report.History.ProbesMissed()));
+            Trend(report.Sessions), Scenarios(report.Totals), Probes(report.ProbesMissed));
         var head = new XElement(
             "head", new XElement("meta", new XAttribute("charset", "utf-8")), Policy(), Text("title", title), Text("style", Style));
         return $"<!DOCTYPE html>\n{new XElement("html", new XAttribute("lang", "en"), head, body)}\n";

@@ -5,11 +5,12 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
-/// <summary>The result of a session, with the sentences that all formats share.</summary>
+/// <summary>The result of a session, with the sentences that all formats share. It needs no database once it exists.</summary>
 internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> scenarios, SoakOptions options, bool isComplete)
 {
     /// <summary>Of all sessions, new ones first.</summary>
@@ -18,7 +19,9 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
 
     public IReadOnlyList<ScenarioTotals> Totals { get; } = history.Scenarios();
 
-    public SoakHistory History => history;
+    public List<SessionTotals> Sessions { get; } = history.Sessions();
+
+    public ILookup<string, string> ProbesMissed { get; } = history.ProbesMissed();
 
     /// <summary>The failures that make the session fail.</summary>
     public IEnumerable<SoakFailure> Reasons =>
@@ -29,6 +32,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     {
         { Canary.IsFound: false } => "Invalid: the checks did not find a planted defect",
         _ when !isComplete => "Incomplete: the same command continues the session",
+        { Failure: not null } => "Incomplete",
         _ when Totals.Sum(static total => total.Runs) == 0 => "Invalid: no run was completed",
         { UnmetPremises: { } unmet } when !Reasons.Any() => $"Inconclusive: {unmet}",
         _ => null,
@@ -49,6 +53,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
 
     public IEnumerable<string> Summary =>
     [
+        .. Failure is null ? [] : new[] { $"Inconclusive: {Failure.Reason}." },
         $"{Quantity.Count(Totals.Sum(static total => total.Runs), "run")}, "
             + (Totals.Sum(static total => total.VirtualTime.Ticks) is > 0 and long ticks
                 ? $"{Quantity.Time(new TimeSpan(ticks))} of virtual time, " : string.Empty)
@@ -62,6 +67,8 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     private string? UnmetPremises { get; } = history.UnmetPremises();
 
     private CanaryResult? Canary { get; } = history.Canary();
+
+    private CommandFailure? Failure { get; set; }
 
     public static string TitleOf(SoakFailure failure) =>
         $"{(failure.Status == FailureStatus.Unseen ? "Not seen" : failure.Status)}: {failure.Name} in {failure.Scenario}";
@@ -82,6 +89,14 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
             CultureInfo.InvariantCulture,
             $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast, "run")}{counted}, first on "
                 + $"{failure.FirstSeen:yyyy-MM-dd} with commit {failure.FirstRevision}. {since}{failure.Diagnosis?.Origin}").TrimEnd();
+    }
+
+    /// <summary>The same report for a command that has ended with this failure, if any.</summary>
+    public SoakReport After(CommandFailure? failure)
+    {
+        var copy = (SoakReport)MemberwiseClone();
+        copy.Failure = failure;
+        return copy;
     }
 
     /// <summary>The message, what led to it, and the command that repeats it.</summary>

@@ -9,8 +9,9 @@ internal static class TextReport
 {
     public static string Plain(SoakReport report) => Write(report, static (_, text) => text, static text => text);
 
-    public static string Markdown(SoakReport report) =>
-        Write(report, static (level, text) => $"{new string('#', level)} {MarkdownReport.Escape(text)}", MarkdownReport.Escape);
+    public static string Markdown(SoakReport report) => MarkdownReport.Fit(
+        Write(report, static (level, text) => $"{new string('#', level)} {MarkdownReport.Escape(text)}", MarkdownReport.Escape),
+        GitHubLimits.StepSummaryBytes);
 
     private static string Write(SoakReport report, Func<int, string, string> heading, Func<string, string> paragraph)
     {

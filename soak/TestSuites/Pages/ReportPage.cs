@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Simulation.Viewer.Suites;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.TestSuites.Pages;
 
@@ -19,10 +20,7 @@ internal static class ReportPage
     {
         try
         {
-            // Other tools also write their reports to a folder with the name artifacts.
-            string path = Path.Join(folder, $"{name}.html");
-            bool isForeign = File.Exists(path) && !File.ReadLines(path).Contains(RunPage.Generator);
-            path = isForeign ? Path.Join(folder, $"simgraph-{name}.html") : path;
+            string path = PathOf(folder, name);
             WholeFile.Write(path, Of(report).ToHtml());
             return path;
         }
@@ -31,6 +29,27 @@ internal static class ReportPage
             return $"none: {exception.Message}";
         }
     }
+
+    /// <summary>Other tools also write their reports to a folder with the name artifacts, and those are kept.</summary>
+    public static string PathOf(string folder, string name)
+    {
+        string path = Path.Join(folder, $"{name}.html");
+        bool isForeign;
+        try
+        {
+            isForeign = File.Exists(path) && !File.ReadLines(path).Contains(RunPage.Generator);
+        }
+        catch (Exception exception) when (OutputFile.IsFailure(exception))
+        {
+            isForeign = true;
+        }
+
+        return isForeign ? Path.Join(folder, $"simgraph-{name}.html") : path;
+    }
+
+    /// <summary>A failure of the command takes the place of the totals, which are the page's heading.</summary>
+    public static string HtmlOf(SuitePage page, CommandFailure? failure) =>
+        (failure is null ? page : page with { Summary = ["Incomplete", $"Inconclusive: {failure.Reason}.", .. page.Summary] }).ToHtml();
 
     public static SuitePage Of(SuiteReport report)
     {

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -71,7 +72,7 @@ public sealed class PullRequestFileTests : IDisposable
 
         IEnumerable<string> places = RunOf(results)["results"]!.AsArray().Select(static one => one!["locations"]![0]!["physicalLocation"]!)
             .Select(static place => $"{place["artifactLocation"]!["uri"]}:{place["region"]?["startLine"]}");
-        Assert.Equal(["a%20module/C%23.cs:12", "tests:"], places);
+        Assert.Equal(["a%20module/C%23.cs:12", "tests:1"], places);
         Assert.Contains(@"At a module/C\#.cs:12", MarkdownOf(results), StringComparison.Ordinal);
     }
 
@@ -95,6 +96,66 @@ public sealed class PullRequestFileTests : IDisposable
 
         Assert.InRange(Encoding.UTF8.GetByteCount(markdown), 1, 1 << 20);
         Assert.Matches(@"simgraph repro 7\n\nAnd \d+ more", markdown);
+    }
+
+    [Fact]
+    public void Every_rule_has_the_texts_that_code_scanning_requires()
+    {
+        string[] ids = [.. RequestRules.All.Select(static rule => rule.Name), .. Enum.GetNames<TestVerdict>(), "", "7", new('x', 5000)];
+        JsonNode run = RunOf(With([.. ids.Select(static id => Lost with { Rule = id, Subject = id })]));
+
+        JsonNode[] rules = [.. run["tool"]!["driver"]!["rules"]!.AsArray().OfType<JsonNode>()];
+        Assert.Equal(run["results"]!.AsArray().Select(static one => $"{one!["ruleId"]}"), rules.Select(static rule => $"{rule["id"]}"));
+        Assert.All(rules, static rule =>
+        {
+            Assert.InRange($"{rule["id"]}".Length, 1, 255);
+            Assert.InRange($"{rule["shortDescription"]?["text"]}".Length, 1, 1024);
+            Assert.InRange($"{rule["fullDescription"]?["text"]}".Length, 1, 1024);
+            Assert.NotEmpty($"{rule["help"]?["text"]}");
+        });
+    }
+
+    [Fact]
+    public void Every_location_has_a_whole_region()
+    {
+        File.WriteAllText(PathOf("Cart.cs"), "{\n    Add(); \n}");
+        SearchResults results = With(
+            Lost with { Locations = [new(PathOf("Cart.cs"), 2)] }, Lost with { Subject = "gone", Locations = [new(PathOf("Gone.cs"), 9)] },
+            Lost with { Subject = "nowhere" });
+
+        IEnumerable<string> regions = RunOf(results)["results"]!.AsArray()
+            .Select(static one => one!["locations"]![0]!["physicalLocation"]!["region"])
+            .Select(static one => $"{one?["startLine"]}:{one?["startColumn"]}-{one?["endLine"]}:{one?["endColumn"]}");
+        Assert.Equal(["2:5-2:11", "9:1-9:1", "1:1-1:1"], regions);
+    }
+
+    [Theory]
+    [InlineData("](")]
+    [InlineData("\U0001F600")]
+    [InlineData("{")]
+    public void A_message_fits_an_annotation_with_its_heading_and_its_command(string filler)
+    {
+        Finding large = Lost with { Story = [string.Concat(Enumerable.Repeat(filler, 9000))], Command = "simgraph repro 7" };
+        string message = $"{RunOf(With(large))["results"]![0]!["message"]!["text"]}".Replace("{{", "{", StringComparison.Ordinal);
+
+        Assert.InRange(message.Length, 3000, 4096);
+        Assert.Matches("(?s)^error: SAFETY lost.* … .*simgraph repro 7$", message);
+    }
+
+    [Theory]
+    [InlineData(5001, 0)]
+    [InlineData(500, 3900)]
+    public void Findings_beyond_the_limits_of_code_scanning_are_counted_and_errors_stay(int count, int length)
+    {
+        Finding warning = Lost with { Rank = FindingRank.Warning, Story = [new string('→', length)] };
+        SearchResults results = With([.. Enumerable.Range(1, count - 1).Select(index => warning with { Subject = $"{index}" }), Lost]);
+        string sarif = new SarifReport(new(PathOf("tests"))).Write(results);
+
+        JsonArray kept = JsonNode.Parse(sarif)!["runs"]![0]!["results"]!.AsArray();
+        Assert.InRange(Encoding.UTF8.GetByteCount(sarif), 1, 10_000_000);
+        Assert.InRange(kept.Count, 1, 5000);
+        Assert.Equal("error", $"{kept[0]!["level"]}");
+        Assert.Contains($"\"{count - kept.Count} more findings", sarif, StringComparison.Ordinal);
     }
 
     [Fact]

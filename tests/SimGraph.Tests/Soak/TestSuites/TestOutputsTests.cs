@@ -88,10 +88,27 @@ public sealed class TestOutputsTests : IDisposable
     {
         Assert.Throws<UsageException>(() => Open("--update-baseline"));
         Assert.Throws<UsageException>(() => Open("--baseline", BaselinePath));
-        Assert.Throws<UsageException>(() => Open("--trx", _folder.FullName));
+        CommandRun.Of([], "test", "--list-tests", "--trx", _folder.FullName).AssertIsUsageError("it is a folder");
         File.WriteAllText(BaselinePath, Header);
-        Assert.Throws<UsageException>(() => Open("--baseline", BaselinePath, "--junit", BaselinePath));
+        CommandRun.Of([], "test", "--baseline", BaselinePath, "--junit", BaselinePath).AssertIsUsageError("a file of its own");
         Assert.Equal(Header, File.ReadAllText(BaselinePath));
+    }
+
+    [Fact]
+    public void The_report_comes_before_the_baseline_and_its_findings_stay_open_if_that_fails()
+    {
+        var baseline = new BaselineFile(BaselinePath, updates: true);
+        void BreakBaseline(SuiteReport published)
+        {
+            Assert.Equal((Header, true), (File.ReadAllText(BaselinePath), published.Findings.Single().FailsCommand));
+            File.Delete(BaselinePath);
+            Directory.CreateDirectory(BaselinePath);
+        }
+
+        (SuiteReport report, UsageException? unsaved) = TestCommand.Accept(Report(Finding("A")), baseline, BreakBaseline, TextWriter.Null);
+
+        Assert.StartsWith($"{BaselinePath} cannot be written", unsaved?.Message, StringComparison.Ordinal);
+        Assert.True(report.Findings.Single().FailsCommand);
     }
 
     [Fact]
@@ -137,7 +154,7 @@ public sealed class TestOutputsTests : IDisposable
         var outputs = new TestOutputs();
         var command = new Command("test");
         outputs.Options.ToList().ForEach(command.Add);
-        ParseResult parsed = command.Parse(arguments);
-        return outputs.Open(parsed, new FindingFiles(outputs.FolderOf(parsed)), TextWriter.Null);
+        BaselineFile baseline = outputs.OpenBaseline(command.Parse(arguments));
+        return report => TestCommand.Accept(report, baseline, static _ => { }, TextWriter.Null).Report;
     }
 }
