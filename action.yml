@@ -15,8 +15,11 @@ inputs:
     default: simgraph
 outputs:
   sarif:
-    description: The path of the SARIF file. It is empty if simgraph has ended without results.
+    description: The path of the SARIF file. It is empty if simgraph could not begin.
     value: ${{ steps.run.outputs.sarif }}
+  conclusive:
+    description: It is "true" if the search has a verdict, with or without findings. Code scanning refuses any other SARIF file.
+    value: ${{ steps.run.outputs.conclusive }}
 runs:
   using: composite
   steps:
@@ -36,9 +39,9 @@ runs:
       shell: bash
       working-directory: ${{ inputs.working-directory }}
       env: { ARGUMENTS: "${{ inputs.arguments }}" }
-    # actions/cache alone saves nothing after a finding has failed the job.
+    # actions/cache alone saves nothing after a finding has failed the job. A failed build has not filled the cache yet.
     - uses: actions/cache/save@v5
-      if: always() && steps.run.outputs.sarif != '' && steps.cache.outputs.cache-hit != 'true'
+      if: always() && steps.run.outputs.finished == 'true' && steps.cache.outputs.cache-hit != 'true'
       with: { path: "${{ steps.prepare.outputs.folders }}", key: "${{ steps.prepare.outputs.key }}" }
     - uses: actions/upload-artifact@v6
       if: always() && steps.run.outputs.artifacts != ''
