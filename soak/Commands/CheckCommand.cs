@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Simulation.Linearizability;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -65,6 +66,7 @@ internal static class CheckCommand
                 ?? throw new UsageException(
                     $"--model: there is no '{wanted}'; there are: {names.Replace("|", ", ", StringComparison.Ordinal)}");
             Parsing.RequireWritable((picture.Name, parsed.GetValue(picture)));
+            RunExports.RemoveEarlier(parsed.GetValue(picture));
             var check = new HistoryCheck(found, parsed.GetValue(limit), parsed.GetValue(memory) * (1L << 20), terminal);
             return check.Run(parsed.GetRequiredValue(files), parsed.GetValue(picture));
         });

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Commands;
@@ -132,16 +133,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
 
     private void WritePicture(string file, string drawing)
     {
-        try
-        {
-            File.WriteAllText(file, drawing);
-        }
-        catch (Exception exception)
-            when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
-        {
-            throw new UsageException($"--picture: {file} cannot be written: {exception.Message}");
-        }
-
+        OutputFile.Write("--picture", file, drawing);
         terminal.Out.WriteLine();
         terminal.Out.WriteLine($"Picture: {file}");
     }

@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Driver.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
 
@@ -141,6 +142,7 @@ internal sealed class TestArguments
         }
 
         Parsing.RequireWritable((_picture.Name, parsed.GetValue(_picture)), (_trace.Name, parsed.GetValue(_trace)));
+        RunExports.RemoveEarlier(parsed.GetValue(_picture), parsed.GetValue(_trace));
         Option[] allowed = [_filters, _compose, _seed, _parallel, _break, _picture, _trace, .. SetupOptions];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch

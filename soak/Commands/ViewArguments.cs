@@ -1,4 +1,5 @@
 using System.CommandLine;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -68,6 +69,7 @@ internal sealed class ViewArguments
             Stacks = parsed.GetValue(_stacks),
         };
         options.Validate();
+        RunExports.RemoveEarlier(options.Picture, options.Trace);
         return options;
     }
 

@@ -106,7 +106,8 @@ internal sealed partial class OutputFile
         }
     }
 
-    public bool TryDelete()
+    /// <summary>Removes the file if that is possible, and if it is neither shared nor a pipe.</summary>
+    public void TryDelete()
     {
         try
         {
@@ -114,12 +115,10 @@ internal sealed partial class OutputFile
             {
                 File.Delete(_target);
             }
-
-            return !File.Exists(_target);
         }
         catch (Exception exception) when (IsFailure(exception))
         {
-            return false;
+            // The next write reports what is wrong with the path.
         }
     }
 

@@ -56,6 +56,21 @@ public sealed class CommandOutputTests : IDisposable
     }
 
     [Theory]
+    [InlineData("--picture", "repro 1 --scenario absent")]
+    [InlineData("--trace", "repro 1 --scenario absent")]
+    [InlineData("--picture", "check absent.txt --model graph")]
+    public void The_export_of_an_earlier_run_does_not_outlive_a_command_that_fails(string option, string command)
+    {
+        string path = Path.Join(_folder.Path, "export");
+        CommandRun.Of([new ErrandScenario()], "repro", "1", "--scenario", "errands", option, path);
+        Assert.True(File.Exists(path));
+
+        Assert.Equal(1, CommandRun.Of([new ErrandScenario()], [.. command.Split(' '), option, path]).ExitCode);
+
+        Assert.False(File.Exists(path));
+    }
+
+    [Theory]
     [InlineData("1.0 me | Authorization: Basic aHVudGVyMg==", "1.0 me | Authorization: ***")]
     [InlineData("1.0 me | Host=db;Password=hunter2;Timeout=2", "1.0 me | Host=db;Password=***;Timeout=2")]
     [InlineData("1.0 me | \e[2J\e[31mpassword\e[0m=hunter2\a\u202E", "1.0 me | password=***")]
