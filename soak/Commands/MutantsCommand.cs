@@ -42,7 +42,7 @@ internal static class MutantsCommand
         var command = new Command(Name, Description);
         arguments.AddTo(command);
         IEnumerable<ResultFile> FilesOf(ParseResult parsed) => ReportingAction.FileOf(parsed, arguments.Markdown, ResultFile.Text);
-        command.Action = ReportingAction.OfAsync(terminal, FilesOf, (parsed, files) => RunAsync(
+        command.Action = ReportingAction.Awaiting(terminal, FilesOf, (parsed, files) => RunAsync(
             arguments.ChoiceOf(parsed), scenarios, arguments.OptionsOf(parsed), parsed.GetValue(arguments.List), files, terminal));
         return command;
     }

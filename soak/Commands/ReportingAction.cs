@@ -13,9 +13,11 @@ internal sealed class ReportingAction(
     Terminal terminal, Func<ParseResult, IEnumerable<ResultFile>> filesOf, Func<ParseResult, ResultFiles, int> run)
     : SynchronousCommandLineAction
 {
-    public static ReportingAction OfAsync(
+#pragma warning disable VSTHRD002 // The main thread has no synchronization context, and nothing else to do.
+    public static ReportingAction Awaiting(
         Terminal terminal, Func<ParseResult, IEnumerable<ResultFile>> filesOf, Func<ParseResult, ResultFiles, Task<int>> run) =>
         new(terminal, filesOf, (parsed, files) => run(parsed, files).GetAwaiter().GetResult());
+#pragma warning restore VSTHRD002
 
     /// <summary>Returns the file of an option, if it is given. Unlike <c>GetValue</c>, it works on a command line with errors.</summary>
     public static IEnumerable<ResultFile> FileOf(ParseResult parsed, Option option, Func<string, string, ResultFile> create) =>

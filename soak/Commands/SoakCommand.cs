@@ -50,7 +50,7 @@ internal static class SoakCommand
         var command = new Command(Name, Description);
         arguments.Options.Concat(fleetArguments.Options).ToList().ForEach(command.Add);
         files.AddTo(command);
-        command.Action = ReportingAction.OfAsync(terminal, files.FilesOf, async (parsed, results) =>
+        command.Action = ReportingAction.Awaiting(terminal, files.FilesOf, async (parsed, results) =>
         {
             if (arguments.NeedsHosting(parsed))
             {
