@@ -19,7 +19,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
     public async Task The_guide_leads_from_the_finding_of_the_readme_to_its_repair()
     {
         CopySample();
-        Assert.Equal(FirstCommand(_readme, "test"), FirstCommand(_guide, "test"));
+        Assert.Contains($"    dotnet run -c Release --project soak -- {string.Join(' ', FirstCommand(_guide, "test"))}", _readme);
 
         string report = await _tool.RunAsync(2, FirstCommand(_guide, "test"));
 

@@ -83,6 +83,15 @@ public sealed class DocumentationTests
     }
 
     [Fact]
+    public void The_seed_of_the_readme_reproduces_its_bug()
+    {
+        string[] arguments = MarkdownPage.Load("README.md").ShellLines.Select(DocumentedCommand.ArgumentsOf).OfType<string[]>()
+            .Single(static words => words is ["repro", ..]);
+
+        Assert.Equal((int)ViolationClass.Safety, CreateApp().Run(arguments));
+    }
+
+    [Fact]
     public void The_reference_has_every_command_and_exit_code()
     {
         string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "command-line.md"));

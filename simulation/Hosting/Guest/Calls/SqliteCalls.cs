@@ -213,10 +213,10 @@ internal sealed class SqliteCalls(CallWatch watch)
         nint statement = execution.Statement;
         var readReal = (delegate* unmanaged<nint, int, double>)Sqlite.Find("sqlite3_column_double");
         int count = (int)Sqlite.Call("sqlite3_column_count", statement);
-        (List<string> values, string names) = ([], execution.Sql);
+        (List<string> values, List<string> names) = ([], []);
         for (int i = 0; i < Math.Min(count, ColumnsMax); i++)
         {
-            names += $" {Text("sqlite3_column_name", statement, i)}";
+            names.Add(Text("sqlite3_column_name", statement, i));
             values.Add((int)Sqlite.Call("sqlite3_column_type", statement, i) switch
             {
                 Integer => Sqlite.Call("sqlite3_column_int64", statement, i).ToString(CultureInfo.InvariantCulture),
@@ -227,9 +227,17 @@ internal sealed class SqliteCalls(CallWatch watch)
             });
         }
 
-        string row = values is [var only] ? $": {only}" : $": ({string.Join(", ", values)}{(count > ColumnsMax ? ", ..." : null)})";
         return Caller.Unsimulated(() =>
-            MessageText.Line(Secrets.AreMentionedIn(names) ? SqlText.HideLiterals(row) : row, MessageText.ValueMax));
+        {
+            // The name of a computed column is its whole expression, which the statement shows already.
+            IEnumerable<string> columns = names.Zip(values, static (name, value) => IsIdentifier(name) ? $"{name} = {value}" : value);
+            string row = values is [var only] ? $": {only}" : $": ({string.Join(", ", columns)}{(count > ColumnsMax ? ", ..." : null)})";
+            bool hasSecrets = Secrets.AreMentionedIn(string.Join(' ', names.Prepend(execution.Sql)));
+            return MessageText.Line(hasSecrets ? SqlText.HideLiterals(row) : row, MessageText.ValueMax);
+        });
+
+        static bool IsIdentifier(string name) =>
+            name is [not (>= '0' and <= '9'), ..] && name.All(static one => char.IsLetterOrDigit(one) || one == '_');
     }
 
     private string? Expand(nint statement)

@@ -117,7 +117,9 @@ internal static class EffectText
         bool revealsSecret = isSecret && Values.NumberOf(cell.Old) == 0 && value.Length > CellsMax;
         if (Values.NumberOf(value) is not null && Values.GrowthOf(cell) is { } growth && !revealsSecret)
         {
-            return string.Create(CultureInfo.InvariantCulture, $"{(growth < 0 ? null : "+")}{growth}");
+            return isSecret
+                ? string.Create(CultureInfo.InvariantCulture, $"{(growth < 0 ? null : "+")}{growth}")
+                : $"{cell.Old} → {value}";
         }
 
         if (isSecret || cell.Compared == Masks.Apply(Mask.All, value))

@@ -222,7 +222,7 @@ public sealed class EvidenceTests
 
     [Fact]
     public void A_shortened_row_shows_the_column_that_differs() =>
-        Assert.Contains("z +1", new JudgedRequest("200 t#1:a=1,b=1,c=1,z=1>2").Judge.Judge(Trial("200 t#1:a=1,b=1,c=1"))!.Explanation);
+        Assert.Contains("z 1 → 2", new JudgedRequest("200 t#1:a=1,b=1,c=1,z=1>2").Judge.Judge(Trial("200 t#1:a=1,b=1,c=1"))!.Explanation);
 
     [Theory]
     [InlineData("lost-write?", "DELETE FROM t WHERE c < now()")]

@@ -167,10 +167,11 @@ public sealed class FaultVerdictTests
 
         Assert.Equal("POST /checkout leaves a partial write if the database connection breaks", verdict.Title);
         Assert.Equal(
-            "The answer is 500. Committed: accounts 1 balance -30. Missing: accounts 2 balance +30.\nA retry gets 200. "
-                + "Committed by both: accounts 1 balance -60. Without the fault: accounts 1 balance -30. 1 other change is the same.",
+            "The answer is 500. Committed: accounts 1 balance 100 → 70. Missing: accounts 2 balance 0 → 30.\nA retry gets 200. "
+                + "Committed by both: accounts 1 balance 100 → 40. Without the fault: accounts 1 balance 100 → 70. "
+                + "1 other change is the same.",
             verdict.Explanation);
-        Assert.Equal([new("accounts 2", "balance", "unchanged", "+30")], verdict.Rows!.Rows);
+        Assert.Equal([new("accounts 2", "balance", "unchanged", "0 → 30")], verdict.Rows!.Rows);
     }
 
     [Fact]
@@ -194,8 +195,8 @@ public sealed class FaultVerdictTests
         RequestVerdict verdict = new JudgedRequest($"200 {others} {Transfer}").Judge.Judge(Trial($"200 {others} {DebitedTwice}"))!;
 
         Assert.EndsWith(
-            "Committed: accounts 1 balance -60. Without the fault: accounts 1 balance -30. 41 other changes are the same.",
+            "Committed: accounts 1 balance 100 → 40. Without the fault: accounts 1 balance 100 → 70. 41 other changes are the same.",
             verdict.Explanation, StringComparison.Ordinal);
-        Assert.Equal([new("accounts 1", "balance", "-60", "-30")], verdict.Rows!.Rows);
+        Assert.Equal([new("accounts 1", "balance", "100 → 40", "100 → 70")], verdict.Rows!.Rows);
     }
 }

@@ -86,7 +86,7 @@ public sealed class OverlapVerdictTests
         var request = new JudgedRequest($"200 {One} +prizes") { Twice = $"200 {Two} +prizes" };
 
         Assert.Matches(
-            "Committed: only the common changes.\nIn sequence: .*new prizes.*\nCommon to all: stock 1 count -2",
+            "Committed: only the common changes.\nIn sequence: .*new prizes.*\nCommon to all: stock 1 count 5 → 3",
             request.Judge.Judge(Trial($"200/200 {Two}", kind: TrialKind.Overlap))!.Explanation);
     }
 
