@@ -3,6 +3,9 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>The string that rewritten code passes with an access. Its lines are the label, the method, the field and flags.</summary>
 internal static class AccessSite
 {
+    /// <summary>The site of an access in a module whose string literals have reached their limit.</summary>
+    public const string Unnamed = "";
+
     private const char OfTests = 't';
     private const char Initializing = 'i';
 

@@ -16,7 +16,7 @@ namespace SimGraph.Hosting.Driver.Requests;
 /// </list>
 /// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
 /// </summary>
-internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partners, IReadOnlyList<string> acceptedTables)
+internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners, IReadOnlyList<string> acceptedTables)
 {
     private const int ScreeningsMax = 16;
     private const int AttemptsPerCause = 3;
@@ -78,6 +78,7 @@ internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partne
             }
 
             RequestReport report = screening.Result.Requests!;
+            Log.Add(UsesPartners(report) ? partners.Gaps : []);
             Survey ??= report.Survey;
             Background ??= SharedTrialsOf(report);
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
@@ -101,6 +102,10 @@ internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partne
     }
 
     private static int DepthOf(int round, bool isPromising) => (2 * (round - 1)) + (isPromising ? 0 : 1);
+
+    // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
+    private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
+        .Any(static trial => trial.Kind == TrialKind.Overlap || trial.ChecksCache);
 
     // Another request may send another kind of message through the same queue.
     private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
@@ -223,7 +228,7 @@ internal sealed class RequestSearch(RequestTarget target, RequestTarget[] partne
         AcceptedTables = acceptedTables,
         OmitsTrials = OmitsTrials,
         DefersHosts = DefersHosts,
-        Partners = [.. partners.Select(static one => one.ToPartner())],
+        Partners = [.. partners.Chosen.Select(static one => one.ToPartner())],
     };
 
     private CoverageGap? ObstacleOf(TestRunResult screening) => screening.Requests switch

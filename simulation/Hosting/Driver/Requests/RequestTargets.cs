@@ -8,8 +8,6 @@ namespace SimGraph.Hosting.Driver.Requests;
 /// <summary>The requests of the first runs: the distinct ones, and the others that may disturb each.</summary>
 internal sealed class RequestTargets
 {
-    private const int PartnersMax = 4;
-
     private readonly List<RequestTarget> _successful = [];
     private readonly List<RequestReport> _listings = [];
 
@@ -48,7 +46,7 @@ internal sealed class RequestTargets
         .Select(static one => one.Item);
 
     /// <summary>The requests of the same test come first, because they have the keys of the same rows.</summary>
-    public RequestTarget[] PartnersOf(RequestTarget target)
+    public PartnerChoice PartnersOf(RequestTarget target)
     {
         IEnumerable<RequestTarget> candidates =
             from other in WithCalls
@@ -58,7 +56,7 @@ internal sealed class RequestTargets
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
             orderby other.Test != target.Test, !sharesTable, other.Test.Class != target.Test.Class
             select other;
-        return [.. candidates.DistinctBy(static other => other.Request.Route).Take(PartnersMax)];
+        return new PartnerChoice([.. candidates]);
     }
 
     /// <summary>Returns all routes with what is known before their trials.</summary>

@@ -73,6 +73,7 @@ internal sealed class TrialLog(string route)
         ObservedCall[] writes = [.. expected.Alone.Calls.Where(static call => call is { Writes: true, Owner: CallOwners.Request })];
         Tables.UnionWith(expected.Alone.Rows.Select(static row => row.Table).Concat(idle.Select(static change => change.Subject)));
         _generated.UnionWith(expected.Reader.GeneratedIn(expected.Alone).Concat(idle.Select(static change => change.Name)));
+        AddLimits(expected.Alone);
         if (!expected.Repeats)
         {
             Add(RequestGaps.NotRepeatable);
@@ -89,6 +90,20 @@ internal sealed class TrialLog(string route)
             where writes.Any(call => TableNames.IsWritten(change.Subject, call))
             where !expected.Plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, change.Subject))
             select RequestGaps.ChangesWhenIdle(change.Name));
+    }
+
+    private void AddLimits(RequestOutcome usual)
+    {
+        IEnumerable<ObservedCall> faultable = usual.Calls.Where(static call => call is { Owner: CallOwners.Request, Faults: not [] });
+        if (faultable.CountBy(static call => call.Name).Any(static rounds => rounds.Value > CheckLimits.LoopRounds.Max))
+        {
+            Add(CheckLimits.LoopRounds.Gap);
+        }
+
+        if (usual.Answer.IsCut)
+        {
+            Add(CheckLimits.AnswerBytes.Gap);
+        }
     }
 
     // A number that a cache keeps between executions only looks generated, and so does an encrypted document.

@@ -210,7 +210,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             request.HistoryListener?.Invoke(line);
         }
 
-        return new ScenarioOutcome(result, List(plan)) { Details = calls?.ToList(result.Calls, plan, Protocols) };
+        IReadOnlyList<ServiceCall>? surveyed = calls?.ToList(result.Calls, plan, Protocols);
+        return new ScenarioOutcome(RunGaps.Add(result, calls?.Gaps ?? []), List(plan)) { Details = surveyed };
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {

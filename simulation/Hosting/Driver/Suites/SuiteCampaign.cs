@@ -75,10 +75,11 @@ internal sealed class SuiteCampaign(
         Remember(listed, tests, known);
         TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
         source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
+        IEnumerable<CoverageGap> gaps = source.Further.Concat(source.OwnTests).SelectMany(static series => series.Gaps);
         return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
         {
             CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
-            Counters = explored.CountersAndFaults(),
+            Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
             CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],

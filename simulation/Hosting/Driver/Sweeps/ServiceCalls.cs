@@ -2,6 +2,7 @@
 // from the decoders of reports.
 
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
@@ -12,20 +13,25 @@ namespace SimGraph.Hosting.Driver.Sweeps;
 /// <summary>Finds a shape and a marker for each call of a survey.</summary>
 internal sealed partial class ServiceCalls
 {
-    private const int EventsMax = 100_000;
-    private const long BytesMax = 64 << 20;
-    private const int CallsMax = 2_000;
+    // An event takes memory even without a payload.
+    private const int EventBytes = 256;
     private const int MarkerLengthMin = 3;
     private const int MarkerLengthMax = 80;
 
     private readonly List<TraceRecord> _events = [];
+    private readonly HashSet<CoverageGap> _gaps = [];
     private long _bytes;
+    private long _lastKeptStep;
+
+    /// <summary>What <see cref="ToList"/> has left out.</summary>
+    public IReadOnlyCollection<CoverageGap> Gaps => _gaps;
 
     public void Observe(TraceRecord happened)
     {
-        if (MessageReader.Needs(happened) && _events.Count < EventsMax && (_bytes += happened.Payload?.Length ?? 0) <= BytesMax)
+        if (MessageReader.Needs(happened) && (_bytes += EventBytes + (happened.Payload?.Length ?? 0)) <= CheckLimits.ListedTraffic.Max)
         {
             _events.Add(happened);
+            _lastKeptStep = happened.Step;
         }
     }
 
@@ -37,12 +43,17 @@ internal sealed partial class ServiceCalls
         Dictionary<ListedCall, string> decoded = Decode(listed, protocols);
         Dictionary<long, string> previous = [];
         List<ServiceCall> calls = [];
-        foreach ((int index, ListedCall call) in listed.Index().TakeWhile(_ => calls.Count < CallsMax))
+        foreach ((int index, ListedCall call) in listed.Index())
         {
             if ((call.Text ?? decoded.GetValueOrDefault(call)) is not { } text
                 || !services.TryGetValue(call.Client, out string? client) || !services.TryGetValue(call.Server, out string? server))
             {
                 continue;
+            }
+
+            if (!CheckLimits.ListedCalls.Allows(calls.Count + 1, gap => _gaps.Add(gap)))
+            {
+                break;
             }
 
             // A single word, such as COMMIT, depends on what it follows.
@@ -78,6 +89,11 @@ internal sealed partial class ServiceCalls
     /// <summary>Returns the last message of each call without a text, unless all its messages are routine.</summary>
     private Dictionary<ListedCall, string> Decode(IReadOnlyList<ListedCall> listed, IReadOnlyList<IProtocol> protocols)
     {
+        if (_bytes > CheckLimits.ListedTraffic.Max && listed.Any(call => call.Text is null && call.Step >= _lastKeptStep))
+        {
+            _gaps.Add(CheckLimits.ListedTraffic.Gap);
+        }
+
         ILookup<long, ListedCall> connections = listed.Where(static call => call.Text is null).ToLookup(static call => call.Connection);
         List<TraceRecord> events = _events.FindAll(happened => connections.Contains(happened.First));
         Dictionary<long, long> steps = events.ToDictionary(static happened => happened.Number, static happened => happened.Step);

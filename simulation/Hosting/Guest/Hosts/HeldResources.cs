@@ -2,25 +2,25 @@ using System.Data;
 using System.Globalization;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Guest.Hosts;
 
 /// <summary>Counts the connections, transactions and locks that the process has not returned.</summary>
 internal sealed class HeldResources(CallWatch calls)
 {
-    private const int ConnectionsMax = 256;
-
     private readonly List<object> _connections = [];
     private (int Connections, int Transactions, int Locks) _marked;
 
     public bool OnOpening(object connection)
     {
-        if (_connections.Count == ConnectionsMax)
+        if (_connections.Count == CheckLimits.OpenConnections.Max)
         {
             RemoveClosed();
         }
 
-        if (_connections.Count < ConnectionsMax && !_connections.Exists(known => known == connection))
+        if (!_connections.Exists(known => known == connection)
+            && CheckLimits.OpenConnections.Allows(_connections.Count + 1, NotedGaps.Add))
         {
             _connections.Add(connection);
         }

@@ -1,13 +1,13 @@
+using SimGraph.Hosting.Model.Coverage;
+
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>
 /// Keeps vector clocks short although a run has millions of work items. An actor continues the slot of an ended one that it follows, which
 /// loses nothing. At the limit it takes the slot that has been free longest, which can hide a race, but never invents one.
 /// </summary>
-internal sealed class ClockSlots
+internal sealed class ClockSlots(Action<CoverageGap> noteGap)
 {
-    private const int SlotsMax = 256;
-
     private readonly List<(int Slot, int Time)> _free = [];
     private int _count;
 
@@ -19,7 +19,7 @@ internal sealed class ClockSlots
             index--;
         }
 
-        if (index < 0 && (_count < SlotsMax || _free.Count == 0))
+        if (index < 0 && (_free.Count == 0 || CheckLimits.UnorderedTasks.Allows(_count + 1, noteGap)))
         {
             actor.Slot = _count++;
             return;

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Coverage;
+
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>Passes vector clocks between the actors of a process where they synchronize.</summary>
@@ -14,7 +16,6 @@ internal sealed class HappensBefore(ShadowMemory memory)
 
     private const nint Readers = -4;
     private const nint Connections = -5;
-    private const int LocksMax = 16;
 
     private int _locks;
 
@@ -55,7 +56,9 @@ internal sealed class HappensBefore(ShadowMemory memory)
         }
 
         Await(actor, subject);
-        if (actor.Locks.Length < LocksMax)
+
+        // The framework may hold more, as a growing ConcurrentDictionary does. The detector reports a gap only for the program's locks.
+        if (actor.Locks.Length < CheckLimits.HeldLocks.Max)
         {
             actor.Locks = [.. actor.Locks, NameLock(subject)];
         }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Races;
@@ -5,8 +6,6 @@ namespace SimGraph.Hosting.Guest.Races;
 /// <summary>The history of a field, an array element, a lock, or an object that is not thread-safe.</summary>
 internal sealed class Location(nint offset, Location? next)
 {
-    private const int ReadsMax = 8;
-
     private Access[] _reads = [];
     private int _count;
 
@@ -26,22 +25,31 @@ internal sealed class Location(nint offset, Location? next)
     /// <summary>The reads since the last write that no later read follows.</summary>
     public ReadOnlySpan<Access> Reads => _reads.AsSpan(0, _count);
 
+    /// <summary>Whether a read has been dropped to make room, so that the next write is not compared with it.</summary>
+    public bool HasDroppedRead { get; private set; }
+
     public void Add(in Access access)
     {
         if (access.Writes)
         {
-            (Write, _count) = (access, 0);
+            (Write, _count, HasDroppedRead) = (access, 0, false);
             KnownToWriter = access.Kind == MemoryEvent.WriteReference ? access.Actor.Known : default;
             return;
         }
 
         int kept = 0;
-        for (int i = _count == ReadsMax ? 1 : 0; i < _count; i++)
+        for (int i = 0; i < _count; i++)
         {
             if (!access.Actor.Follows(_reads[i]))
             {
                 _reads[kept++] = _reads[i];
             }
+        }
+
+        if (kept == CheckLimits.ConcurrentReads.Max)
+        {
+            Array.Copy(_reads, 1, _reads, 0, --kept);
+            HasDroppedRead = true;
         }
 
         if (kept == _reads.Length)

@@ -1,10 +1,10 @@
+using SimGraph.Hosting.Model.Coverage;
+
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>Remembers which locks were requested while others were held. Opposite orders only suggest a deadlock.</summary>
-internal sealed class LockOrders
+internal sealed class LockOrders(Action<CoverageGap> noteGap)
 {
-    private const int OrdersMax = 10_000;
-
     private readonly Dictionary<(string Held, string Wanted), Access> _orders = [];
 
     /// <summary>Returns the request of another actor that has taken two of these locks in the opposite order, if there is one.</summary>
@@ -13,7 +13,7 @@ internal sealed class LockOrders
         Access? opposite = null;
         foreach (string held in request.Locks)
         {
-            if (_orders.Count < OrdersMax)
+            if (_orders.ContainsKey((held, wanted)) || CheckLimits.LockPairs.Allows(_orders.Count + 1, noteGap))
             {
                 _orders[(held, wanted)] = request;
             }

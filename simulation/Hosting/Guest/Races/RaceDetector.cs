@@ -1,6 +1,7 @@
 // As in FastTrack (Flanagan and Freund, 2009), a location keeps the slot and time of its last write and of its concurrent reads. An access
 // races with those that its vector clock does not cover. The detector only observes: it makes no choice and takes no step.
 
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
 
@@ -11,23 +12,19 @@ namespace SimGraph.Hosting.Guest.Races;
 /// <param name="unsimulated">Runs a function outside the simulation.</param>
 internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>, object?> unsimulated)
 {
-    private const int RacesMax = 200;
     private const int StacksMax = 2_000;
-    private const int ElementsMax = 1_024;
-    private const int StructBytesMax = 64;
     private const int CreatedMax = 5_000;
 
-    private readonly ShadowMemory _memory = new();
-    private readonly ClockSlots _slots = new();
     private readonly SortedSet<string> _pairs = new(StringComparer.Ordinal);
-    private readonly UnsafeObjects _unsafe = new(unsimulated);
-    private readonly LockOrders _lockOrders = new();
     private readonly List<object> _created = [];
     private long _actors;
     private int _stacks;
 
     /// <summary>Called on the thread of the second access, before that access, once for each pair of sites.</summary>
     public Action<DetectedRace>? Found { get; set; }
+
+    /// <summary>Called whenever one of the <see cref="CheckLimits"/> may hide a race that would be reported.</summary>
+    public Action<CoverageGap>? Limited { get; set; }
 
     /// <summary>Called before each access is recorded. It may let other threads run.</summary>
     public Action<PendingAccess>? Reaching { get; set; }
@@ -43,7 +40,15 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
     /// <summary>The objects that tests have created, also before there is a <see cref="Guide"/>.</summary>
     public IReadOnlyList<object> CreatedByTests => _created;
 
-    public HappensBefore Order => field ??= new HappensBefore(_memory);
+    public HappensBefore Order => field ??= new HappensBefore(Memory);
+
+    private ShadowMemory Memory => field ??= new ShadowMemory(NoteGap);
+
+    private ClockSlots Slots => field ??= new ClockSlots(NoteGap);
+
+    private UnsafeObjects Unsafe => field ??= new UnsafeObjects(unsimulated, NoteGap);
+
+    private LockOrders LockOrders => field ??= new LockOrders(NoteGap);
 
     /// <param name="parent">Null if the simulator starts the actor.</param>
     /// <param name="name">Null for a work item.</param>
@@ -51,18 +56,18 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
 
     public void End(Actor actor)
     {
-        _slots.Free(actor);
+        Slots.Free(actor);
         actor.End();
     }
 
     /// <summary>Called when an array returns to its pool, which orders its users.</summary>
-    public void Forget(Array array) => _memory.Find(array)?.Clear();
+    public void Forget(Array array) => Memory.Find(array)?.Clear();
 
-    public void Exempt(object subject) => _memory.Of(subject).IsExempt = subject is Array || _unsafe.Behind(subject) == subject;
+    public void Exempt(object subject) => Memory.Of(subject).IsExempt = subject is Array || Unsafe.Behind(subject) == subject;
 
     public void OnCall(Actor actor, object subject, MemoryEvent kind, string? site)
     {
-        if (_unsafe.Behind(subject) is { } used)
+        if (Unsafe.Behind(subject) is { } used)
         {
             OnAccess(actor, used, HappensBefore.Contents, kind, site);
         }
@@ -87,15 +92,20 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             return;
         }
 
+        if (actor.Locks.Length == CheckLimits.HeldLocks.Max)
+        {
+            NoteGap(CheckLimits.HeldLocks.Gap);
+        }
+
         string name = Order.NameLock(subject);
         var request = new Access(Actor.NoSlot, Time: 0, MemoryEvent.RequestLock, site, actor, actor.Locks, Stack: string.Empty);
-        Access? opposite = Array.IndexOf(actor.Locks, name) < 0 ? _lockOrders.Add(request, name) : null;
+        Access? opposite = Array.IndexOf(actor.Locks, name) < 0 ? LockOrders.Add(request, name) : null;
         if (opposite is not null)
         {
             Report(subject, opposite.Value, request);
         }
 
-        Reaching?.Invoke(new PendingAccess(subject, (_memory.Of(subject), HappensBefore.Signals), MemoryEvent.RequestLock, site)
+        Reaching?.Invoke(new PendingAccess(subject, (Memory.Of(subject), HappensBefore.Signals), MemoryEvent.RequestLock, site)
         {
             Locks = actor.Locks,
             InvertsLockOrder = opposite is not null,
@@ -110,7 +120,7 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             Guide?.OnUseByTest(owner);
         }
 
-        Shadow shadow = _memory.Of(owner);
+        Shadow shadow = Memory.Of(owner);
         site = shadow.IsExempt ? null : Reportable(site);
         Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, site) { Locks = actor.Locks });
         if (kind is MemoryEvent.Update or MemoryEvent.AtomicUpdate)
@@ -120,7 +130,12 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             return;
         }
 
-        for (int part = 0; part < Math.Clamp(size, 1, StructBytesMax); part += sizeof(int))
+        if (size > CheckLimits.StructBytes.Max && site is not null)
+        {
+            NoteGap(CheckLimits.StructBytes.Gap);
+        }
+
+        for (int part = 0; part < Math.Clamp(size, 1, CheckLimits.StructBytes.Max); part += sizeof(int))
         {
             Record(actor, owner, shadow, offset + part, kind, site);
         }
@@ -128,12 +143,13 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
 
     private void Record(Actor actor, object? owner, Shadow shadow, nint offset, MemoryEvent kind, string? site)
     {
-        if (shadow.Count >= ElementsMax && owner is Array && shadow.Find(offset) is null)
+        if (shadow.Count >= CheckLimits.ArrayElements.Max && owner is Array && shadow.Find(offset) is null)
         {
+            SkipElement(actor, shadow, site);
             return;
         }
 
-        Location location = _memory.At(shadow, offset);
+        Location location = Memory.At(shadow, offset);
         Access access = Stamp(actor, kind, site);
         if (kind == MemoryEvent.ReadReference)
         {
@@ -160,6 +176,11 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             }
         }
 
+        if (access.Writes && location.HasDroppedRead && site is not null)
+        {
+            NoteGap(CheckLimits.ConcurrentReads.Gap);
+        }
+
         location.Add(access);
 
         // Spin locks and pools take a value with an interlocked operation, and often return it with a plain store.
@@ -169,11 +190,30 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         }
     }
 
+    // A buffer that only one task fills and reads has no race to miss.
+    private void SkipElement(Actor actor, Shadow array, string? site)
+    {
+        array.UserOfRest ??= actor;
+        if (array.UserOfRest != actor && site is not null)
+        {
+            NoteGap(CheckLimits.ArrayElements.Gap);
+        }
+    }
+
+    // Trials run under the detector too, but only simultaneous copies report races.
+    private void NoteGap(CoverageGap gap)
+    {
+        if (Found is not null && (!NeedsGuide || Guide is not null))
+        {
+            Limited?.Invoke(gap);
+        }
+    }
+
     private Access Stamp(Actor actor, MemoryEvent kind, string? site)
     {
         if (actor.Slot == Actor.NoSlot)
         {
-            _slots.Assign(actor);
+            Slots.Assign(actor);
         }
 
         actor.Time += actor.IsPublished ? 1 : 0;
@@ -208,7 +248,13 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         }
 
         string pair = string.CompareOrdinal(one, other) < 0 ? one + other : other + one;
-        if (_pairs.Count == RacesMax || !_pairs.Add(pair) || Guide?.Blames(owner) == false)
+        if (_pairs.Contains(pair) || !CheckLimits.Races.Allows(_pairs.Count + 1, NoteGap))
+        {
+            return;
+        }
+
+        _pairs.Add(pair);
+        if (Guide?.Blames(owner) == false)
         {
             return;
         }
@@ -218,7 +264,16 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         Found(new DetectedRace(target, KindOf(first, second), first.Describe(), second.Describe()));
     }
 
-    private string? Reportable(string? site) => NeedsGuide && AccessSite.IsOfTests(site) ? null : site;
+    private string? Reportable(string? site)
+    {
+        if (site is AccessSite.Unnamed)
+        {
+            NoteGap(CheckLimits.SiteCharacters.Gap);
+            return null;
+        }
+
+        return NeedsGuide && AccessSite.IsOfTests(site) ? null : site;
+    }
 
     private static RaceKind KindOf(Access first, Access second)
     {

@@ -15,6 +15,9 @@ internal sealed class Shadow
 
     public string? LockName { get; set; }
 
+    /// <summary>For a large array: the first actor that has used an element which has no location.</summary>
+    public Actor? UserOfRest { get; set; }
+
     public Location? Find(nint offset)
     {
         for (Location? location = _listed; location is not null; location = location.Next)

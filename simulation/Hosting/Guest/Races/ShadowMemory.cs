@@ -1,12 +1,11 @@
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>The locations of a process, by object and offset. A static field has no object, and its address is its offset.</summary>
-internal sealed class ShadowMemory
+internal sealed class ShadowMemory(Action<CoverageGap> noteGap)
 {
-    private const int LocationsMax = 500_000;
-
     private readonly ConditionalWeakTable<object, Shadow> _objects = [];
     private readonly Shadow _statics = new();
     private int _locations;
@@ -31,9 +30,9 @@ internal sealed class ShadowMemory
         }
 
         // Forgetting all accesses together with all releases invents no race. The count ignores the collector, so a run repeats.
-        if (++_locations == LocationsMax)
+        if (!CheckLimits.Locations.Allows(++_locations, noteGap))
         {
-            _locations = 0;
+            _locations = 1;
             _statics.Clear();
             foreach ((_, Shadow other) in _objects)
             {

@@ -1,16 +1,16 @@
 using System.Collections;
 using System.Reflection;
 using System.Text;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>Recognizes the objects that are not thread-safe, also through views such as <c>Values</c> or a LINQ query.</summary>
 /// <param name="unsimulated">Runs reflection, whose caches a program must not notice.</param>
-internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated)
+/// <param name="noteGap">Is called for a collection behind too many views.</param>
+internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated, Action<CoverageGap> noteGap)
 {
-    private const int ViewsMax = 8;
-
     private readonly Dictionary<nint, (bool IsUnsafe, FieldInfo? Source)> _types = [];
 
     public static bool IsDbContext(object? subject) => Members.Is(subject, "Microsoft.EntityFrameworkCore.DbContext");
@@ -18,7 +18,7 @@ internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated)
     /// <summary>Returns the object that a call on the subject uses; null if that may be thread-safe.</summary>
     public object? Behind(object? subject)
     {
-        for (int views = 0; subject is not null && views < ViewsMax; views++)
+        for (int views = 0; subject is not null && CheckLimits.CollectionViews.Allows(views, noteGap); views++)
         {
             nint type = subject.GetType().TypeHandle.Value;
             if (!_types.TryGetValue(type, out (bool IsUnsafe, FieldInfo? Source) known))

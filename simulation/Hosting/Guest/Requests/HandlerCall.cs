@@ -1,6 +1,7 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Requests;
 
@@ -27,7 +28,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
     public Task<WebAnswer> SendCopyAsync(Action enter, CancellationToken cancellation)
     {
         var answer = new TaskCompletionSource<WebAnswer>();
-        object?[] copies = Caller.Unsimulated(() => ObjectGraph.Copy(Arguments));
+        object?[] copies = Caller.Unsimulated(() => ObjectGraph.Copy(Arguments, NotedGaps.Add));
         object?[] arguments = Array.ConvertAll(copies, argument => argument is CancellationToken ? cancellation : argument);
         new Thread(Run, RequestRun.StackBytes) { Name = "handler", IsBackground = true }.Start();
         return answer.Task;
@@ -47,7 +48,8 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
         try
         {
             object? result = Await(call());
-            return AnswerOf(RequestOutcome.Returned, Caller.Unsimulated(() => HasResult ? ObjectGraph.TextOf(result) ?? Null : Nothing));
+            string text = Caller.Unsimulated(() => HasResult ? ObjectGraph.TextOf(result, NotedGaps.Add) ?? Null : Nothing);
+            return AnswerOf(RequestOutcome.Returned, text);
         }
 #pragma warning disable CA1031 // Any exception is the answer of the handler.
         catch (Exception exception)

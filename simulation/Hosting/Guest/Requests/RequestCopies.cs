@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Hosts;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
@@ -7,8 +8,6 @@ namespace SimGraph.Hosting.Guest.Requests;
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
 internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
 {
-    private const int BodyBytesMax = 256 * 1024;
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
 
     // A pool may still have a broken connection, and a circuit breaker may be open.
@@ -28,8 +27,13 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
 
     public bool HasHostStopped => (Hosts.Current.Parts?.Stopping ?? hostStopping).IsCancellationRequested;
 
-    public static AnswerContent ContentOf(WebAnswer? answer) => new(
-        answer?.Location, answer?.Body is [_, ..] body ? Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, BodyBytesMax)) : null);
+    public static AnswerContent ContentOf(WebAnswer? answer)
+    {
+        byte[] body = answer?.Body ?? [];
+        int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
+        string? text = kept == 0 ? null : Encoding.UTF8.GetString(body, 0, kept);
+        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length };
+    }
 
     public RequestOutcome Retry(RequestTrial trial, int owner) => Complete(trial, owner, RetryPauses);
 

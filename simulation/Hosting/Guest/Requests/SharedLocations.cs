@@ -1,12 +1,11 @@
 using SimGraph.Hosting.Guest.Races;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Guest.Requests;
 
 /// <summary>The memory that copies of a request use. What two of them have used, a further copy will probably use too.</summary>
-internal sealed class SharedLocations
+internal sealed class SharedLocations(Action<CoverageGap> noteGap)
 {
-    private const int LocationsMax = 50_000;
-
     private readonly Dictionary<(Shadow, nint), Use> _uses = [];
 
     public bool Exist { get; private set; }
@@ -16,7 +15,7 @@ internal sealed class SharedLocations
     {
         if (!_uses.TryGetValue(access.Address, out Use use))
         {
-            if (_uses.Count < LocationsMax)
+            if (CheckLimits.SharedLocations.Allows(_uses.Count + 1, noteGap))
             {
                 _uses[access.Address] = new Use(copy, IsShared: false, access.Writes, access.Locks);
             }

@@ -3,6 +3,7 @@
 
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Races;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
@@ -10,10 +11,6 @@ namespace SimGraph.Hosting.Guest.Requests;
 /// <summary>Sends copies of a request at the same time, for the race detector. It blocks the calling thread.</summary>
 internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswer>> send) : IRaceGuide
 {
-    private const int MissedMeetingsMax = 100;
-    private const int HoldsMax = 8;
-    private const int BackgroundStepsMax = 5_000;
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
     private static readonly TimeSpan MeetingTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
@@ -21,14 +18,14 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private static readonly TimeSpan BackgroundSlice = TimeSpan.FromSeconds(10);
 
     private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode, run.Session.Process.Detector!.CreatedByTests);
-    private readonly SharedLocations _shared = new();
+    private readonly SharedLocations _shared = new(NotedGaps.Add);
     private readonly Dictionary<int, Task<WebAnswer>> _copies = [];
     private readonly Dictionary<string, int> _arrivals = new(StringComparer.Ordinal);
     private readonly HashSet<string> _visited = new(StringComparer.Ordinal);
     private readonly List<string> _heldSites = [];
 
     // A pool lends the same DbContext to one pair after the other.
-    private SharedLocations _contextsOfPair = new();
+    private SharedLocations _contextsOfPair = new(NotedGaps.Add);
     private (int First, int Second) _pair;
     private int _missedMeetings;
     private bool _isHolding;
@@ -49,8 +46,10 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
             SendPair(run.NewOwner(), run.NewOwner());
         }
 
-        long lastStep = run.World.Scheduler.Steps + BackgroundStepsMax;
-        MeetBackgroundWork(() => !_shared.Exist || run.World.Scheduler.Steps >= lastStep, BackgroundTime);
+        long firstStep = run.World.Scheduler.Steps;
+        MeetBackgroundWork(
+            () => !_shared.Exist || !CheckLimits.BackgroundSteps.Allows(run.World.Scheduler.Steps - firstStep + 1, NotedGaps.Add),
+            BackgroundTime);
 
 #pragma warning disable VSTHRD002 // The tasks have completed.
         int[] statuses = [.. _copies.Values.Where(static copy => copy.IsCompletedSuccessfully).Select(static copy => copy.Result.Status)];
@@ -93,7 +92,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private void SendPair(int first, int second)
     {
         _pair = (first, second);
-        _contextsOfPair = new();
+        _contextsOfPair = new(NotedGaps.Add);
         _arrivals.Clear();
         Send(first);
         Send(second);
@@ -103,7 +102,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private Action? MeetOtherCopy(string site)
     {
         _arrivals[site] = _arrivals.GetValueOrDefault(site) + 1;
-        if (_arrivals[site] > 1 || _missedMeetings >= MissedMeetingsMax)
+        if (_arrivals[site] > 1 || !CheckLimits.MissedMeetings.Allows(_missedMeetings + 1, NotedGaps.Add))
         {
             return null;
         }
@@ -117,9 +116,14 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
 
     private Action? HoldForFurtherCopy(PendingAccess access)
     {
+        if (_isHolding || !_shared.MayConflictWith(access) || _heldSites.Contains(access.Site!))
+        {
+            return null;
+        }
+
         // A field gives at most a warning, so half of the holds are reserved for collections and locks.
-        int holdsMax = access.IsCall || access.InvertsLockOrder ? HoldsMax : HoldsMax / 2;
-        if (_isHolding || _heldSites.Count >= holdsMax || !_shared.MayConflictWith(access) || _heldSites.Contains(access.Site!))
+        int reserved = access.IsCall || access.InvertsLockOrder ? 0 : CheckLimits.HeldAccesses.Max / 2;
+        if (!CheckLimits.HeldAccesses.Allows(reserved + _heldSites.Count + 1, NotedGaps.Add))
         {
             return null;
         }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Simulation.Faults;
@@ -8,9 +9,6 @@ namespace SimGraph.Hosting.Guest.Requests;
 /// <summary>Lists the trials of a request, from the calls of an execution without faults.</summary>
 internal static class TrialList
 {
-    // The later rounds of a loop are like the earlier ones.
-    private const int OccurrencesMax = 3;
-
     /// <summary>The trials that are most likely to damage the process come last.</summary>
     public static List<RequestTrial> OfRequest(RequestOutcome reference, IReadOnlyList<int> partners)
     {
@@ -66,11 +64,14 @@ internal static class TrialList
     public static List<RequestTrial> At(RequestOutcome reference, int owner, RequestTrial trial, Predicate<ObservedCall>? matches = null)
     {
         ObservedCall[] calls = [.. reference.Calls.Where(call => call.Owner == owner)];
+
+        // The later rounds of a loop are usually like the earlier ones. TrialLog reports the gap.
+        int roundsMax = CheckLimits.LoopRounds.Max;
         return
         [
             .. from call in calls.Index()
-               let occurrence = calls.Take(call.Index).Where(earlier => earlier.Name == call.Item.Name).Take(OccurrencesMax).Count()
-               where occurrence < OccurrencesMax && call.Item.Faults.Contains(trial.Fault!.Value) && matches?.Invoke(call.Item) != false
+               let occurrence = calls.Take(call.Index).Where(earlier => earlier.Name == call.Item.Name).Take(roundsMax).Count()
+               where occurrence < roundsMax && call.Item.Faults.Contains(trial.Fault!.Value) && matches?.Invoke(call.Item) != false
                select trial with
                {
                    Call = call.Item.Name,

@@ -2,16 +2,16 @@
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
 
 /// <summary>Describes the accesses of a module, such as "read `count` at Cart.cs:31", or without symbols "at Cart.Add".</summary>
 internal sealed class AccessLabels
 {
-    // All string literals of a module must fit into 16 MB.
-    private const int CharactersMax = 3_000_000;
-
     private int _characters;
+
+    public bool IsFull => _characters >= CheckLimits.SiteCharacters.Max;
 
     /// <summary>Call before the method is changed. Instructions without a source line, or beyond the limit, get no label.</summary>
     public Dictionary<Instruction, string> Of(MethodDefinition method, Instruction[] accesses)
@@ -25,7 +25,7 @@ internal sealed class AccessLabels
         SequencePoint[] lines = [.. method.DebugInformation.SequencePoints.Where(static point => !point.IsHidden)];
         foreach (Instruction access in accesses)
         {
-            if (_characters < CharactersMax && (method.Module.HasSymbols ? LineOf(access, lines) : PlaceOf(method)) is { } place)
+            if (!IsFull && (method.Module.HasSymbols ? LineOf(access, lines) : PlaceOf(method)) is { } place)
             {
                 _characters += (labels[access] = $"{Describe(access)} at {place}").Length;
             }

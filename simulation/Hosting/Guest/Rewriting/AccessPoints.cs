@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
@@ -11,9 +12,6 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <param name="resolve">Returns null for a field of a missing assembly.</param>
 internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Func<FieldReference, FieldDefinition?> resolve)
 {
-    // With the labels of the switch points, all string literals of a module must fit into 16 MB.
-    private const int CharactersMax = 3_000_000;
-
     private readonly AccessLabels _labels = new();
     private readonly bool _isOfTests = module.AssemblyReferences.Any(static used => TestFrameworks.MarksTests(used.Name));
     private CounterUpdates? _updates;
@@ -50,7 +48,7 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         Dictionary<Instruction, string> labels = _labels.Of(method, named);
         foreach (Point point in points)
         {
-            string? site = labels.TryGetValue(point.Named, out string? label) ? SiteOf(point.Named, label, method) : null;
+            string? site = named is [] ? null : SiteOf(point.Named, labels.GetValueOrDefault(point.Named), method);
             yield return new Insertion(point.Access, Report(point, site));
         }
 
@@ -129,10 +127,21 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         }
     }
 
-    private string? SiteOf(Instruction access, string label, MethodDefinition method)
+    private string? SiteOf(Instruction access, string? label, MethodDefinition method)
     {
         FieldDefinition? field = access.Operand is FieldReference reference ? resolve(reference) : null;
-        if (_characters >= CharactersMax || (field is not null && HarmlessRaces.Covers(field)))
+        if (field is not null && HarmlessRaces.Covers(field))
+        {
+            return null;
+        }
+
+        // The detector reports the gap when it meets such an access, so a cached assembly has it too.
+        if (_labels.IsFull || _characters >= CheckLimits.SiteCharacters.Max)
+        {
+            return AccessSite.Unnamed;
+        }
+
+        if (label is null)
         {
             return null;
         }

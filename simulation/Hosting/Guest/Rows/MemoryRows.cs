@@ -1,6 +1,7 @@
 using System.Collections;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Rows;
 
@@ -38,7 +39,7 @@ internal sealed class MemoryRows(object store, List<MemoryEntity> entities) : IM
         : [.. dictionary.Keys.Cast<object>().Zip(dictionary.Values.Cast<object>(), static (key, value) => new DictionaryEntry(key, value))];
 
     private static Dictionary<string, string?[]> ByKey(DictionaryEntry[] rows, MemoryEntity entity) =>
-        rows.Select(static row => Array.ConvertAll((object?[])row.Value!, ObjectGraph.TextOf))
+        rows.Select(static row => Array.ConvertAll((object?[])row.Value!, static value => ObjectGraph.TextOf(value, NotedGaps.Add)))
             .GroupBy(row =>
                 string.Join(", ", entity.Columns.Zip(row).Where(static one => one.First.IsKey).Select(static one => one.Second)))
             .ToDictionary(static same => same.Key, static same => same.First());

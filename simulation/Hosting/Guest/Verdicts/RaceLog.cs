@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Races;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;
@@ -10,8 +11,6 @@ namespace SimGraph.Hosting.Guest.Verdicts;
 /// <summary>Collects the data races of all processes of a run. They are kept outside the trace, and so outside the hash.</summary>
 internal sealed class RaceLog(HostedPlan plan)
 {
-    private const int RacesMax = 1_000;
-
     private readonly List<(DetectedRace Race, string Machine, TimeSpan At)> _found = [];
     private readonly IReadOnlyList<string> _watched =
         plan.Test?.Steering is { } steering ? [steering.Place, steering.Other] : plan.Scheduling.ReversedRace ?? [];
@@ -22,6 +21,7 @@ internal sealed class RaceLog(HostedPlan plan)
         {
             detector.Reaching = process.Races.Reach;
             detector.Watched = _watched;
+            detector.Limited = NotedGaps.Add;
 
             // Any trial may become the snapshot for simultaneous copies, and no other trial reports data races.
             detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
@@ -73,7 +73,7 @@ internal sealed class RaceLog(HostedPlan plan)
     private void Add(HostedProcess process, DetectedRace race)
     {
         process.Races.Schedule?.OnRace(race);
-        if (_found.Count < RacesMax)
+        if (CheckLimits.Races.Allows(_found.Count + 1, NotedGaps.Add))
         {
             _found.Add((race, process.Machine.Name, process.Machine.World.Now));
         }

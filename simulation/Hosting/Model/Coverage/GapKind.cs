@@ -14,4 +14,7 @@ internal enum GapKind
 
     /// <summary>A limit has ended the search.</summary>
     Unfinished,
+
+    /// <summary>Something is larger than one of the <see cref="CheckLimits"/>, so more time would not help.</summary>
+    Limited,
 }

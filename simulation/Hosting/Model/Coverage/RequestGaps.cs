@@ -40,6 +40,10 @@ internal static class RequestGaps
         "Some trials fail only after earlier ones, so not all of them were repeated alone.",
         "Look for state that a failure leaves in memory.");
 
+    public static CoverageGap NoSimultaneousCopies => NotTried(
+        "It is not checked for data races, because none of its simultaneous copies succeeded, or they shared one DbContext.",
+        "Let the test create its own data, and register the context with AddDbContext.");
+
     public static CoverageGap NotRepeatable => new(
         GapKind.NotCompared,
         "No effect is compared, because the answer depends on state outside the rows, which is not restored.",

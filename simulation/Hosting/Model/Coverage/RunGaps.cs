@@ -37,9 +37,13 @@ internal static class RunGaps
 
     public static RunResult Add(RunResult run, params IEnumerable<CoverageGap> gaps) => run with { Counters = Add(run.Counters, gaps) };
 
-    /// <summary>Makes the campaign of a run inconclusive if the run has a gap.</summary>
+    /// <summary>Whether <c>--fail-on incomplete</c> forbids a gap. It allows those of fixed limits, which no option could lift.</summary>
+    public static bool AreForbidden(IEnumerable<KeyValuePair<string, long>> counters) =>
+        In(counters).Any(static gap => gap.Kind != GapKind.Limited);
+
+    /// <summary>Makes the campaign of a run inconclusive if the run has a forbidden gap.</summary>
     public static RunResult Forbid(RunResult run) =>
-        run.Counters.Keys.Any(Includes) ? run with { Counters = Premises.Sum(run.Counters.Append(Forbidden)) } : run;
+        AreForbidden(run.Counters) ? run with { Counters = Premises.Sum(run.Counters.Append(Forbidden)) } : run;
 
     private static KeyValuePair<string, long> CounterOf(CoverageGap gap) =>
         new($"{Prefix}{gap.Kind}\t{gap.Reason.Replace('\t', ' ')}\t{gap.Remedy}", 1);

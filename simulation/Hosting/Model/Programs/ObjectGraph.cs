@@ -2,22 +2,22 @@ using System.Collections;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Model.Programs;
 
 /// <summary>Copies and describes the data objects of a program by their fields, without executing its code or hashing them.</summary>
-internal sealed class ObjectGraph
+/// <param name="noteGap">Is called for a graph that is too large or too deep.</param>
+internal sealed class ObjectGraph(Action<CoverageGap> noteGap)
 {
-    private const int ObjectsMax = 2000;
-    private const int DepthMax = 32;
-
     private readonly List<(object Original, object Copy)> _seen = [];
 
     /// <summary>Services, delegates and the objects of the framework, except its collections, are shared with the original.</summary>
-    public static object?[] Copy(object?[] values) => (object?[])new ObjectGraph().Copy(values, depth: 0)!;
+    public static object?[] Copy(object?[] values, Action<CoverageGap> noteGap) =>
+        (object?[])new ObjectGraph(noteGap).Copy(values, depth: 0)!;
 
     /// <summary>Returns JSON, or the plain text of a simple value.</summary>
-    public static string? TextOf(object? value) => new ObjectGraph().Describe(value, depth: 0) switch
+    public static string? TextOf(object? value, Action<CoverageGap> noteGap) => new ObjectGraph(noteGap).Describe(value, depth: 0) switch
     {
         JsonValue simple => simple.ToString(),
         var document => document?.ToJsonString(),
@@ -49,9 +49,12 @@ internal sealed class ObjectGraph
     private static object ShallowCopy(object value) => typeof(object).GetMethod(nameof(MemberwiseClone), Members.OfInstance)!
         .CreateDelegate<Func<object, object>>()(value);
 
+    private bool HasRoom(int depth) =>
+        CheckLimits.GraphObjects.Allows(_seen.Count + 1, noteGap) && CheckLimits.GraphDepth.Allows(depth + 1, noteGap);
+
     private object? Copy(object? value, int depth)
     {
-        if (value is null || !IsData(value) || IsConstant(value.GetType()) || _seen.Count == ObjectsMax || depth == DepthMax)
+        if (value is null || !IsData(value) || IsConstant(value.GetType()) || !HasRoom(depth))
         {
             return value;
         }
@@ -89,8 +92,7 @@ internal sealed class ObjectGraph
         DateTime or DateTimeOffset or DateOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
         int or long or short or decimal => Convert.ToDecimal(value, CultureInfo.InvariantCulture),
         IFormattable simple when IsOfCore(value.GetType()) => simple.ToString(format: null, CultureInfo.InvariantCulture),
-        _ when IsOpaque(value) || _seen.Count == ObjectsMax || depth == DepthMax || _seen.Exists(known => known.Original == value) =>
-            value.GetType().Name,
+        _ when IsOpaque(value) || _seen.Exists(known => known.Original == value) || !HasRoom(depth) => value.GetType().Name,
         _ => DescribeMembers(value, depth),
     };
 
@@ -99,7 +101,9 @@ internal sealed class ObjectGraph
         _seen.Add((value, value));
         if (value is IEnumerable elements && (value is Array || value.GetType().Name is "List`1" or "HashSet`1" or "Dictionary`2"))
         {
-            return new JsonArray([.. elements.Cast<object?>().Take(ObjectsMax).Select(element => Describe(element, depth + 1))]);
+            IEnumerable<object?> first =
+                elements.Cast<object?>().TakeWhile((_, index) => CheckLimits.GraphObjects.Allows(index + 1, noteGap));
+            return new JsonArray([.. first.Select(element => Describe(element, depth + 1))]);
         }
 
         var members = new JsonObject { ["$type"] = value.GetType().Name };

@@ -22,8 +22,11 @@ internal sealed record ObservedRequest(int Number, string Route)
     /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
     public int Status { get; init; }
 
-    /// <summary>Null for a direct request, and for one that is large or a stream.</summary>
+    /// <summary>Null for a direct request, and for a stream.</summary>
     public RequestMessage? Message { get; init; }
+
+    /// <summary>Whether the <see cref="Message"/> omits a large body. Only a run of its own test can then send the request again.</summary>
+    public bool OmitsBody { get; init; }
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 

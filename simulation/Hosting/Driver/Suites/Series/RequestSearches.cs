@@ -126,14 +126,14 @@ internal sealed class RequestSearches
     private IEnumerable<string> SendersOfSearches(string route) =>
         from target in _targets.Distinct()
         where target.Request.Route == route
-        from sent in _targets.PartnersOf(target).Prepend(target)
+        from sent in _targets.PartnersOf(target).Chosen.Prepend(target)
         select sent.Test.Name;
 
     public RouteTotals Totals() => new()
     {
         Coverage = RouteCoverage.Merge(
             _targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
-                .Concat(_copies.UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }))),
+                .Concat(_copies.Omissions())),
         Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
         OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
         SimultaneousRoutes = _copies.TriedRoutes,

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -11,8 +12,6 @@ namespace SimGraph.Hosting.Driver.Suites.Series;
 /// <param name="runsMax">The length of the series.</param>
 internal abstract class RunSeries(long runsMax)
 {
-    private const int RacesMax = 16;
-
     private readonly List<(RaceWarning Race, TestRun Run)> _pairs = [];
     private readonly Dictionary<long, (TestRun Run, TestRunResult Result, TimeSpan Elapsed)> _early = [];
     private readonly List<FailureTally> _failures = [];
@@ -31,6 +30,9 @@ internal abstract class RunSeries(long runsMax)
 
     /// <summary>The first races with distinct places, each with the first run that had it.</summary>
     public IReadOnlyList<(RaceWarning Race, TestRun Run)> RacingPairs => _pairs;
+
+    /// <summary>What the series has left out, apart from the gaps of its runs.</summary>
+    public HashSet<CoverageGap> Gaps { get; } = [];
 
     /// <summary>Whether it is set aside, because one of its runs has taken too long.</summary>
     public bool IsSlow { get; set; }
@@ -129,9 +131,12 @@ internal abstract class RunSeries(long runsMax)
     private void CountRaces(TestRun run, IReadOnlyList<RaceWarning> races)
     {
         Races.Count(run, races);
-        foreach (RaceWarning race in races.Where(race => _pairs.Count < RacesMax && !_pairs.Exists(known => known.Race.Pair == race.Pair)))
+        foreach (RaceWarning race in races.Where(race => !_pairs.Exists(known => known.Race.Pair == race.Pair)))
         {
-            _pairs.Add((race, run));
+            if (CheckLimits.ReversedRaces.Allows(_pairs.Count + 1, gap => Gaps.Add(gap)))
+            {
+                _pairs.Add((race, run));
+            }
         }
     }
 }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -9,14 +10,13 @@ namespace SimGraph.Hosting.Driver.Suites.Series;
 /// <summary>Gives each route a run with simultaneous copies of one request, and each new race a steered run that confirms it.</summary>
 internal sealed class SimultaneousSeries : RunSeries
 {
-    private const int SteeredRunsMax = 16;
-
     private readonly RequestTarget[] _targets;
     private readonly List<TestRun> _runs;
     private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
     private readonly List<string> _tried = [];
     private readonly Dictionary<string, List<string>> _routesOfRaces = new(StringComparer.Ordinal);
     private readonly HashSet<int> _begun = [];
+    private readonly List<RouteCoverage> _omissions = [];
     private int? _preferred;
 
     public SimultaneousSeries(IEnumerable<RequestTarget> requests)
@@ -42,6 +42,10 @@ internal sealed class SimultaneousSeries : RunSeries
     public IEnumerable<string> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
     protected override double Promise => 1;
+
+    /// <summary>Returns the routes whose copies have not run to their end, or whose races were not confirmed, each with its gap.</summary>
+    public IEnumerable<RouteCoverage> Omissions() =>
+        _omissions.Concat(UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }));
 
     public IEnumerable<string> SendersOf(string route) =>
         _targets.Where(target => target.Request.Route == route).Select(static target => target.Test.Name);
@@ -106,6 +110,10 @@ internal sealed class SimultaneousSeries : RunSeries
         {
             _runs.Add(run with { Tests = [.. target.Predecessors, target.Test] });
         }
+        else
+        {
+            Omit(run, RequestGaps.NoSimultaneousCopies);
+        }
 
         RunsMax = _runs.Count;
     }
@@ -128,6 +136,8 @@ internal sealed class SimultaneousSeries : RunSeries
         },
     };
 
+    private void Omit(TestRun run, CoverageGap gap) => _omissions.Add(new RouteCoverage(RouteOf(run)) { Gaps = [gap] });
+
     private void SteerInto(IEnumerable<RaceWarning> races, TestRun run)
     {
         foreach (RaceWarning race in races.Where(static race => race.Kind != RaceKind.LazyInitialization))
@@ -136,14 +146,10 @@ internal sealed class SimultaneousSeries : RunSeries
             {
                 routes.Add(RouteOf(run));
             }
-            else if (_routesOfRaces.Count < SteeredRunsMax)
+            else if (CheckLimits.ConfirmedRaces.Allows(_routesOfRaces.Count + 1, gap => Omit(run, gap)))
             {
                 _routesOfRaces[race.Subject] = [RouteOf(run)];
                 _runs.Add(run with { Steering = new(race.First.Place, race.Second.Place, Stalls: race.Kind == RaceKind.LockOrder) });
-            }
-            else
-            {
-                _tried.Remove(RouteOf(run));
             }
         }
     }

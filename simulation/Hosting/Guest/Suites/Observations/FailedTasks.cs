@@ -5,6 +5,7 @@ using System.Reflection;
 using System.Runtime.ExceptionServices;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
@@ -14,15 +15,12 @@ namespace SimGraph.Hosting.Guest.Suites.Observations;
 /// <summary>Finds a task that has failed in the user's code, and whose exception nothing has observed.</summary>
 internal sealed class FailedTasks(OwnCode own)
 {
-    // A run with more failures provokes them on purpose.
-    private const int TasksMax = 10_000;
-
     private readonly List<(Task Task, string Test)> _failed = [];
     private readonly List<Task> _excused = [];
 
     public void OnFailed(Task task, string test)
     {
-        if (_failed.Count < TasksMax)
+        if (_failed.Count <= CheckLimits.FailedTasks.Max)
         {
             _failed.Add((task, test));
         }
@@ -36,7 +34,8 @@ internal sealed class FailedTasks(OwnCode own)
     /// <summary>Returns null if there is no such task.</summary>
     public TestRunResult? Judge(TestRunResult result)
     {
-        if (_failed.Count == TasksMax || _excused.Count == TasksMax)
+        // A run with more failures usually provokes them on purpose.
+        if (!CheckLimits.FailedTasks.Allows(Math.Max(_failed.Count, _excused.Count), NotedGaps.Add))
         {
             return null;
         }
@@ -73,7 +72,7 @@ internal sealed class FailedTasks(OwnCode own)
 
     private void Excuse(Task task)
     {
-        if (_excused.Count < TasksMax)
+        if (_excused.Count <= CheckLimits.FailedTasks.Max)
         {
             _excused.Add(task);
         }

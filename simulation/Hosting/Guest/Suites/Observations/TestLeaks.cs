@@ -5,6 +5,7 @@ using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
@@ -28,10 +29,11 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     private (nint Number, string What, string? Origin)[] _open = [];
     private Task[] _ready = [];
     private int _compactAt = StacksMax;
+    private bool _hasSkippedResources;
 
     public void OnCreated(object resource)
     {
-        if (_created.Count < StacksMax)
+        if (HasRoom())
         {
             _created.Add((resource, Capture()));
         }
@@ -41,8 +43,8 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     public void OnTimer(object timer, bool isWorkOfTest)
     {
         // A delay or a time limit matters only if a task waits for it, and then that task is reported.
-        if (_created.Count < StacksMax && CoreLibrary.StateOfTimer(timer) is not (Task or CancellationTokenSource)
-            && !_created.Exists(known => known.Resource == timer))
+        if (!_hasSkippedResources && CoreLibrary.StateOfTimer(timer) is not (Task or CancellationTokenSource)
+            && !_created.Exists(known => known.Resource == timer) && HasRoom())
         {
             _created.Add((timer, isWorkOfTest ? Capture() : null));
         }
@@ -72,7 +74,17 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     /// <param name="changedFields">The static fields that have changed after its end.</param>
     public TestRunResult? Judge(TestRunResult result, IReadOnlyList<string> changedFields)
     {
-        Leak[] leaks = session.Run.Tests.Count != 1 ? [] : [.. Resources(), .. Tasks(), .. BlockedWorkers()];
+        if (session.Run.Tests.Count != 1)
+        {
+            return null;
+        }
+
+        if (_hasSkippedResources)
+        {
+            NotedGaps.Add(CheckLimits.ThreadsAndTimers.Gap);
+        }
+
+        Leak[] leaks = [.. Resources(), .. Tasks(), .. BlockedWorkers()];
         if (leaks is [])
         {
             return null;
@@ -95,6 +107,12 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         leak.Frames.Prepend(count > 1 ? $"- {leak.Text} There are {count} of these." : $"- {leak.Text}");
 
     private static string[] FramesOf(StackTrace? stack) => TestFailureText.UserFrames(stack?.ToString());
+
+    private bool HasRoom()
+    {
+        _hasSkippedResources |= _created.Count == CheckLimits.ThreadsAndTimers.Max;
+        return !_hasSkippedResources;
+    }
 
     private AsyncFrame? OwnFrameOf(Task task) => task.IsCompleted ? null : AsyncFrame.In(task).FindLast(frame => own.Contains(frame.Type));
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
 
@@ -9,8 +10,6 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 /// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
 internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger ledger)
 {
-    private const int ExaminationsMax = 200;
-
     // Work that a stop has woken, or that was about to start, has noticed the stop by then.
     private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(2);
 
@@ -128,7 +127,7 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
 
     private void Examine(ObservedStop stop, OwnerCall origin, string action, bool needsOwnFrame)
     {
-        if (++_examinations > ExaminationsMax)
+        if (!CheckLimits.LateActions.Allows(++_examinations, NotedGaps.Add))
         {
             return;
         }

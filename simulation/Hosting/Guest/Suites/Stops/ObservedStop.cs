@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 
@@ -121,7 +122,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         // A service may rely on the notifications and the order of its host.
         int? host = call.Caller?.Owner is { IsHost: true, Stops: [var ofHost] } && ofHost.Includes(call.Caller)
             ? ofHost.Owner.Number : null;
-        for (int wait = 1; wait <= _waits; wait++)
+        for (int wait = 1; wait <= _waits && CheckLimits.WaitsOfOwner.Allows(wait, NotedGaps.Add); wait++)
         {
             yield return asInTest with { Wait = wait, Host = host };
         }

@@ -1,15 +1,15 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>Follows which object the current code works for. It finds objects without hashing them, which a program could see.</summary>
 /// <param name="singleton">Has a value in work that belongs to no caller, such as that of a class constructor.</param>
-internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
+/// <param name="ledger">Knows whether an owner that is forgotten still has work.</param>
+internal sealed class OwnerCalls(AsyncLocal<object?> singleton, WorkLedger ledger)
 {
-    private const int OwnersMax = 512;
-
     private readonly AsyncLocal<OwnerCall?> _current = new();
     private readonly List<WorkOwner> _owners = [];
 
@@ -150,12 +150,23 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton)
     // The first objects usually live longest.
     private WorkOwner Add(object target, OwnerCall call)
     {
-        if (_owners.Count == OwnersMax)
+        if (_owners.Count == CheckLimits.Owners.Max)
         {
-            _owners.RemoveAt(OwnersMax / 2);
+            Forget(_owners.Count / 2);
         }
 
         _owners.Add(new WorkOwner(target, ++_created) { LatestCall = call, Strangers = Strangers });
         return _owners[^1];
+    }
+
+    // Most owners, such as the handler of a finished request, have no work left that could outlive their stop.
+    private void Forget(int index)
+    {
+        WorkOwner owner = _owners[index];
+        _owners.RemoveAt(index);
+        if (!owner.WasStopped && Caller.Unsimulated(() => ledger.HasLivingWork(owner)))
+        {
+            NotedGaps.Add(CheckLimits.Owners.Gap);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 
@@ -8,9 +9,6 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 /// <summary>Checks that no work outlives the stop of its owner. It receives the calls of the program's threads.</summary>
 internal sealed class StopWatcher
 {
-    private const int StopsMax = 1000;
-    private const int MomentsMax = 24;
-
     private readonly HostedProcess _process;
     private readonly OwnerCalls _calls;
     private readonly WorkLedger _ledger;
@@ -24,7 +22,8 @@ internal sealed class StopWatcher
 
     public StopWatcher(HostedProcess process, OwnCode own, AsyncLocal<object?> singleton)
     {
-        (_process, _calls, _ledger) = (process, new OwnerCalls(singleton), new WorkLedger(process, own));
+        (_process, _ledger) = (process, new WorkLedger(process, own));
+        _calls = new OwnerCalls(singleton, _ledger);
         _late = new LateWork(process, own, _ledger);
         Judge = new StopJudge(process, own, _ledger, _stops, EndStops);
         _early = process.Tests is { Run.Stop: { } moment } session ? new EarlyStop(session, moment, _calls, Judge) : null;
@@ -40,7 +39,7 @@ internal sealed class StopWatcher
         .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.LatestWork: not null })
             .DistinctBy(static stop => stop.Owner.Type.FullName)
             .SelectMany(static stop => stop.Moments())
-            .Take(MomentsMax),
+            .TakeWhile(static (_, index) => CheckLimits.EarlyStops.Allows(index + 1, NotedGaps.Add)),
     ];
 
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
@@ -165,7 +164,7 @@ internal sealed class StopWatcher
         {
             Observe(new ObservedStop(call.Owner!, call, Now) { Stack = _ledger.Describe() });
         }
-        else if (!isStop && _process.Tests is not null && _hostCalls.Count < MomentsMax)
+        else if (!isStop && _process.Tests is not null && CheckLimits.EarlyStops.Allows(_hostCalls.Count + 1, NotedGaps.Add))
         {
             _hostCalls.Add(call);
         }
@@ -218,7 +217,7 @@ internal sealed class StopWatcher
             _calls.Retain(call);
         }
 
-        if (_stops.Count >= StopsMax)
+        if (_stops.Count >= CheckLimits.OpenStops.Max)
         {
             Caller.Unsimulated(() => _stops.RemoveAll(static stop => stop.HasEndedCleanly));
         }
@@ -226,7 +225,7 @@ internal sealed class StopWatcher
         // Work cannot await its own end, and a second stop may return at once while the first one waits.
         call.Owner?.WasStopped = true;
         if (call.Owner is not { } owner || call.Caller?.IsWithin(owner) == true || _pending.Exists(stop => stop.Owner == owner)
-            || _stops.Count >= StopsMax)
+            || !CheckLimits.OpenStops.Allows(_stops.Count + 1, NotedGaps.Add))
         {
             return;
         }

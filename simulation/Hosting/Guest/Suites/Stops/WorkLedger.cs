@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Suites.Stops;
@@ -9,7 +10,6 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 internal sealed class WorkLedger(HostedProcess process, OwnCode own)
 {
     private const int CompactionMin = 256;
-    private const int WorkMax = 4096;
     private const int StacksMax = 2000;
 
     private readonly List<StartedWork> _work = [];
@@ -32,7 +32,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
     /// <summary>Adds a thread, or a timer that is set.</summary>
     public void AddResource(object resource, OwnerCall call)
     {
-        if (!_work.Exists(known => known.Handle == resource) && ++_resources < StacksMax)
+        if (!_work.Exists(known => known.Handle == resource) && CheckLimits.ThreadsAndTimers.Allows(++_resources, NotedGaps.Add))
         {
             Add(resource, Caller.Unsimulated(() => own.CreatorIn(new StackTrace())), call);
         }
@@ -45,6 +45,9 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
     /// <summary>Returns the living work that a completed call has left. Call it unsimulated.</summary>
     public StartedWork[] LeftBy(OwnerCall call) =>
         [.. _work.Where(work => (work.Call.Origin == call || work.HostCall == call) && work.IsAlive)];
+
+    /// <summary>Call it unsimulated.</summary>
+    public bool HasLivingWork(WorkOwner owner) => _work.Exists(work => work.Call.Owner == owner && work.IsAlive);
 
     /// <summary>Returns the module of the nearest of the user's methods on the stack.</summary>
     public Module? ModuleOfCaller() => Caller.Unsimulated(() =>
@@ -72,7 +75,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
         }
 
         var work = new StartedWork(handle, code, call) { At = process.Machine.World.Now, Stack = Describe() };
-        if (_work.Count < WorkMax)
+        if (CheckLimits.LivingWork.Allows(_work.Count + 1, NotedGaps.Add))
         {
             _work.Add(work);
         }

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Guest.Suites.Stops;
 
@@ -7,7 +8,6 @@ internal sealed class WorkOwner(object target, int number)
 {
     public const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
 
-    private const int WaitsMax = 12;
     private const int EqualWaitsMax = 2;
 
     private readonly WeakReference _target = new(target);
@@ -67,7 +67,8 @@ internal sealed class WorkOwner(object target, int number)
 
     public void OnWait(string place)
     {
-        if (_waits.Count < WaitsMax && _waits.Count(known => known == place) < EqualWaitsMax)
+        // One wait beyond the limit shows that it is exceeded.
+        if (_waits.Count <= CheckLimits.WaitsOfOwner.Max && _waits.Count(known => known == place) < EqualWaitsMax)
         {
             _waits.Add(place);
         }

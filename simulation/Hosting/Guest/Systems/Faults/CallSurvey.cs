@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Simulation.Faults;
 
@@ -9,7 +10,8 @@ namespace SimGraph.Hosting.Guest.Systems.Faults;
 /// <summary>Lists the calls that the triggers of drawn faults would count. That does not change the run.</summary>
 internal sealed class CallSurvey(SystemMachines machines, CallInjector injector)
 {
-    private const int CallsMax = 10_000;
+    // The driver leaves out handshakes and heartbeats, so it needs more calls than it aims at.
+    private const int CallsPerAimedCall = 5;
 
     private readonly List<ListedCall> _calls = [];
     private Action? _stop;
@@ -22,7 +24,8 @@ internal sealed class CallSurvey(SystemMachines machines, CallInjector injector)
 
     private void OnCall()
     {
-        if (_calls.Count < CallsMax && injector.Sending is { Server: not null } call)
+        if (injector.Sending is { Server: not null } call
+            && CheckLimits.ListedCalls.Allows((_calls.Count / CallsPerAimedCall) + 1, NotedGaps.Add))
         {
             _calls.Add(Caller.Unsimulated(() => Describe(call)));
         }

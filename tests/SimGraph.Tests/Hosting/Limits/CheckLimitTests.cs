@@ -1,0 +1,65 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Coverage;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Limits;
+
+/// <summary>Keeps the list of <see cref="CheckLimits"/> complete, tested and true.</summary>
+public sealed partial class CheckLimitTests
+{
+    // The folders of simulation/Hosting whose code decides what is checked.
+    private static readonly string[] Folders =
+    [
+        "Driver/Requests", "Driver/Suites", "Driver/Sweeps", "Guest/Calls", "Guest/Hosts", "Guest/Races", "Guest/Requests",
+        "Guest/Rewriting", "Guest/Rows", "Guest/Suites", "Guest/Verdicts", "Model/Calls", "Model/Effects", "Model/Judging", "Model/Rows",
+    ];
+
+    private static IEnumerable<(string Name, CheckLimit Limit)> All =>
+        typeof(CheckLimits).GetProperties().Select(static property => (property.Name, (CheckLimit)property.GetValue(null)!));
+
+    [GeneratedRegex(@"(?:const \w+|static readonly TimeSpan|,) (\w+Max) = ")]
+    private static partial Regex Bound { get; }
+
+    [Fact]
+    public void Each_reason_states_its_limit() => Assert.All(All, static one =>
+    {
+        int max = one.Limit.Max;
+        string[] spellings = [max.ToString("N0", CultureInfo.InvariantCulture), $"{max >> 10} KiB", $"{max >> 20} MiB"];
+        Assert.Contains(spellings, spelling => Regex.IsMatch(one.Limit.Reason, $@"(?<![\d,]){spelling}(?!,?\d)"));
+    });
+
+    [Fact]
+    public void Each_limit_is_exceeded_by_a_test()
+    {
+        string[] files =
+        [
+            .. Directory.GetFiles(RepositoryFiles.Find("tests", "SimGraph.Tests", "Hosting", "Limits")),
+            RepositoryFiles.Find("tests", "Integration", "Hosting", "HostedLimitTests.cs"),
+        ];
+        string tests = string.Concat(files.Select(File.ReadAllText));
+
+        Assert.All(All, one => Assert.Matches($@"CheckLimits\.{one.Name}\b", tests));
+    }
+
+    [Fact]
+    public void Each_other_bound_is_listed_with_the_reason_why_it_needs_no_gap()
+    {
+        string[] listed =
+        [
+            .. File.ReadLines(RepositoryFiles.Find("tests", "SimGraph.Tests", "Layers", "limits.txt"))
+                .Where(static line => !line.StartsWith('#'))
+                .SelectMany(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
+        ];
+        string[] declared =
+        [
+            .. from folder in Folders
+               from file in Directory.GetFiles(RepositoryFiles.Find("simulation", "Hosting", folder), "*.cs", SearchOption.AllDirectories)
+               from bound in Bound.Matches(File.ReadAllText(file))
+               select $"{Path.GetFileNameWithoutExtension(file)}.{bound.Groups[1].Value}",
+        ];
+
+        Assert.Empty(declared.Except(listed));
+        Assert.Empty(listed.Except(declared));
+    }
+}
