@@ -92,6 +92,12 @@ part_flaky() {
     step "flaky tests" .ci/check-flaky
 }
 
+part_libraries() {
+    step "hooks of old and new libraries" .ci/check-libraries members
+    step "old and new test frameworks" .ci/check-libraries frameworks
+    step "old and new applications" .ci/check-libraries applications
+}
+
 part_runtimes() {
     step ".NET 10" .ci/check-runtime 10.0.12
     step ".NET 11" .ci/check-runtime 11.0.0

@@ -4,6 +4,7 @@ using System.Text;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -76,6 +77,12 @@ public sealed class HostedWorld
     /// because a fault explains them. Each key names the type and the place, and its value is the count.
     /// </summary>
     public IReadOnlyList<KeyValuePair<string, long>> ToleratedExceptions { get; private set; } = [];
+
+    /// <summary>
+    /// What the latest exploration or run could not check, for instance because a library lacks a member that the simulator reads. Each
+    /// item has the reason and the remedy.
+    /// </summary>
+    public IReadOnlyList<string> Gaps { get; private set; } = [];
 
     /// <summary>
     /// Whether threads are also switched at locks, interlocked operations, fields, array elements and calls on collections, in the programs
@@ -200,6 +207,7 @@ public sealed class HostedWorld
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(report.Counters);
+        Gaps = RunGaps.Sentences(report.Counters);
         DataRaces = [.. report.Races.Select(static seen => string.Join('\n', seen.Race.Lines()))];
         MissedProbes = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
         UndecidedHistories = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
@@ -270,6 +278,7 @@ public sealed class HostedWorld
         RunResult result = outcome.Result;
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(result.Counters);
+        Gaps = RunGaps.Sentences(result.Counters);
         RunCommands commands = given is null ? CommandsOf(scenario, seed) : new($"call {nameof(ReplayAsync)} with the same case");
 
         // The page of a campaign's failure is written after shrinking.

@@ -240,7 +240,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
         if (options.Picture is { } picture)
         {
-            OutputFile.Write("--picture", picture, ofTests is null ? RunPage.Write(run) : FindingPage.HtmlOf(ofTests, run));
+            string page = ofTests is null ? RunPage.Write(run, GapText.Lines(result.Counters)) : FindingPage.HtmlOf(ofTests, run);
+            OutputFile.Write("--picture", picture, page);
         }
 
         terminal.Out.WriteLine();

@@ -108,7 +108,9 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         TraceFile.Write(options.Trace, recorded);
         if (options.Picture is { } path)
         {
-            OutputFile.Write("--picture", path, finding.Result.IsFailure ? FindingPage.HtmlOf(finding, recorded) : RunPage.Write(recorded));
+            string[] gaps = finding.Result.World is { } world ? GapText.Lines(world.Counters) : [];
+            string page = finding.Result.IsFailure ? FindingPage.HtmlOf(finding, recorded) : RunPage.Write(recorded, gaps);
+            OutputFile.Write("--picture", path, page);
             ViolationView.Line(terminal, "page", TestText.Line(path));
         }
     }

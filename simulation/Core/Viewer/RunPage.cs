@@ -24,8 +24,12 @@ internal static class RunPage
     /// <summary>The source that admits the page's script, and no other, in a Content-Security-Policy.</summary>
     internal static string ScriptSource => SourceOf(Script);
 
-    internal static string Write(RecordedRun run) =>
-        Write(run, run.Violation is null ? string.Empty : string.Join('\n', ViolationLines.Of(run)));
+    internal static string Write(RecordedRun run) => Write(run, notes: []);
+
+    /// <param name="run">The run to show.</param>
+    /// <param name="notes">Lines that follow its violation, such as what the run has not checked.</param>
+    internal static string Write(RecordedRun run, IReadOnlyList<string> notes) =>
+        Write(run, string.Join('\n', run.Violation is null ? notes : ViolationLines.Of(run).Concat(notes)));
 
     /// <param name="run">The run to show.</param>
     /// <param name="verdict">The text below the heading.</param>

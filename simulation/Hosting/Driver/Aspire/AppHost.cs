@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Simulation.Kernel;
@@ -46,7 +48,7 @@ internal static partial class AppHost
     }
 
     /// <exception cref="FormatException">The file is no AppHost, or it does not build, fails or hangs.</exception>
-    public static AppResource[] Read(string project, Action<string>? progress, CancellationToken cancellation)
+    public static AppModel Read(string project, Action<string>? progress, CancellationToken cancellation)
     {
         // The program runs outside the simulator, where any other than an AppHost would do its real work.
         string name = SourceLine.Shorten(project);
@@ -102,7 +104,7 @@ internal static partial class AppHost
         return isMarked;
     }
 
-    private static AppResource[] Run(string project, string assembly, string scratch, CancellationToken cancellation)
+    private static AppModel Run(string project, string assembly, string scratch, CancellationToken cancellation)
     {
         string result = Path.Join(scratch, "model.json");
         var variables = new Dictionary<string, string>(VariablesOfProfile(project, Environment.GetEnvironmentVariable(ProfileVariable)))
@@ -122,10 +124,26 @@ internal static partial class AppHost
         (int code, string output, string error) = ToolProcess.Run(
             ToolProcess.Dotnet, ["exec", "--roll-forward", "LatestMajor", assembly], Path.GetDirectoryName(project)!, cancellation,
             variables);
-        string[] reasons = ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error);
-        return code == 0 && File.Exists(result) ? JsonSerializer.Deserialize<AppResource[]>(File.ReadAllText(result))!
-            : throw new FormatException(string.Join("\n  ", reasons.Prepend(
-                $"the AppHost {SourceLine.Shorten(project)} has ended with exit code {code} before its application model was read")));
+        CoverageGap[] gaps = GapsOf(assembly);
+        if (code == 0 && File.Exists(result))
+        {
+            return new AppModel(JsonSerializer.Deserialize<AppResource[]>(File.ReadAllText(result))!, gaps);
+        }
+
+        string[] lines =
+        [
+            $"the AppHost {SourceLine.Shorten(project)} has ended with exit code {code} before its application model was read",
+            .. ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error),
+            .. gaps.Select(RunGaps.LineOf),
+        ];
+        throw new FormatException(string.Join("\n  ", lines));
+    }
+
+    private static CoverageGap[] GapsOf(string appHost)
+    {
+        string? PathOf(string name) =>
+            Path.Join(Path.GetDirectoryName(appHost), $"{name}.dll") is var path && File.Exists(path) ? path : null;
+        return [.. HookGaps.Of(AspireHooks.Library, HookScope.AppHosts, PathOf)];
     }
 
     [GeneratedRegex(

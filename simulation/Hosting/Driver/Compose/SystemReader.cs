@@ -28,7 +28,7 @@ internal sealed class SystemReader
     private readonly HostedService? _tests;
 
     private SystemReader(
-        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppResource[]>? appHosts,
+        IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppModel>? appHosts,
         ImageFinder? images)
     {
         _tests = tests;
@@ -60,7 +60,7 @@ internal sealed class SystemReader
     /// <exception cref="FormatException">The message has the file and the line.</exception>
     public static HostedSystem Read(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
-        Func<string, AppResource[]>? appHosts = null, ImageFinder? images = null) =>
+        Func<string, AppModel>? appHosts = null, ImageFinder? images = null) =>
         new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
@@ -99,6 +99,7 @@ internal sealed class SystemReader
         var system = new HostedSystem(services, workload ?? throw _settings.Error(
             $"there is no workload, which is the service whose end ends a run.\n{Advice([], hasWorkload: false)}"));
         system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = [.. SideCarNote(), .. _input.Notes] };
+        system = system with { Gaps = _input.Gaps };
         system = _tests is null ? system : WithTests(system, _tests);
         SystemProblems.Check(system, _project, steps.Places);
         return system;

@@ -28,8 +28,13 @@ internal sealed class SuiteCampaign(
     {
         TestRunResult listing = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation);
         cancellation.ThrowIfCancellationRequested();
-        return listing.Found.Count == 0 && listing.Verdict is not (TestVerdict.Passed or TestVerdict.Skipped)
-            ? throw new FormatException($"the tests of {assembly.Path} cannot be listed:\n  {listing.Message}") : listing.Found;
+        if (listing.Found.Count > 0 || listing.Verdict is TestVerdict.Passed or TestVerdict.Skipped)
+        {
+            return listing.Found;
+        }
+
+        IEnumerable<string> gaps = listing.World is { } world ? RunGaps.In(world.Counters).Select(RunGaps.LineOf) : [];
+        throw new FormatException(string.Join("\n  ", [$"the tests of {assembly.Path} cannot be listed:", .. gaps, listing.Message]));
     }
 
     /// <summary>After a cancellation of the runs, the report has what was found until then.</summary>

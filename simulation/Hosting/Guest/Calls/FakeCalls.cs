@@ -1,6 +1,7 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Requests;
 
@@ -38,8 +39,8 @@ internal sealed class FakeCalls(CallWatch watch)
 
     // A proxy with a target is an interceptor of the application.
     private static string? NameOfMock(object invocation) =>
-        ProgramObjects.Call(invocation, "get_Method") is MethodInfo { IsAbstract: true, IsSpecialName: false } method
-        && ProgramObjects.Call(invocation, "get_InvocationTarget")?.GetType().Assembly.IsDynamic != false
+        ProgramObjects.Call(invocation, TestHooks.MockedMethod.Name) is MethodInfo { IsAbstract: true, IsSpecialName: false } method
+        && ProgramObjects.Call(invocation, TestHooks.MockTarget.Name)?.GetType().Assembly.IsDynamic != false
             ? Caller.Unsimulated(() => NameOf(method))
             : null;
 

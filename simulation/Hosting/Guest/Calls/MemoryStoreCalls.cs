@@ -1,6 +1,7 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Faults;
 
@@ -81,14 +82,15 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
     });
 
     private static bool IsModified(object entry, object property) => ProgramObjects.Invoke(
-        Caller.Unsimulated(() => entry.GetType().GetInterface("IUpdateEntry")!.GetMethod("IsModified", [property.GetType()])),
+        Caller.Unsimulated(() => entry.GetType().GetInterface(DataHooks.IsModified.Type)
+            ?.GetMethod(DataHooks.IsModified.Name, [property.GetType()])),
         entry, [property]) is not false;
 
     private static Exception FailureOf(object[] entries)
     {
         var timeout = new TimeoutException("The database has not answered in time.");
         ConstructorInfo? ofSave = Caller.Unsimulated(() => entries.FirstOrDefault()?.GetType().Assembly
-            .GetType("Microsoft.EntityFrameworkCore.DbUpdateException")?.GetConstructor([typeof(string), typeof(Exception)]));
+            .GetType(DataHooks.UpdateException.Type)?.GetConstructor([typeof(string), typeof(Exception)]));
         return ofSave?.Invoke(["The changes could not be saved.", timeout]) as Exception ?? timeout;
     }
 
@@ -99,8 +101,8 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
         bool lacksGuard = false;
         foreach (object entry in entries)
         {
-            MemoryEntity entity = EntityOf(ProgramObjects.Call(entry, "get_EntityType")!);
-            int state = (int)ProgramObjects.Call(entry, "get_EntityState")!;
+            MemoryEntity entity = EntityOf(ProgramObjects.Call(entry, DataHooks.EntryType.Name)!);
+            int state = (int)ProgramObjects.Call(entry, DataHooks.EntryState.Name)!;
             statements.Add($"{state switch { Added => "INSERT INTO", Deleted => "DELETE FROM", _ => "UPDATE" }} \"{entity.Name}\"");
             lacksGuard |= state switch
             {

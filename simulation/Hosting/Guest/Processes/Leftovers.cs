@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Guest.Verdicts.Causes;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Kernel;
@@ -22,8 +23,6 @@ internal static partial class Leftovers
     // Ends some time after its last registered wait.
     private const string WaitThread = ".NET TP Wait";
 
-    private const string PoolFrame = "System.Net.Http.HttpConnectionPool.";
-
     /// <summary>Describes each leak and its origin. What an <c>HttpClient</c> keeps for later requests is not a leak.</summary>
     public static IReadOnlyList<Leftover> Of(HostedProcess process, IEnumerable<HostedThread> started)
     {
@@ -35,7 +34,8 @@ internal static partial class Leftovers
         [
             .. idle,
             .. process.Descriptors.Describe()
-                .Where(open => !idle.Contains(open.Number) && open.Origin?.Contains(PoolFrame, StringComparison.Ordinal) == true)
+                .Where(open => !idle.Contains(open.Number))
+                .Where(static open => open.Origin?.Contains($"{NetworkHooks.Pool.Type}.", StringComparison.Ordinal) == true)
                 .Select(static open => open.Number)
                 .OrderByDescending(number => process.Descriptors.Socket(number) is TcpSocket { IsConnecting: true })
                 .ThenByDescending(static number => number).Take(attempts),
@@ -76,7 +76,7 @@ internal static partial class Leftovers
         || (state is Task delay && AsyncStack.ContinuationsOf(delay).OfType<Task>().Any(next =>
             AsyncFrame.In(next) is [_, ..] methods ? methods.Exists(method => own.Contains(method.Type))
             : Members.Read(next, "m_action") is Delegate action && own.Contains(action.Method)))
-        || (Members.Read(callback.Target, "_onIntervalElapsed") is Delegate handler && own.Contains(handler.Method));
+        || (Members.Read(callback.Target, CoreHooks.TimerHandler.Name) is Delegate handler && own.Contains(handler.Method));
 
     private static string TypeOf(HostedProcess process, nint descriptor) =>
         process.Descriptors.Socket(descriptor) is not null ? "socket"

@@ -20,6 +20,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     private readonly string _program;
     private readonly string _link;
     private readonly RewrittenAssemblies _rewritten;
+    private readonly HookReview _hooks;
     private readonly ProgramFrameworks _frameworks;
     private readonly HashSet<string> _newer;
 
@@ -27,11 +28,13 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <param name="number">Unique within the operating system process.</param>
     /// <param name="frameworks">Those of the program.</param>
     /// <param name="rewritten">Loads the assemblies.</param>
-    public ProcessAssemblies(string program, int number, ProgramFrameworks frameworks, RewrittenAssemblies rewritten)
+    /// <param name="hooks">Learns of each loaded assembly.</param>
+    public ProcessAssemblies(string program, int number, ProgramFrameworks frameworks, RewrittenAssemblies rewritten, HookReview hooks)
         : base("Default")
     {
         _program = program;
         _rewritten = rewritten;
+        _hooks = hooks;
         _resolver = new AssemblyDependencyResolver(program);
         _link = frameworks.CreateLinks(number);
         Statics = rewritten.ResetsStatics ? new UsedStatics() : null;
@@ -113,7 +116,10 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         LoadListener?.Invoke(true);
         try
         {
-            return _rewritten.Load(context, path, isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!]);
+            string[] folders = isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!];
+            Assembly loaded = _rewritten.Load(context, path, folders);
+            _hooks.OnLoad(loaded.GetName().Name!, WithoutLink(path), other => PathOf(new AssemblyName { Name = other }));
+            return loaded;
         }
         finally
         {

@@ -12,6 +12,7 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
 {
     private readonly Dictionary<string, RewrittenAssemblies> _rewritten = new(StringComparer.Ordinal);
     private readonly List<Copy> _copies = [];
+    private readonly HookReview _hooks = new(plan);
     private readonly bool _resetsStatics = isWarm || plan.Test is not null;
 
     /// <summary>See <see cref="ProcessAssemblies.LoadListener"/>.</summary>
@@ -30,7 +31,7 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
 
         var frameworks = new ProgramFrameworks(program);
         RewrittenAssemblies rewritten = RewrittenFor(frameworks);
-        var assemblies = new ProcessAssemblies(program, _copies.Count, frameworks, rewritten) { LoadListener = LoadListener };
+        var assemblies = new ProcessAssemblies(program, _copies.Count, frameworks, rewritten, _hooks) { LoadListener = LoadListener };
         _copies.Add(new Copy(program, assemblies) { User = process });
         return assemblies;
     }

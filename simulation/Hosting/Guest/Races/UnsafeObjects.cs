@@ -2,6 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Text;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Races;
@@ -13,7 +14,7 @@ internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated, Ac
 {
     private readonly Dictionary<nint, (bool IsUnsafe, FieldInfo? Source)> _types = [];
 
-    public static bool IsDbContext(object? subject) => Members.Is(subject, "Microsoft.EntityFrameworkCore.DbContext");
+    public static bool IsDbContext(object? subject) => Members.Is(subject, DataHooks.Context.Type);
 
     /// <summary>Returns the object that a call on the subject uses; null if that may be thread-safe.</summary>
     public object? Behind(object? subject)
@@ -57,7 +58,8 @@ internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated, Ac
             ("System.Collections.ObjectModel", _) => HasCollection,
             ("System.Net.Http", "HttpClient") or ("System.Net.Http.Headers", "HttpHeaderValueCollection`1") => HasCollection,
             ("System.Linq", _) => static field => field.Name.EndsWith("_source", StringComparison.Ordinal),
-            (_, "InternalDbSet`1") => static field => field.FieldType.Name == "DbContext",
+            (_, var name) when name == DataHooks.SetContext.ShortType =>
+                static field => field.FieldType.Name == DataHooks.SetContext.FieldType,
             _ => null,
         };
         return isSource is null ? null

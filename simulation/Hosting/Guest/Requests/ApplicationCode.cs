@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
@@ -79,7 +80,7 @@ internal sealed class ApplicationCode(HostedProcess process)
 
     // With these, a test starts the application or reaches its database.
     private static bool IsSetUp(Type? type) => type is not null && (type.Name is "Program" or "Startup" or "DbContext"
-        || type.GetInterface("Microsoft.EntityFrameworkCore.Diagnostics.IInterceptor") is not null || IsSetUp(type.BaseType));
+        || type.GetInterface(DataHooks.Interceptor.Type) is not null || IsSetUp(type.BaseType));
 
     public bool IsOfApplication(Type type) => process.OwnCode.Contains(type) && (IsInTestAssembly || !IsOfTests(type));
 

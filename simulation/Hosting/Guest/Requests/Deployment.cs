@@ -6,6 +6,7 @@ using SimGraph.Hosting.Guest.Sqlite;
 using SimGraph.Hosting.Guest.Suites.Stops;
 using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
@@ -121,10 +122,10 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         ApplicationHost host = run.Hosts.Add(isReplica);
         Action<object> unchanged = static _ => { };
         MethodInfo? derive = Caller.Unsimulated(() => original.Factory?.GetType().GetMethods()
-            .LastOrDefault(static method => method.Name == "WithWebHostBuilder"));
+            .LastOrDefault(static method => method.Name == WebHooks.DeriveFactory.Name));
         run.Calls.Sending += NoteReset;
         Task start = RunInAsync(host, () =>
-            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), "get_Services"));
+            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name));
         run.Wait(() => start.IsCompleted, Patience);
         run.Calls.Sending -= NoteReset;
         if (start.Exception?.InnerException?.GetBaseException() is { } cause)

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Patching;
@@ -90,7 +91,8 @@ internal sealed class HandlerRequests
 
     private void Remember(object? source, Type? type, object? instance)
     {
-        object? provider = ResolvedService.ResolverOf(source) is null ? ProgramObjects.Call(source, "get_ServiceProvider") : source;
+        object? provider = ResolvedService.ResolverOf(source) is not null ? source
+            : ProgramObjects.Call(source, HostHooks.ScopeProvider.Name);
         if (provider is not null && type is not null && instance is not null)
         {
             // The services of a fixture come first, and live longest.

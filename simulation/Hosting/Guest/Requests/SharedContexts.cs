@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Requests;
 
 namespace SimGraph.Hosting.Guest.Requests;
@@ -22,7 +23,7 @@ internal sealed class SharedContexts(CallWatch calls)
         if (calls.Owner.Value == CallOwners.Request && _saved.Count < ContextsMax)
         {
             // A pooled context has another ID for each lease.
-            object? id = ProgramObjects.Call(context, "get_ContextId");
+            object? id = ProgramObjects.Call(context, DataHooks.ContextId.Name);
             Exist |= _saved.Exists(known => known.Trial != Trial && id?.Equals(known.Id) == true);
             _saved.Add((id, Trial));
         }

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
@@ -27,7 +28,7 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     /// <summary>Moq, NSubstitute and FakeItEasy all answer through this property.</summary>
     public IEnumerable<Insertion> PlanMockAnswer(MethodDefinition method)
     {
-        if (method is { Name: "set_ReturnValue", DeclaringType.FullName: "Castle.DynamicProxy.AbstractInvocation" })
+        if (method.Name == TestHooks.MockAnswer.Name && method.DeclaringType.FullName == TestHooks.MockAnswer.Type)
         {
             yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_1), MemoryEvent.UseFake));
         }

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 
@@ -9,8 +10,6 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <summary>Shows the simulator the calls of what tests put in the place of servers: fakes, mocks and the InMemory provider.</summary>
 internal sealed class FakePoints(ModuleDefinition module, HookType hook)
 {
-    private const string Storage = "Microsoft.EntityFrameworkCore.InMemory.Storage.Internal";
-
     public void Insert(bool isPackage)
     {
         if (isPackage)
@@ -68,20 +67,14 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
 
     private void PatchPackage()
     {
-        Show(Find("Castle.DynamicProxy.AbstractInvocation", "Proceed"), ThreadCall.CallFake, static il => [il.Create(OpCodes.Ldarg_0)]);
+        Func<ILProcessor, Instruction[]> self = static il => [il.Create(OpCodes.Ldarg_0)];
+        Show(HookedMethods.In(module, TestHooks.Proceed), ThreadCall.CallFake, self);
+        Show(HookedMethods.In(module, DataHooks.Save, DataHooks.SaveAsync), ThreadCall.SaveContext, self);
         Show(
-            Find("Microsoft.EntityFrameworkCore.DbContext", "SaveChanges", "SaveChangesAsync"), ThreadCall.SaveContext,
-            static il => [il.Create(OpCodes.Ldarg_0)]);
-        Show(
-            Find($"{Storage}.InMemoryStore", "GetTables", "ExecuteTransaction"), ThreadCall.UseMemoryStore,
+            HookedMethods.In(module, DataHooks.StoreCalls), ThreadCall.UseMemoryStore,
             static il => il.NewArray([[il.Create(OpCodes.Ldarg_0)], [il.Create(OpCodes.Ldarg_1)]]));
-        Show(
-            Find($"{Storage}.InMemoryTransactionManager", "BeginTransaction", "BeginTransactionAsync"), ThreadCall.ExpectTransaction,
-            static il => [il.Create(OpCodes.Ldarg_0)]);
+        Show(HookedMethods.In(module, DataHooks.Begins), ThreadCall.ExpectTransaction, self);
     }
-
-    private MethodDefinition[] Find(string type, params string[] names) =>
-        [.. module.GetType(type)?.Methods.Where(method => method is { HasBody: true, HasThis: true } && names.Contains(method.Name)) ?? []];
 
     private void Show(MethodDefinition[] methods, ThreadCall call, Func<ILProcessor, Instruction[]> subject)
     {

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
@@ -10,27 +11,26 @@ internal sealed class HostPoints(ModuleDefinition module, HookType hook)
 {
     public void Insert()
     {
-        TypeDefinition? factory = module.GetType("Microsoft.AspNetCore.Mvc.Testing.WebApplicationFactory`1");
-        foreach (MethodDefinition start in MethodsOf(factory, "ConfigureHostBuilder"))
+        foreach (MethodDefinition start in HookedMethods.In(module, WebHooks.StartHost))
         {
             ShowEntry(start, ThreadCall.BeginHost);
             ShowReturns(start, ThreadCall.EndHost);
         }
 
-        foreach (MethodDefinition stop in MethodsOf(module.GetType("Microsoft.AspNetCore.TestHost.TestServer"), "StopAsync"))
+        foreach (MethodDefinition stop in HookedMethods.In(module, WebHooks.StopServer))
         {
             ShowEntry(stop, ThreadCall.StopServer);
         }
 
-        IEnumerable<TypeDefinition> connections = module.Types.Where(static type => type.BaseType?.Name == "DbConnection");
-        foreach (MethodDefinition open in connections.SelectMany(static type => MethodsOf(type, "Open", "OpenAsync")))
+        foreach (MethodDefinition open in module.Types.SelectMany(static type => type.Methods).Where(OpensConnection))
         {
             ShowEntry(open, ThreadCall.OpenConnection);
         }
     }
 
-    private static IEnumerable<MethodDefinition> MethodsOf(TypeDefinition? type, params string[] names) =>
-        type?.Methods.Where(method => method is { HasBody: true, HasThis: true } && names.Contains(method.Name.Split('.')[^1])) ?? [];
+    // The connection of any provider counts, not only those that the hooks name.
+    private static bool OpensConnection(MethodDefinition method) => method is { HasBody: true, HasThis: true }
+        && Array.Exists(DataHooks.Opens, open => open.BaseType == method.DeclaringType.BaseType?.Name && open.IsNameOf(method.Name));
 
     private void ShowEntry(MethodDefinition method, ThreadCall call)
     {

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Rewriting;
@@ -8,13 +9,10 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <summary>Shows the simulator when the methods of objects that can be stopped begin and end, so that their work has an owner.</summary>
 internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
 {
-    private const string BackgroundService = "Microsoft.Extensions.Hosting.BackgroundService";
-    private const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
-    private const string Pipeline = "Microsoft.AspNetCore.Hosting.HostingApplication";
     private const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)0x2000;
 
-    public static bool IsOfHost(string path) => Path.GetFileNameWithoutExtension(path)
-        is "Microsoft.Extensions.Hosting" or "Microsoft.Extensions.Hosting.Abstractions" or "Microsoft.AspNetCore.Hosting";
+    public static bool IsOfHost(string path) => Path.GetFileNameWithoutExtension(path) is var name
+        && (name == HostHooks.Host.Assembly || name == HostHooks.BackgroundService.Assembly || name == WebHooks.Pipeline.Assembly);
 
     /// <summary>Reads the original code. Invoke the result after the other points have been inserted.</summary>
     public Action PlanProgram()
@@ -39,9 +37,9 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     {
         MethodDefinition[] entries =
         [
-            .. EntriesOf(module.GetType(BackgroundService)),
-            .. EntriesOf(module.GetType(Host)).Where(static method => method.Name is "StartAsync" or "StopAsync" or "DisposeAsync"),
-            .. EntriesOf(module.GetType(Pipeline)).Where(static method => method.Name is ".ctor" or "ProcessRequestAsync"),
+            .. EntriesOf(module.GetType(HostHooks.BackgroundService.Type)),
+            .. EntriesOf(module.GetType(HostHooks.Host.Type)).Intersect(HookedMethods.In(module, HostHooks.HostEntries)),
+            .. EntriesOf(module.GetType(WebHooks.Pipeline.Type)).Intersect(HookedMethods.In(module, WebHooks.PipelineEntries)),
         ];
         Array.ForEach(entries, Surround);
         return entries is not [];
@@ -150,7 +148,8 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         {
             { IsStatic: true, IsConstructor: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldnull)),
             { IsStatic: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldstr, method.DeclaringType.Name)),
-            { DeclaringType.FullName: Pipeline } => il.Notify(hook, ThreadCall.EnterPipeline, il.Create(OpCodes.Ldarg_0)),
+            _ when method.DeclaringType.FullName == WebHooks.Pipeline.Type =>
+                il.Notify(hook, ThreadCall.EnterPipeline, il.Create(OpCodes.Ldarg_0)),
             _ => il.Notify(hook, IsStop(method) ? ThreadCall.EnterStop : ThreadCall.EnterObject, il.Create(OpCodes.Ldarg_0)),
         },
         .. method.Parameters.Where(_ => IsStop(method)).SelectMany(limit =>

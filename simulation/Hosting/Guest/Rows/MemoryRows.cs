@@ -2,6 +2,7 @@ using System.Collections;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Rows;
 
@@ -35,6 +36,9 @@ internal sealed class MemoryRows(object store, List<MemoryEntity> entities) : IM
 
     public void Close() => _marked = [];
 
+    private static IDictionary AsDictionary(object? value) =>
+        value as IDictionary ?? throw new DatabaseException("its version is not supported");
+
     private static DictionaryEntry[] EntriesOf(IDictionary? dictionary) => dictionary is null ? []
         : [.. dictionary.Keys.Cast<object>().Zip(dictionary.Values.Cast<object>(), static (key, value) => new DictionaryEntry(key, value))];
 
@@ -60,8 +64,8 @@ internal sealed class MemoryRows(object store, List<MemoryEntity> entities) : IM
 
     private List<Table> Read() =>
     [
-        .. from table in EntriesOf(Members.Read(store, "_tables") as IDictionary)
-           let rows = Members.Read(table.Value, "_rows") as IDictionary ?? throw new DatabaseException("its version is not supported")
+        .. from table in EntriesOf(Members.Read(store, DataHooks.Tables.Name) is { } tables ? AsDictionary(tables) : null)
+           let rows = AsDictionary(Members.Read(table.Value, DataHooks.TableRows.Name))
            select new Table(table.Key, rows, EntriesOf(rows)),
     ];
 

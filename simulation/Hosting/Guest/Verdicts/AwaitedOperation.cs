@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
@@ -25,8 +26,9 @@ internal sealed record AwaitedOperation(string Text, Machine? Peer = null)
     }
 
     /// <summary>Returns null unless the awaited object is an operation of a socket.</summary>
-    public static nint? DescriptorOf(object? awaited) => Members.Is(awaited, "System.Net.Sockets.SocketAsyncEventArgs")
-        ? (Members.Read(awaited, "_currentSocket", "_handle") as SafeHandle)?.DangerousGetHandle() : null;
+    public static nint? DescriptorOf(object? awaited) => Members.Is(awaited, NetworkHooks.SocketOperation.Type)
+        ? (Members.Read(awaited, NetworkHooks.OperationSocket.Name, NetworkHooks.SocketHandle.Name) as SafeHandle)?.DangerousGetHandle()
+        : null;
 
     private static AwaitedOperation? OfSocket(object? awaited, HostedProcess process)
     {

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
@@ -28,17 +29,15 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         Type? catcher = frame?.DeclaringType;
 
         // A method that is compiled with runtime-async has no state machine that is named after it.
-        bool IsIn(string method) => $"{catcher.Name}<{frame!.Name}>".Contains(method, StringComparison.Ordinal);
-        return catcher?.Namespace switch
+        bool IsIn(LibraryHook method) => catcher?.Namespace == method.Namespace && method.IsPartOf($"{catcher.Name}<{frame!.Name}>");
+        return exception switch
         {
             // A cancellation without a timeout is how a background service stops.
-            "Microsoft.Extensions.Hosting.Internal" when IsIn("<TryExecuteBackgroundServiceAsync>")
-                && exception is not OperationCanceledException { InnerException: not TimeoutException } =>
+            not OperationCanceledException { InnerException: not TimeoutException } when IsIn(HostHooks.BackgroundCatcher) =>
                 new(HostedChecks.BackgroundException, "a background service", exception),
-            "Grpc.AspNetCore.Server.Internal.CallHandlers" when IsIn("AwaitHandleCall")
-                && !Members.Is(exception, "Grpc.Core.RpcException") => OfCall("a gRPC method", exception),
-            "Microsoft.AspNetCore.SignalR.Internal" when (IsIn("ExecuteInvocation") || IsIn("<StreamAsync>"))
-                && !Members.Is(exception, "Microsoft.AspNetCore.SignalR.HubException") => OfCall("a hub method", exception),
+            _ when IsIn(WebHooks.GrpcCatcher) && !Members.Is(exception, WebHooks.RpcException.Type) => OfCall("a gRPC method", exception),
+            _ when (IsIn(WebHooks.HubCatcher) || IsIn(WebHooks.HubStreamCatcher))
+                && !Members.Is(exception, WebHooks.HubException.Type) => OfCall("a hub method", exception),
 
             // A Main that logs every exception then ends with exit code 0, like a job that has completed.
             _ when exception is not OperationCanceledException && Array.Exists(trace.GetFrames(), IsStartOfHost) =>

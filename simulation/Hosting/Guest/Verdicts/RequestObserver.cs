@@ -3,6 +3,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Verdicts;
@@ -13,9 +14,6 @@ namespace SimGraph.Hosting.Guest.Verdicts;
 internal sealed class RequestObserver(List<EscapedException> escaped) : IObserver<object>, IObserver<KeyValuePair<string, object?>>
 {
     private const string Framework = "Microsoft.AspNetCore";
-    private const string EndRequest = $"{Framework}.Hosting.EndRequest";
-    private const string Unhandled = $"{Framework}.Hosting.UnhandledException";
-    private const string DeveloperPage = $"{Framework}.Diagnostics.UnhandledException";
     private const int ServerError = 500;
 
     // The unfinished requests whose exceptions the developer page has reported. It may also store them as handled.
@@ -51,10 +49,13 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
     {
     }
 
+    private static bool IsWanted(string name) =>
+        name == WebHooks.EndRequest.Name || name == WebHooks.Unhandled.Name || name == WebHooks.DeveloperPage.Name;
+
     private object? Subscribe(object listener)
     {
-        Predicate<string> isEnabled = static name => name is EndRequest or Unhandled or DeveloperPage;
-        return Members.Read(listener, "Name") is not Framework ? null : listener.GetType()
+        Predicate<string> isEnabled = IsWanted;
+        return Members.Read(listener, "Name") as string != WebHooks.Listener.Name ? null : listener.GetType()
             .GetMethod("Subscribe", [typeof(IObserver<KeyValuePair<string, object?>>), typeof(Predicate<string>)])!
             .Invoke(listener, [this, isEnabled]);
     }
@@ -62,17 +63,18 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
     private bool Examine(string name, object? payload)
     {
         // An event that another subscriber has enabled arrives here too.
-        object? context = name is EndRequest or Unhandled or DeveloperPage ? Members.Read(payload, "httpContext") : null;
-        if (name == DeveloperPage)
+        object? context = IsWanted(name) ? Members.Read(payload, "httpContext") : null;
+        bool isEnd = name == WebHooks.EndRequest.Name;
+        if (name == WebHooks.DeveloperPage.Name)
         {
             _shown.Add(context);
         }
-        else if (_shown.Remove(context) && name == EndRequest)
+        else if (_shown.Remove(context) && isEnd)
         {
             return false;
         }
 
-        if (context is null || (name == EndRequest ? HandledIn(context) : Members.Read(payload, "exception")) is not Exception exception)
+        if (context is null || (isEnd ? HandledIn(context) : Members.Read(payload, "exception")) is not Exception exception)
         {
             return false;
         }
@@ -80,9 +82,9 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
         string request = $"{Members.Read(context, "Request", "Method")} {Members.Read(context, "Request", "Path", "Value")}";
         escaped.Add(new EscapedException(HostedChecks.HandlerException, $"the handler of {request}", exception)
         {
-            IsCausedByClient = Members.Is(exception, $"{Framework}.Http.BadHttpRequestException")
-                || Members.Is(exception, $"{Framework}.Connections.ConnectionResetException")
-                || Members.Is(exception, $"{Framework}.Connections.ConnectionAbortedException"),
+            IsCausedByClient = Members.Is(exception, WebHooks.BadRequest.Type)
+                || Members.Is(exception, WebHooks.ConnectionReset.Type)
+                || Members.Is(exception, WebHooks.ConnectionAborted.Type),
         });
         return true;
     }
@@ -91,6 +93,8 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
     private static object? HandledIn(object context) =>
         Members.Read(context, "Response", "StatusCode") is >= ServerError
         && Members.Read(context, "Features") is IEnumerable<KeyValuePair<Type, object>> features
-            ? Members.Read(features.FirstOrDefault(static feature => feature.Key.Name == "IExceptionHandlerFeature").Value, "Error")
+            ? Members.Read(
+                features.FirstOrDefault(static feature => feature.Key.Name == WebHooks.HandledError.ShortType).Value,
+                WebHooks.HandledError.Name)
             : null;
 }

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
@@ -34,7 +35,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
     private Wait? Describe(AwaitChain chain, AwaitLines source)
     {
         AsyncFrame[] own = [.. chain.Methods.Where(method => process.OwnCode.Contains(method.Type)).Reverse()];
-        object? connection = chain.Find("ProcessRequests")?.Variable("Microsoft.AspNetCore.Server.Kestrel.Core.Internal.Http.HttpProtocol");
+        object? connection = chain.Find("ProcessRequests")?.Variable(WebHooks.Connection.Type);
         (int rank, string? subject) =
             own.Length > 0 && own[^1].Name.EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
             : Members.Read(connection, "RawTarget") is string target

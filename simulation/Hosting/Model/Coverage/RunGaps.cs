@@ -29,6 +29,9 @@ internal static class RunGaps
     public static string[] Sentences(IReadOnlyDictionary<string, long> counters) =>
         [.. In(counters).Select(static gap => SafeText.Of($"{gap.Reason} {gap.Remedy}").ReplaceLineEndings(" ").TrimEnd())];
 
+    /// <summary>The line of a gap in the message of an error that it may have caused.</summary>
+    public static string LineOf(CoverageGap gap) => $"Not checked: {gap.Reason} {gap.Remedy}";
+
     public static IReadOnlyDictionary<string, long> Add(IReadOnlyDictionary<string, long> counters, params IEnumerable<CoverageGap> gaps)
     {
         KeyValuePair<string, long>[] added = [.. gaps.Select(CounterOf)];

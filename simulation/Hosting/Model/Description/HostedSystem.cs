@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Disk;
@@ -85,6 +86,9 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
 
     /// <summary>Messages for the user about what the <see cref="Files"/> contain, but the simulator does differently.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>What could not be read from the <see cref="Files"/>. Each run has these gaps, but a recording omits them.</summary>
+    internal IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 
     [JsonInclude]
     internal SystemRules Rules { get; init; } = new();

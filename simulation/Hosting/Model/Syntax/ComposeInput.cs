@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Model.Coverage;
 
 namespace SimGraph.Hosting.Model.Syntax;
 
@@ -23,6 +24,9 @@ internal sealed class ComposeInput
 
     public IReadOnlyList<string> Notes => _unset.Count == 0 ? [.. _notes.Distinct()]
         : [$"{_unset.GetAt(0).Value}: variables that are not set count as empty: {string.Join(", ", _unset.Keys)}", .. _notes.Distinct()];
+
+    /// <summary>What could not be read from an AppHost.</summary>
+    public List<CoverageGap> Gaps { get; } = [];
 
     public void NoteUnset(string variable, SourceLine line) => _unset.TryAdd(variable, line);
 

@@ -129,5 +129,5 @@ public sealed class AppHostTests : IDisposable
     private AppResource Project(string name) => new(name) { Project = _folder.PathOf("App/App.csproj") };
 
     private HostedSystem Load(string[] paths, params AppResource[] resources) =>
-        SystemReader.Read([.. paths.Select(_folder.PathOf)], _folder.Variables.GetValueOrDefault, appHosts: _ => resources);
+        SystemReader.Read([.. paths.Select(_folder.PathOf)], _folder.Variables.GetValueOrDefault, appHosts: _ => new(resources));
 }

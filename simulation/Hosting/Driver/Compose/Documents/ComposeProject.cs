@@ -38,7 +38,7 @@ internal sealed partial class ComposeProject
     public Interpolation Variables { get; }
 
     /// <summary>Reads the resources of an AppHost. The default reports no progress, and cannot be cancelled.</summary>
-    public Func<string, AppResource[]>? AppHosts { get; init; }
+    public Func<string, AppModel>? AppHosts { get; init; }
 
     /// <param name="files">Full paths.</param>
     /// <param name="reference">The place that includes the files, if any.</param>
@@ -76,8 +76,9 @@ internal sealed partial class ComposeProject
 
     private ComposeNode ReadAppHost(SourceLine start)
     {
-        AppResource[] resources = AppHosts?.Invoke(start.File) ?? AppHost.Read(start.File, progress: null, CancellationToken.None);
-        return new AppHostDocument(resources, start with { Number = 0 }, _input).Read();
+        AppModel model = AppHosts?.Invoke(start.File) ?? AppHost.Read(start.File, progress: null, CancellationToken.None);
+        _input.Gaps.AddRange(model.Gaps);
+        return new AppHostDocument(model.Resources, start with { Number = 0 }, _input).Read();
     }
 
     private List<ComposeNode> ReadYaml(SourceLine start, SourceLine? reference)

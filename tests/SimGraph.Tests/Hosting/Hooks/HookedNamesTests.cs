@@ -1,0 +1,61 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Hooks;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Hooks;
+
+/// <summary>Keeps the tables of hooks complete, also for the code that cannot use them because it runs inside a program.</summary>
+public sealed partial class HookedNamesTests
+{
+    private static readonly string[] Folders = ["Hosting/Guest", "Hosting/Driver/Aspire/Inspection", "TestRunner"];
+
+    // The engine for containers reads JSON with similar calls.
+    private static readonly string[] Skipped = ["obj", "Containers"];
+
+    [Fact]
+    public void Each_name_that_is_read_by_reflection_has_a_hook_or_a_reason_to_have_none()
+    {
+        string[] exempt =
+        [
+            .. File.ReadLines(RepositoryFiles.Find("tests", "SimGraph.Tests", "Hosting", "Hooks", "unhooked.txt"))
+                .Where(static line => !line.StartsWith('#'))
+                .SelectMany(static line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
+        ];
+
+        // The patcher refuses a runtime that lacks a name that it knows.
+        HashSet<string> known = [.. SourcesIn("Hosting/Patching").SelectMany(LiteralsIn).SelectMany(PartsOf)];
+        known.UnionWith(HookGaps.All.SelectMany(static hook => hook.Names.Concat(hook.Types)).SelectMany(PartsOf));
+        string[] read =
+        [
+            .. from code in Folders.SelectMany(SourcesIn)
+               from call in Reflection.Matches(code)
+               from name in LiteralsIn(call.Value)
+               select name.Split('.', '+')[^1],
+        ];
+
+        Assert.Contains("uniqueID", read);
+        string[] undeclared = [.. read.Except(known).Except(exempt).Order(StringComparer.Ordinal)];
+        Assert.True(undeclared is [], $"Declare these in Model/Hooks, or explain them in unhooked.txt: {string.Join(' ', undeclared)}");
+        Assert.Empty(exempt.Except(read));
+    }
+
+    private static IEnumerable<string> SourcesIn(string folder) =>
+        Directory.EnumerateFiles(RepositoryFiles.Find(["simulation", .. folder.Split('/')]), "*.cs", SearchOption.AllDirectories)
+            .Where(static path => !path.Split(Path.DirectorySeparatorChar)[^4..].Intersect(Skipped).Any()).Select(File.ReadAllText);
+
+    private static IEnumerable<string> LiteralsIn(string code) => Literal.Matches(code).Select(static match => match.Groups[1].Value);
+
+    private static string[] PartsOf(string name) => name.Split('.', '/', '+');
+
+    // A call that takes the name of a type or a member, up to its closing parenthesis; or an index of a Reflected.
+    [GeneratedRegex("""
+        (\b(Members\.(Read|Is|Get|Method)|ProgramObjects\.Call|FieldOf|TypeOf|FindType|ServiceOf|(?<![.\w])Call)
+        |\.(Get(Type|Method|Field|Property|Interface)|Is|All|Last|Set|Call(?!\("sqlite)|Variable))
+        \((?>[^()=]|(?<open>\()|(?<-open>\)))*(?(open)(?!))\)
+        |(?<=[\w)\]])\["[A-Z][a-z]\w*"\](?=\[|\.(Text|Value|Number|Items|Call))
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Reflection { get; }
+
+    [GeneratedRegex("""["}]([\w.`+/<>$]+)(?=")""")]
+    private static partial Regex Literal { get; }
+}
