@@ -21,11 +21,17 @@ internal sealed class EarlierFrameworks(string runtime)
     /// <summary>Copies what the programs need from the installation, or else from NuGet. Reports what is not available.</summary>
     public void Ensure(IEnumerable<string> programs, Action<string> progress, CancellationToken cancellation)
     {
-        foreach (Framework framework in programs.SelectMany(NeededBy).Distinct().Where(one => !CachedFolder.TryUse(EntryOf(one))))
+        foreach (Framework framework in programs.SelectMany(NeededBy).Distinct())
         {
-            if ((FindInstalled(framework) ?? FindPackage(framework) ?? Download(framework, progress, cancellation)) is { } source)
+            Source? source = FindInstalled(framework) ?? FindPackage(framework);
+            if (source is null && !(EntryOf(framework) is { } last && CachedFolder.TryUse(last)))
             {
-                CacheFiles.Try(() => CachedFolder.Ensure(EntryOf(framework), CacheLimits.Runtimes, to => Copy(framework, source, to)));
+                source = Download(framework, progress, cancellation);
+            }
+
+            if (source is not null)
+            {
+                CacheFiles.Try(() => Use(framework, source));
             }
 
             if (FolderOf(framework) is null)
@@ -87,14 +93,22 @@ internal sealed class EarlierFrameworks(string runtime)
         return sources.MaxBy(static source => source.Version);
     }
 
-    private static void Copy(Framework framework, Source source, string entry)
+    // Each content has its own entry, so an update of the installation takes effect. The processes of runs find it through a small file.
+    private void Use(Framework framework, Source source)
     {
-        DirectoryInfo folder = Directory.CreateDirectory(Path.Join(entry, source.Version.ToString()));
-        IEnumerable<string> files = framework.Name == InstalledRuntime.Web ? Directory.GetFiles(source.Folder)
-            : BaseLibraries.Select(name => Path.Join(source.Folder, $"{name}.dll"));
-        foreach (string file in files)
+        string[] files = framework.Name == InstalledRuntime.Web ? Directory.GetFiles(source.Folder)
+            : Array.ConvertAll(BaseLibraries, name => Path.Join(source.Folder, $"{name}.dll"));
+        string pointer = PointerOf(framework), entry = $"{pointer}-{FileContent.KeyOf(files)}";
+        CachedFolder.Ensure(entry, CacheLimits.Runtimes, empty =>
         {
-            File.Copy(file, Path.Join(folder.FullName, Path.GetFileName(file)));
+            DirectoryInfo folder = Directory.CreateDirectory(Path.Join(empty, source.Version.ToString()));
+            Array.ForEach(files, file => File.Copy(file, Path.Join(folder.FullName, Path.GetFileName(file))));
+        });
+        if (EntryOf(framework) != entry)
+        {
+            string temporary = CacheFiles.Temporary(pointer);
+            File.WriteAllText(temporary, Path.GetFileName(entry));
+            File.Move(temporary, pointer, overwrite: true);
         }
     }
 
@@ -111,10 +125,13 @@ internal sealed class EarlierFrameworks(string runtime)
         return download.Try(Path.GetDirectoryName(runtime)!, progress, cancellation) ? FindPackage(framework) : null;
     }
 
-    private string EntryOf(Framework framework) => Path.Join(runtime, "earlier", $"{framework.Name}-{framework.Major}");
+    private string PointerOf(Framework framework) => Path.Join(runtime, "earlier", $"{framework.Name}-{framework.Major}");
+
+    private string? EntryOf(Framework framework) =>
+        File.Exists(PointerOf(framework)) ? Path.Join(runtime, "earlier", File.ReadAllText(PointerOf(framework))) : null;
 
     private string? FolderOf(Framework framework) =>
-        Directory.Exists(EntryOf(framework)) ? Directory.GetDirectories(EntryOf(framework)).FirstOrDefault() : null;
+        EntryOf(framework) is { } entry && Directory.Exists(entry) ? Directory.GetDirectories(entry).FirstOrDefault() : null;
 
     private sealed record Source(string Folder, Version Version);
 

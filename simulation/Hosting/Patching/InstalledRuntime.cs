@@ -1,5 +1,5 @@
-using System.Reflection.Metadata;
-using System.Reflection.PortableExecutable;
+using System.Collections.Concurrent;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Patching;
@@ -9,6 +9,8 @@ internal sealed class InstalledRuntime
 {
     public const string Core = "Microsoft.NETCore.App";
     public const string Web = "Microsoft.AspNetCore.App";
+
+    private static readonly ConcurrentDictionary<string, string> ContentOfFolders = new(StringComparer.Ordinal);
 
     private InstalledRuntime(string root, string version, string? webVersion)
     {
@@ -28,16 +30,9 @@ internal sealed class InstalledRuntime
     /// <summary>The folder of the shared framework, relative to the root.</summary>
     public string Framework => Path.Join("shared", Core, Version);
 
-    /// <summary>Distinguishes builds of one version, such as Microsoft's and that of a distribution.</summary>
-    public Guid Build
-    {
-        get
-        {
-            using var image = new PEReader(File.OpenRead(Path.Join(Root, Framework, "System.Private.CoreLib.dll")));
-            MetadataReader metadata = image.GetMetadataReader();
-            return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
-        }
-    }
+    /// <summary>A hash of its files. It distinguishes builds of one version, such as Microsoft's and that of a distribution.</summary>
+    public string Build => string.Join(' ', Folders.Select(folder => ContentOfFolders.GetOrAdd(
+        Path.Join(Root, folder), static path => FileContent.KeyOf(Directory.GetFiles(path, "*", SearchOption.AllDirectories)))));
 
     /// <summary>The folders that a private runtime needs, relative to the root.</summary>
     public IEnumerable<string> Folders

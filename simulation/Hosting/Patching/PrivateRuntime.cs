@@ -76,7 +76,8 @@ internal sealed class PrivateRuntime
     /// <summary>The folder name, which includes a hash of everything that distinguishes private runtimes.</summary>
     private static string Name(InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler)
     {
-        string build = $"{PatcherVersion.Value} {installed.Build} {installed.WebVersion} {compiler?.Version}";
+        Guid writer = typeof(Mono.Cecil.ModuleDefinition).Module.ModuleVersionId;
+        string build = $"{PatcherVersion.Value} {writer} {installed.Build} {installed.WebVersion} {compiler?.Version}";
         string contents = string.Join('\n', handlers.Signatures.Prepend(build));
         const int Digits = 16;
         return $"{installed.Version}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(contents)))[..Digits]}";

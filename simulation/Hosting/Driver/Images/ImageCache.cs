@@ -68,9 +68,8 @@ internal sealed class ImageCache(string cache, CancellationToken cancellation)
 
     public static ImageSettings SettingsIn(string folder, string digest) => new(digest, File.ReadAllText(Path.Join(folder, SettingsFile)));
 
-    private static string StampOf(string path) =>
-        File.Exists(path) && (File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)) is FileInfo { Exists: true } file
-            ? FormattableString.Invariant($"{path} {file.Length} {file.LastWriteTimeUtc.Ticks}") : path;
+    // Reading gigabytes for each command would take too long.
+    private static string StampOf(string path) => $"{path} {FileContent.StampOf(path)}";
 
     private string FolderOf(string digest) => Path.Join(_images, ContentCache.KeyOf([], Version, digest));
 

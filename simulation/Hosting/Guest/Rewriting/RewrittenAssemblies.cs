@@ -23,7 +23,10 @@ internal sealed class RewrittenAssemblies
         _patcher = patcher;
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
-        string settings = $"{Path.GetFileName(runtime)} {patcher.Versions} {patcher.ResetsStatics}";
+
+        // Rewritten code also depends on parts of the simulator outside the patcher. The compiler derives this id from all its inputs.
+        Guid simulator = typeof(RewrittenAssemblies).Module.ModuleVersionId;
+        string settings = $"{Path.GetFileName(runtime)} {simulator} {patcher.Versions} {patcher.ResetsStatics}";
         _keys = new AssemblyKeys(settings, patcher.FindsRaces, patcher.KeepsFrames)
         {
             ShowsOwners = patcher.ShowsOwners,

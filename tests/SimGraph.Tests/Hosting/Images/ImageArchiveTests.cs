@@ -126,6 +126,18 @@ public sealed class ImageArchiveTests : ImageTestBase
     }
 
     [Fact]
+    public void AnArchiveIsReadAgainIfAnotherWithItsLengthAndTimeReplacesIt()
+    {
+        string archive = Write("x.tar", new TestImage(Layer("a 1")).Saved()), next = Write("y.tar", new TestImage(Layer("a 2")).Saved());
+        Assert.Equal("a 1", Describe(Unpack(archive)));
+
+        File.SetLastWriteTimeUtc(next, File.GetLastWriteTimeUtc(archive));
+        File.Move(next, archive, overwrite: true);
+
+        Assert.Equal("a 2", Describe(Unpack(archive)));
+    }
+
+    [Fact]
     public void WhatCannotRunIsRefused()
     {
         Assert.Matches("^has an image for linux/arm64, but", ErrorOf((_image with { Architecture = "arm64" }).Saved()));
