@@ -1,20 +1,13 @@
 using System.CommandLine;
 using System.Data.Common;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
-using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Commands;
 
@@ -59,7 +52,7 @@ internal static class SoakCommand
 
             IReadOnlyList<IScenario> wanted = arguments.ScenariosOf(parsed, scenarios);
 
-            // SQLite and Hangfire load assemblies by name, and must not get those that the user's scenarios bring.
+            // SQLite loads assemblies by name, and must not get those that the user's scenarios bring.
             using IDisposable ownAssemblies = AssemblyLoadContext.EnterContextualReflection(null);
             FleetOptions? fleet = fleetArguments.Of(parsed);
             SoakOptions options = arguments.Of(parsed, await RevisionAsync(terminal.Interrupted), isFleet: fleet is not null);
@@ -69,8 +62,9 @@ internal static class SoakCommand
                 wanted = [options.Compose.ToScenario(warm: null)];
             }
 
+            var reconnection = new Reconnection(fleet?.Reconnect ?? TimeSpan.Zero, terminal.Error, terminal.Interrupted);
             using SoakDatabase database = fleet is null ? SoakDatabase.OpenFile(parsed.GetRequiredValue(arguments.State))
-                : SoakDatabase.OpenServer(fleet.ConnectionString);
+                : SoakDatabase.OpenServer(fleet.ConnectionString, reconnection);
             try
             {
                 foreach (string other in parsed.GetRequiredValue(arguments.Merge))
@@ -78,7 +72,8 @@ internal static class SoakCommand
                     terminal.Out.WriteLine($"{other}: new sessions: {SoakState.Merge(database, other)}");
                 }
 
-                SoakReport report = await RunAsync(wanted, database, options, fleet, terminal);
+                var run = new SoakRun(await SessionPrograms.BuildAsync(wanted, options, terminal), database, options, terminal);
+                SoakReport report = await (fleet is null ? run.RunAloneAsync() : run.RunInFleetAsync(fleet, reconnection));
                 SoakReportFiles.Publish(report, results);
                 terminal.Out.Write($"\n{TextReport.Plain(report)}");
                 return CommandExit.CodeOf(
@@ -92,66 +87,6 @@ internal static class SoakCommand
             }
         });
         return command;
-    }
-
-    private static async Task<SoakReport> RunAsync(
-        IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
-    {
-        SecretValues? secrets = scenarios is [HostedScenario hosted] ? hosted.Secrets.Values : null;
-        IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
-        IEnumerable<string> hostOptions = options.HostOptions.Select(word => Secrets.Hide(secrets?.Hide(word) ?? word));
-        string work = $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. hostOptions, .. options.Tests])}";
-        work += fleet is not null && options.InjectsFaults ? " --faults" : string.Empty;
-        SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
-            : new SoakState(database, FleetSchedule.IdOf(fleet, work));
-        if (options.IsChange)
-        {
-            state.MarkAsChange();
-        }
-
-        await using var session = new SoakSession(scenarios, state, options, terminal);
-        bool isComplete = true;
-        var tests = new SuiteReport([], [], TimeSpan.Zero);
-        try
-        {
-            state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
-            if (fleet is not null)
-            {
-                string id = FleetSchedule.IdOf(fleet, work);
-                (ulong, long)[] seeds = [.. FleetSchedule.RangesOf(id, fleet.Seeds)];
-                IFleetWork blocks = options.Tests is [] ? new ScenarioBlocks(session, seeds)
-                    : new TestBlocks(new(session, state, options, terminal), options.InjectsFaults, seeds);
-                using var worker = new FleetSchedule(id, session, state, fleet, blocks);
-                isComplete = await worker.RunAsync(database, options, terminal.Interrupted);
-                tests = (blocks as TestBlocks)?.Swept ?? tests;
-            }
-            else if (options.Tests is not [])
-            {
-                tests = await new TestAssemblySchedule(session, state, options, terminal).RunAsync();
-            }
-            else
-            {
-                await LocalSchedule.RunAsync(session, state, options, terminal);
-            }
-        }
-        catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
-        {
-            isComplete = false;
-        }
-
-        return new SoakReport(state.History, scenarios, options, isComplete)
-        {
-            Routes = tests.Search?.Coverage ?? [],
-            TestFindings = TestOutcome.FindingsOf(tests),
-            Exercised =
-            [
-                .. tests.HasOnlyTrials ? [] : ExerciseText.Sentences(state.Counters),
-                .. GapText.Lines(state.Counters),
-                .. SessionWarnings.Sentences(state.Counters),
-                .. tests.BaselineNotes,
-                .. RouteText.Lines(tests).Append(RouteText.Incomplete(tests)).OfType<string>(),
-            ],
-        };
     }
 
     private static async Task<string> RevisionAsync(CancellationToken cancellation)

@@ -21,10 +21,10 @@ internal static class LocalSchedule
             terminal.Out.WriteLine($"Continuing a session after {Quantity.Time(before)} of {Quantity.Time(options.Time)}");
         }
 
-        // Builds do not count as time of the session.
         var suites = new SuiteSchedule(session, state, options);
-        await suites.PrepareAsync(terminal);
+        suites.Prepare(session.Programs.Suites);
         var clock = Stopwatch.StartNew();
+        session.Elapsed = () => before + clock.Elapsed;
         foreach (Turn repetition in session.Repetitions())
         {
             await session.RunTurnAsync(state.Turns, repetition, cancellation);

@@ -1,6 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
@@ -10,21 +11,28 @@ using SimGraph.Soak.Variants;
 namespace SimGraph.Soak.Nightly;
 
 /// <summary>The steps of a session, each with its stored result. <see cref="LocalSchedule"/> or a fleet decides their order.</summary>
-internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState state, SoakOptions options, Terminal terminal)
-    : IAsyncDisposable
+internal sealed class SoakSession(SessionPrograms programs, SoakState state, SoakOptions options, Terminal terminal) : IAsyncDisposable
 {
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(5);
 
-    private readonly Canary? _canary = Canary.Draw(scenarios, options);
+    private readonly Canary? _canary = Canary.Draw(programs.Scenarios, options);
     private readonly IsolatedRuns _runs = new(options);
     private readonly ScratchClone _clone = new(options, terminal.Error);
+
+    public SessionPrograms Programs => programs;
+
+    /// <summary>The time that the session has used; null in a fleet, whose progress is in seeds.</summary>
+    public Func<TimeSpan>? Elapsed { get; set; }
+
+    /// <summary>The end of the line about a turn.</summary>
+    public string Progress => Elapsed is null ? string.Empty : $"; {Quantity.Time(Elapsed())} of {Quantity.Time(options.Time)}";
 
     /// <summary>What to explore. A scenario without plans cannot be guided, and runs as it is instead.</summary>
     /// <remarks>A Compose system gets only the profile of <c>host</c>, because its workload is written to outlast those faults.</remarks>
     public IEnumerable<Subject> Subjects => (
         from method in options.Methods
         from profile in method == Variant.Run && options.Compose is null ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
-        from scenario in scenarios
+        from scenario in programs.Scenarios
         select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
         .Distinct();
 
@@ -48,7 +56,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
             : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.ToSignature()} ({group.Runs})"))}";
         string method = turn.Variant.Method == Variant.Run ? string.Empty : $", {turn.Variant.Method}";
         string subject = IsScenario(turn.Scenario) ? $"{turn.Scenario}, profile {turn.Profile}{method}" : $"{turn.Scenario}/{turn.Profile}";
-        terminal.Out.WriteLine($"{subject}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs, "run")}, {failed}");
+        terminal.Out.WriteLine($"{subject}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs, "run")}, {failed}{Progress}");
     }
 
     /// <summary>Tries the planted defect, unless that is done.</summary>
@@ -63,13 +71,14 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         }
     }
 
+    /// <summary>A failure of this session that nobody has explained and announced; null if there is none.</summary>
+    public SoakFailure? NextUndiagnosed() => state.Read().Failures.FirstOrDefault(static one => one.Occurred && one.Diagnosis is null);
+
     /// <summary>Explains, bisects and announces the failures that are not yet diagnosed. True if there were any.</summary>
     public async Task<bool> DiagnoseAsync(CancellationToken cancellation)
     {
-        using IDisposable? reserved = state.TryReserve("diagnosis");
         bool hasNew = false;
-        while (reserved is not null
-            && state.History.Failures().FirstOrDefault(static one => one.Occurred && one.Diagnosis is null) is { } failure)
+        while (NextUndiagnosed() is { } failure)
         {
             hasNew = true;
             terminal.Out.WriteLine($"New failure: {failure.Name} in {failure.Scenario}, seed {failure.Seed}");
@@ -94,7 +103,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
     }
 
     // Otherwise it is a suite.
-    private bool IsScenario(string name) => scenarios.Any(scenario => scenario.Name == name);
+    private bool IsScenario(string name) => programs.Scenarios.Any(scenario => scenario.Name == name);
 
     private async Task AnnounceAsync(SoakFailure failure, string origin, CancellationToken cancellation)
     {
@@ -112,7 +121,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
                 // Operating systems limit the length of a variable.
                 ["SIMGRAPH_MESSAGE"] = SafeText.Of(failure.Message[..Math.Min(failure.Message.Length, 16_000)]),
                 ["SIMGRAPH_ORIGIN"] = origin,
-                ["SIMGRAPH_REPRODUCE"] = failure.ToCommand(scenarios),
+                ["SIMGRAPH_REPRODUCE"] = new LocalCommands(programs.Scenarios, programs.Tests).Of(failure),
             },
         };
         if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)

@@ -48,7 +48,10 @@ internal static class ReproduceCommand
     public static string Shrink(string path, IScenario scenario) => $"{Invocation()} shrink {QuotePath(path)}{AssemblyOf(scenario)}";
 
     /// <summary>For a run of existing tests. The order of the filters is the order of the tests.</summary>
-    public static string ForTests(string project, TestRun run, params string[] compose)
+    public static string ForTests(string project, TestRun run, params string[] compose) => ForTests(project, OptionsOf(run), compose);
+
+    /// <summary>For the run that the result of <see cref="OptionsOf"/> selects.</summary>
+    public static string ForTests(string project, string selection, string[] compose)
     {
         static string Argument(string path) => Quote(Path.GetRelativePath(Environment.CurrentDirectory, path) switch
         {
@@ -56,9 +59,15 @@ internal static class ReproduceCommand
             var relative => relative,
         });
 
-        IEnumerable<string> tests = FindingContext.Of(run).NeedsOtherTests ? [] : run.NeededTests();
         return $"{Invocation()} test {Argument(project)} " + string.Concat(compose.Select(static file => $"--compose {Argument(file)} "))
-            + string.Concat(tests.Select(static test => $"--filter {Quote(test)} ")) + SelectionOf(run);
+            + selection;
+    }
+
+    /// <summary>The options of <c>simgraph test</c> that select a run. They contain no path.</summary>
+    public static string OptionsOf(TestRun run)
+    {
+        IEnumerable<string> tests = FindingContext.Of(run).NeedsOtherTests ? [] : run.NeededTests();
+        return string.Concat(tests.Select(static test => $"--filter {Quote(test)} ")) + SelectionOf(run);
     }
 
     // Only a recording lists faults and interruptions, so such a run gets a short campaign that includes it.

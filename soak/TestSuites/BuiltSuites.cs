@@ -65,6 +65,10 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     /// <summary>The command that repeats a run.</summary>
     public string CommandOf(string assembly, TestRun run) => setup.CommandOf(built.First(suite => suite.Assembly == assembly), run);
 
+    /// <summary>The same for the options that select the run.</summary>
+    public string CommandOf(string assembly, string selection) =>
+        setup.CommandOf(built.First(suite => suite.Assembly == assembly), selection);
+
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
         () =>
         {

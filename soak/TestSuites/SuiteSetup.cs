@@ -28,9 +28,12 @@ internal sealed record SuiteSetup
     public RunSettings SettingsOf(BuiltTests? tests) => new(SettingsFile ?? tests?.SettingsFile, Settings);
 
     /// <summary>The command that repeats a run. It names the project of the assembly, if there is one.</summary>
-    public string CommandOf(BuiltTests tests, TestRun run) => string.Join(' ', (string[])
+    public string CommandOf(BuiltTests tests, TestRun run) => CommandOf(tests, ReproduceCommand.OptionsOf(run));
+
+    /// <summary>The same for the result of <see cref="ReproduceCommand.OptionsOf"/>.</summary>
+    public string CommandOf(BuiltTests tests, string selection) => string.Join(' ', (string[])
     [
-        ReproduceCommand.ForTests(tests.Source, run, Compose),
+        ReproduceCommand.ForTests(tests.Source, selection, Compose),
         .. Region.Options(),
         .. tests.Options.Arguments().Select(ReproduceCommand.Quote),
         .. SettingsFile is null ? [] : (string[])["--settings", ReproduceCommand.Quote(SettingsFile)],

@@ -40,16 +40,13 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         return BuiltSuites.Checked(() => RepetitionOf(failure, assembly, options).Repeat(turn, cancellation), cancellation);
     }
 
-    /// <exception cref="UsageException">The tests do not build.</exception>
-    public BuiltSuites Build() => BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
-
     /// <summary>Returns the reports of the first campaign of each assembly, which have the trials, with all findings.</summary>
-    /// <exception cref="UsageException">The tests do not build, or cannot be listed.</exception>
-    public async Task<SuiteReport> RunAsync()
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
+    public async Task<SuiteReport> RunAsync(BuiltSuites suites)
     {
-        BuiltSuites suites = Build();
         TimeSpan before = state.Elapsed;
         var clock = Stopwatch.StartNew();
+        session.Elapsed = () => before + clock.Elapsed;
         RepeatKnown(suites, isShared: false);
         var first = new SuiteReport([], [], TimeSpan.Zero);
         var waiting = new Queue<BuiltSuites>(suites.Split());
@@ -164,7 +161,7 @@ internal sealed class TestAssemblySchedule(SoakSession session, SoakState state,
         state.Add(turns, block);
         early.Remove();
         terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
-            + $"errors: {report.Findings.Count(static one => one.FailsCommand)}");
+            + $"errors: {report.Findings.Count(static one => one.FailsCommand)}{session.Progress}");
         return report;
     }
 }

@@ -5,4 +5,5 @@ namespace SimGraph.Soak.Nightly.Fleet;
 /// <param name="Campaign">Its name.</param>
 /// <param name="Seeds">For each scenario and profile.</param>
 /// <param name="Lease">After this time without a heartbeat, the seeds of a worker go to another one.</param>
-internal sealed record FleetOptions(string ConnectionString, string Campaign, long Seeds, TimeSpan Lease);
+/// <param name="Reconnect">For how long a worker waits for the database.</param>
+internal sealed record FleetOptions(string ConnectionString, string Campaign, long Seeds, TimeSpan Lease, TimeSpan Reconnect);

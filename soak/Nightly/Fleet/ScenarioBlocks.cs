@@ -12,7 +12,7 @@ internal sealed class ScenarioBlocks(SoakSession session, IEnumerable<(ulong Fir
            select new Turn(subject.Scenario, subject.Profile, range.First) { Seeds = range.Count },
     ];
 
-    public int Blocks => _turns.Length;
+    public IReadOnlyList<long> Blocks => field ??= Array.ConvertAll(_turns, static turn => turn.Seeds!.Value);
 
     public async Task RunAsync(int block, CancellationToken cancellation)
     {

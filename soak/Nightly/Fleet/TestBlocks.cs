@@ -15,9 +15,9 @@ internal sealed class TestBlocks : IFleetWork
     private readonly BuiltSuites _suites;
     private readonly (BuiltSuites Suite, SuiteOptions Part)[] _blocks;
 
-    public TestBlocks(TestAssemblySchedule tests, bool injectsFaults, IReadOnlyList<(ulong First, long Count)> seeds)
+    public TestBlocks(TestAssemblySchedule tests, BuiltSuites suites, bool injectsFaults, IReadOnlyList<(ulong First, long Count)> seeds)
     {
-        (_tests, _suites) = (tests, tests.Build());
+        (_tests, _suites) = (tests, suites);
 
         // The numbers of the blocks would differ between machines.
         if (_suites.Skipped is [var skipped, ..])
@@ -34,9 +34,10 @@ internal sealed class TestBlocks : IFleetWork
         ];
         BuiltSuites[] assemblies = [.. _suites.Split().OrderBy(static one => one.Assemblies.Single(), StringComparer.Ordinal)];
         _blocks = [.. parts.SelectMany(_ => assemblies, static (part, suite) => (suite, part))];
+        Blocks = Array.ConvertAll(_blocks, static block => block.Part.OnlyTrials ? 0 : block.Part.Seeds!.Value);
     }
 
-    public int Blocks => _blocks.Length;
+    public IReadOnlyList<long> Blocks { get; }
 
     /// <summary>The sweeps of this machine.</summary>
     public SuiteReport Swept

@@ -28,7 +28,7 @@ internal static class HtmlReport
         var body = new XElement(
             "body", Text("h1", title), report.Summary.Select(static line => Text("p", line)), Text("p", Introduction),
             report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report)),
-            Trend(report.Sessions), Scenarios(report.Totals), Probes(report.ProbesMissed));
+            Trend(report.Results.Sessions), Scenarios(report.Totals), Probes(report.Results.ProbesMissed));
         var head = new XElement(
             "head", new XElement("meta", new XAttribute("charset", "utf-8")), Policy(), Text("title", title), Text("style", Style));
         return $"<!DOCTYPE html>\n{new XElement("html", new XAttribute("lang", "en"), head, body)}\n";
@@ -51,21 +51,22 @@ internal static class HtmlReport
     // The picture may come from the file of another machine. It inherits the report's policy, which admits only the viewer's script.
     private static XElement Picture(string page) => new(
         "details", Text("summary", "The whole run"),
+        Text("p", "This picture has the paths of the machine that drew it. To reproduce the failure, use the command above."),
         new XElement("iframe", new XAttribute("sandbox", "allow-scripts"), new XAttribute("srcdoc", SafeText.Printable(page)), ""));
 
     private static XElement Policy() => new(
         "meta", new XAttribute("http-equiv", "Content-Security-Policy"),
         new XAttribute("content", $"default-src 'none'; style-src 'unsafe-inline'; script-src {RunPage.ScriptSource}"));
 
-    private static XElement[] Trend(List<SessionTotals> sessions) =>
+    private static XElement[] Trend(IReadOnlyList<SessionTotals> sessions) => sessions.Count == 0 ? [] :
     [
         Text("h2", "Recent sessions"),
         Text("p", "A probe marks a situation that should be tested, such as a crash during a write. Coverage is the share that occurred."),
         Table(
-            ["started (UTC)", "commit", "runs", "virtual time", "coverage", "probes never hit", "failed runs"],
+            ["started (UTC)", "commit", "build", "runs", "virtual time", "coverage", "probes never hit", "failed runs"],
             sessions.Select(session => (object[])
             [
-                session.Started.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture), session.Revision,
+                session.Started.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture), session.Revision, session.Build,
                 Bar(session.Runs, sessions.Max(static one => one.Runs), Quantity.Count(session.Runs)),
                 Bar(session.VirtualTime.Ticks, sessions.Max(static one => one.VirtualTime.Ticks), Quantity.Time(session.VirtualTime)),
                 Bar(session.ProbesHit, session.Probes, $"{session.ProbesHit} of {session.Probes}"), session.Probes - session.ProbesHit,
@@ -88,7 +89,7 @@ internal static class HtmlReport
             ])),
     ];
 
-    private static XElement[] Probes(ILookup<string, string> missed) => missed.Count == 0 ? [] :
+    private static XElement[] Probes(IReadOnlyList<IGrouping<string, string>> missed) => missed.Count == 0 ? [] :
     [
         Text("h2", "Probes never hit in this session"),
         Table(

@@ -10,31 +10,30 @@ using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Reports;
 
-/// <summary>The result of a session, with the sentences that all formats share. It needs no database once it exists.</summary>
-internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> scenarios, SoakOptions options, bool isComplete)
+/// <summary>The result of a session, with the sentences that all formats share. It needs no database.</summary>
+internal sealed record SoakReport(SessionResults Results, SessionPrograms Programs, SoakOptions Options)
 {
     /// <summary>Of all sessions, new ones first.</summary>
     public IReadOnlyList<SoakFailure> Failures { get; } =
-        [.. history.Failures().OrderBy(static failure => failure.Status).ThenBy(static failure => failure.Class)];
+        [.. Results.Failures.OrderBy(static failure => failure.Status).ThenBy(static failure => failure.Class)];
 
-    public IReadOnlyList<ScenarioTotals> Totals { get; } = history.Scenarios();
+    public IReadOnlyList<ScenarioTotals> Totals => Results.Totals;
 
-    public List<SessionTotals> Sessions { get; } = history.Sessions();
-
-    public ILookup<string, string> ProbesMissed { get; } = history.ProbesMissed();
+    /// <summary>Why the session has ended early, and what to do; null if it is complete.</summary>
+    public string? Unfinished { get; init; }
 
     /// <summary>The failures that make the session fail.</summary>
     public IEnumerable<SoakFailure> Reasons =>
-        Failures.Where(failure => options.IsChange ? failure.Status == FailureStatus.New : failure.Occurred);
+        Failures.Where(failure => Options.IsChange ? failure.Status == FailureStatus.New : failure.Occurred);
 
     /// <summary>Why the absence of failures proves nothing; null if it does.</summary>
     public string? Shortcoming => this switch
     {
-        { Canary.IsFound: false } => "Invalid: the checks did not find a planted defect",
-        _ when !isComplete => "Incomplete: the same command continues the session",
+        { Results.Canary.IsFound: false } => "Invalid: the checks did not find a planted defect",
+        { Unfinished: { } reason } => $"Incomplete: {reason}",
         { Failure: not null } => "Incomplete",
         _ when Totals.Sum(static total => total.Runs) == 0 => "Invalid: no run was completed",
-        { UnmetPremises: { } unmet } when !Reasons.Any() => $"Inconclusive: {unmet}",
+        { Results.UnmetPremises: { } unmet } when !Reasons.Any() => $"Inconclusive: {unmet}",
         _ => null,
     };
 
@@ -47,7 +46,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     /// <summary>What this process has found in tests. Unlike the state, they have rules, source lines and warnings.</summary>
     public IReadOnlyList<Finding> TestFindings { get; init; } = [];
 
-    public IReadOnlyList<IScenario> Scenarios => scenarios;
+    public IReadOnlyList<IScenario> Scenarios => Programs.Scenarios;
 
     public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
 
@@ -57,18 +56,16 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         $"{Quantity.Count(Totals.Sum(static total => total.Runs), "run")}, "
             + (Totals.Sum(static total => total.VirtualTime.Ticks) is > 0 and long ticks
                 ? $"{Quantity.Time(new TimeSpan(ticks))} of virtual time, " : string.Empty)
-            + $"commit {options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
+            + $"commit {Options.Revision}, build {Programs.Build.Id}. "
+            + $"Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
-        .. options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
+        .. Unfinished is null || Verdict == $"Incomplete: {Unfinished}" ? [] : new[] { $"Incomplete: {Unfinished}." },
+        .. Options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
         .. Exercised,
-        .. Canary is null ? [] : new[] { Canary.Description },
+        .. Results.Canary is { } canary ? new[] { canary.Description } : [],
     ];
 
-    private string? UnmetPremises { get; } = history.UnmetPremises();
-
-    private CanaryResult? Canary { get; } = history.Canary();
-
-    private CommandFailure? Failure { get; set; }
+    private CommandFailure? Failure { get; init; }
 
     public static string TitleOf(SoakFailure failure) =>
         $"{(failure.Status == FailureStatus.Unseen ? "Not seen" : failure.Status)}: {failure.Name} in {failure.Scenario}";
@@ -78,6 +75,8 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         string since = failure.Status switch
         {
             _ when failure is { Occurred: false, Answer: { } answer } => $"{answer.Text} ",
+            FailureStatus.Fixed when failure.CleanCommit is { } commit =>
+                $"{Quantity.Count(failure.CleanRuns)} clean runs since, with commit {commit}: fixed there with a confidence of 95 %. ",
             FailureStatus.Fixed => $"{Quantity.Count(failure.CleanRuns)} clean runs since: fixed with a confidence of 95 %. ",
             FailureStatus.Unseen when failure.NeedsAnswer => "Not checked since. ",
             FailureStatus.Unseen =>
@@ -92,26 +91,21 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     }
 
     /// <summary>The same report for a command that has ended with this failure, if any.</summary>
-    public SoakReport After(CommandFailure? failure)
-    {
-        var copy = (SoakReport)MemberwiseClone();
-        copy.Failure = failure;
-        return copy;
-    }
+    public SoakReport After(CommandFailure? failure) => this with { Failure = failure };
 
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)
     {
-        string command = failure.ToCommand(scenarios) ?? $"there is no scenario {failure.Scenario} any more";
+        var commands = new LocalCommands(Programs.Scenarios, Programs.Tests);
+        string command = commands.Of(failure) ?? $"there is no scenario {failure.Scenario} any more";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)
-            ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
+            && File.Exists(trace) ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
 
         // The reports of earlier releases begin without a rank.
         string[] headings = [$"error: {failure.Class} ", $"{failure.Class} "];
         if (failure.Diagnosis?.Events is { } report && headings.Any(one => report.StartsWith(one, StringComparison.OrdinalIgnoreCase)))
         {
-            // The report is that of the first failing run, whose files may be gone in a later session.
-            return SafeText.Of(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
+            return SafeText.Of(commands.Adapt(report, failure, command));
         }
 
         string events = failure.Diagnosis is { Events.Length: > 0 }

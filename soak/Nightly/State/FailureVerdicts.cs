@@ -1,3 +1,6 @@
+// One build alone must earn the verdict "fixed": the clean runs of several builds never add up. Once earned for a commit, the verdict
+// is part of the history of later commits, so that the failure is new if it comes back.
+
 using SimGraph.Soak.Nightly.Commits;
 
 namespace SimGraph.Soak.Nightly.State;
@@ -19,7 +22,7 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
         {
             // A failure that comes back after it was fixed is a new one: otherwise a change that brings it back would pass.
             if (sinceFixed.Count > 0 && sinceFixed[^1].Session != next.Session
-                && Count(sinceFixed, next.Session.Revision, next.Session.Started).IsFixed)
+                && Count(sinceFixed, next.Session, next.Session.Started, static _ => true).IsFixed)
             {
                 sinceFixed.Clear();
             }
@@ -27,8 +30,21 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
             sinceFixed.Add(next);
         }
 
-        SoakFailure failure = Count(sinceFixed, current.Revision, DateTimeOffset.MaxValue);
+        SoakFailure failure = Count(sinceFixed, current, DateTimeOffset.MaxValue, session => SpeaksForCurrent(session, sinceFixed));
         return failure with { Status = StatusOf(sinceFixed.ConvertAll(static one => one.Session), failure.IsFixed) };
+    }
+
+    // Another build of the same commit proves nothing. Nor does one of a commit that has failed, whose repair may never be committed.
+    private bool SpeaksForCurrent(SessionInfo session, List<(SessionInfo Session, SoakFailure Failure)> occurrences)
+    {
+        if (session.Build == current.Build)
+        {
+            return true;
+        }
+
+        bool commitHasFailed = occurrences.Exists(one => one.Session.Revision == session.Revision);
+        bool currentHasFailed = occurrences.Exists(one => one.Session.Build == current.Build);
+        return session.Revision != current.Revision && !commitHasFailed && !currentHasFailed;
     }
 
     private FailureStatus StatusOf(List<SessionInfo> sessions, bool isFixed)
@@ -45,18 +61,22 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
     }
 
     // Each profile and method has its own probability of showing a failure, so each is counted alone, and the best evidence decides.
-    private SoakFailure Count(List<(SessionInfo Session, SoakFailure Failure)> occurrences, string revision, DateTimeOffset before)
+    private SoakFailure Count(
+        List<(SessionInfo Session, SoakFailure Failure)> occurrences, SessionInfo asking, DateTimeOffset before,
+        Func<SessionInfo, bool> isEvidence)
     {
         (SessionInfo first, SessionInfo last) = (occurrences[0].Session, occurrences[^1].Session);
         string[] failed = [.. occurrences.Select(static one => one.Session.Revision).Distinct()];
+        HashSet<string> failedBuilds = [.. occurrences.Select(static one => one.Session.Build)];
 
         // Older commits and other branches may never have had the defect.
         bool HadDefect(SessionInfo session) => Array.Exists(failed, one => ancestry.Contains(session.Revision, one));
-        bool IsDuring(SessionInfo session) => session.Started >= first.Started && session.Started <= last.Started && HadDefect(session);
+        bool IsDuring(SessionInfo session) => session.Started >= first.Started && session.Started <= last.Started && HadDefect(session)
+            && failedBuilds.Contains(session.Build);
 
         // A fix counts only if the commit in question has it, and if no later commit has failed.
         bool IsAfter(SessionInfo session) => session.Started > last.Started && session.Started < before && HadDefect(session)
-            && ancestry.Contains(revision, session.Revision)
+            && isEvidence(session) && ancestry.Contains(asking.Revision, session.Revision)
             && !Array.Exists(failed, one => one != session.Revision && ancestry.Contains(one, session.Revision));
 
         StoredAnswer? answer = AnswersOf(occurrences[^1].Failure).Where(one => IsAfter(one.Session))
@@ -70,8 +90,20 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
                 Counted = group.Key,
                 FailedRuns = group.Sum(static failure => failure.FailedRuns),
                 RunsUntilLast = runs[group.Key].Where(one => IsDuring(one.Session)).Sum(static one => one.Runs),
-                CleanRuns = runs[group.Key].Where(one => IsAfter(one.Session)).Sum(static one => one.Runs),
             })
+            .SelectMany(failure => ForEachBuild(failure, runs[failure.Counted!].Where(one => IsAfter(one.Session)), asking.Build))
             .MaxBy(static failure => (double)failure.CleanRuns / failure.CleanRunsNeeded)!;
     }
+
+    // The clean runs of another build are mentioned only if they have sufficed.
+    private static IEnumerable<SoakFailure> ForEachBuild(
+        SoakFailure failure, IEnumerable<(SessionInfo Session, long Runs)> clean, string own) => clean
+        .GroupBy(static one => one.Session.Build)
+        .Select(build => failure with
+        {
+            CleanRuns = build.Sum(static one => one.Runs),
+            CleanCommit = build.Key == own ? null : build.MaxBy(static one => one.Session.Started).Session.Revision,
+        })
+        .Where(static counted => counted.CleanCommit is null || counted.CleanRuns >= counted.CleanRunsNeeded)
+        .Append(failure);
 }

@@ -1,4 +1,9 @@
+// A server can end a connection at any moment, even between a commit and its answer. The statement or the whole transaction is then
+// repeated on a new connection. That is safe because every row has a key, and an insert skips a row that exists.
+
+using System.Data;
 using System.Data.Common;
+using System.Net.Sockets;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -7,121 +12,71 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>A connection to a SQLite file or a PostgreSQL database with the tables of soak sessions. Not thread-safe.</summary>
 internal sealed class SoakDatabase : IDisposable
 {
-    private const long FileVersion = 6;
-
-    private const string Tables =
-        """
-        CREATE TABLE IF NOT EXISTS session (id TEXT PRIMARY KEY, started TEXT NOT NULL, revision TEXT NOT NULL);
-        CREATE TABLE IF NOT EXISTS turn (
-            session TEXT NOT NULL, number BIGINT NOT NULL, scenario TEXT NOT NULL, profile TEXT NOT NULL,
-            explores BIGINT NOT NULL, first_seed BIGINT NOT NULL, runs BIGINT NOT NULL,
-            virtual_seconds FLOAT NOT NULL, cpu_seconds FLOAT NOT NULL, PRIMARY KEY (session, number));
-        CREATE TABLE IF NOT EXISTS failure (
-            session TEXT NOT NULL, number BIGINT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, seed BIGINT NOT NULL,
-            runs BIGINT NOT NULL, message TEXT NOT NULL, artifact TEXT, PRIMARY KEY (session, number, class, name));
-        CREATE TABLE IF NOT EXISTS variant (
-            session TEXT NOT NULL, number BIGINT NOT NULL, method TEXT NOT NULL, corpus TEXT NOT NULL, novel TEXT NOT NULL,
-            PRIMARY KEY (session, number));
-        CREATE TABLE IF NOT EXISTS sweep (
-            session TEXT NOT NULL, number BIGINT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, variant TEXT NOT NULL,
-            PRIMARY KEY (session, number, class, name));
-        CREATE TABLE IF NOT EXISTS probe (
-            session TEXT NOT NULL, scenario TEXT NOT NULL, name TEXT NOT NULL, hit BIGINT NOT NULL,
-            PRIMARY KEY (session, scenario, name, hit));
-        CREATE TABLE IF NOT EXISTS diagnosis (
-            session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
-            events TEXT NOT NULL, picture TEXT NOT NULL, origin TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
-        CREATE TABLE IF NOT EXISTS answer (
-            session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
-            fixed BIGINT NOT NULL, message TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
-        CREATE TABLE IF NOT EXISTS canary (session TEXT PRIMARY KEY, found BIGINT NOT NULL, description TEXT NOT NULL);
-        CREATE TABLE IF NOT EXISTS change_session (session TEXT PRIMARY KEY);
-        CREATE TABLE IF NOT EXISTS unfinished (session TEXT PRIMARY KEY, options TEXT NOT NULL, seconds FLOAT NOT NULL);
-        """;
-
-    // Version 1 has no diagnoses. Without one, its failures would be announced a second time.
-    private const string Upgrade =
-        """
-        INSERT OR IGNORE INTO diagnosis SELECT f.session, t.scenario, f.class, f.name, '', '', ''
-        FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number;
-        """;
-
-    // Versions up to 3 do not record which sessions judged a change, but only those explored seeds from 2^62 on.
-    private const string MarkChanges =
-        """
-        INSERT OR IGNORE INTO change_session SELECT session FROM turn WHERE explores = 1 AND first_seed >= 4611686018427387904;
-        """;
+    /// <summary>A server that does not answer for this long counts as lost.</summary>
+    private const int StatementSecondsMax = 120;
 
     private readonly DbConnection _connection;
 
-    private SoakDatabase(DbConnection connection) => _connection = connection;
+    // Null for a file.
+    private readonly Reconnection? _reconnection;
+    private bool _isInAttempt;
+    private bool _hasConnected;
+
+    private SoakDatabase(DbConnection connection, Reconnection? reconnection) => (_connection, _reconnection) = (connection, reconnection);
 
     /// <summary>Opens a file, and creates it if there is none.</summary>
     /// <exception cref="UsageException">It cannot be opened, or is not of this kind.</exception>
-    public static SoakDatabase OpenFile(string path) => Open(
-        new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = path, Pooling = false }.ToString()), path, database =>
+    public static SoakDatabase OpenFile(string path)
+    {
+        var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = path, Pooling = false }.ToString());
+        return Open(new SoakDatabase(connection, reconnection: null), path, database =>
         {
-            long version = (long)database.Query("PRAGMA user_version")[0][0];
-            bool isEmpty = version == 0 && database.Query("SELECT 1 FROM sqlite_master").Count == 0;
-            bool hasTurns = database.Query("SELECT 1 FROM sqlite_master WHERE name = 'turn'").Count > 0;
-            if (isEmpty || (hasTurns && version is >= 1 and < FileVersion))
-            {
-                string upgrade = version == 1 ? Upgrade + MarkChanges : version < 4 ? MarkChanges : string.Empty;
-                database.Execute($"BEGIN IMMEDIATE; {Tables} {upgrade} PRAGMA user_version = {FileVersion}; COMMIT");
-            }
-            else if (!hasTurns || version != FileVersion)
-            {
-                throw new UsageException($"{path} is not a file of `simgraph soak`, or is of a newer version");
-            }
+            connection.Open();
+            SoakSchema.PrepareFile(database, path);
         });
+    }
 
     /// <summary>Connects to a server. The tables are in the schema <c>simgraph</c>.</summary>
     /// <exception cref="UsageException">The connection fails.</exception>
-    public static SoakDatabase OpenServer(string connectionString)
+    public static SoakDatabase OpenServer(string connectionString, Reconnection? reconnection = null) =>
+        Open(OfServer(connectionString, reconnection ?? Reconnection.Once()), "--postgres", static one => one.Execute("SELECT 1"));
+
+    /// <summary>Like <see cref="OpenServer"/>, but the first statement connects.</summary>
+    /// <exception cref="UsageException">The connection string is malformed.</exception>
+    public static SoakDatabase OfServer(string connectionString, Reconnection reconnection)
     {
-        NpgsqlConnection connection;
         try
         {
-            connection = new NpgsqlConnection(new NpgsqlConnectionStringBuilder(connectionString) { Pooling = false }.ToString());
+            var settings = new NpgsqlConnectionStringBuilder(connectionString) { Pooling = false };
+            return new SoakDatabase(new NpgsqlConnection(settings.ToString()), reconnection);
         }
         catch (ArgumentException)
         {
             // The message of the exception may quote a password.
             throw new UsageException("--postgres: this is not of the form Host=db;Database=soak;Username=ci");
         }
-
-        return Open(connection, "--postgres", static database =>
-        {
-            using IDisposable creation = database.Lock("tables");
-            database.Execute($"CREATE SCHEMA IF NOT EXISTS simgraph; SET search_path TO simgraph; {Tables}");
-        });
     }
 
-    /// <summary>Waits for a lock among all clients of a server. The lock also ends with the connection.</summary>
-    public IDisposable Lock(string name)
+    /// <summary>Runs statements as one transaction. After a lost connection, <paramref name="work"/> runs again.</summary>
+    public void Transact(Action work) => Repeat(() =>
     {
-        Execute("SELECT pg_advisory_lock(hashtextextended(@p0, 0))", name);
-        return new AdvisoryLock(this, name);
-    }
-
-    /// <summary>Takes such a lock; null if another client has it. A file has no other clients.</summary>
-    public IDisposable? TryLock(string name) =>
-        _connection is SqliteConnection || (bool)Query("SELECT pg_try_advisory_lock(hashtextextended(@p0, 0))", name)[0][0]
-            ? new AdvisoryLock(this, name) : null;
-
-    public DbTransaction BeginTransaction() => _connection.BeginTransaction();
+        using DbTransaction transaction = _connection.BeginTransaction();
+        work();
+        transaction.Commit();
+        return true;
+    });
 
     /// <summary>Adds a row; false if there is one with its key.</summary>
     public bool TryInsert(string table, params object[] row) => Execute(
         $"INSERT INTO {table} VALUES ({string.Join(", ", row.Select(static (_, i) => $"@p{i}"))}) ON CONFLICT DO NOTHING", row) > 0;
 
-    public int Execute(string text, params object[] values)
+    public int Execute(string text, params object[] values) => Repeat(() =>
     {
         using DbCommand command = CreateCommand(text, values);
         return command.ExecuteNonQuery();
-    }
+    });
 
-    public List<object[]> Query(string text, params object[] values)
+    public List<object[]> Query(string text, params object[] values) => Repeat(() =>
     {
         using DbCommand command = CreateCommand(text, values);
         using DbDataReader reader = command.ExecuteReader();
@@ -134,25 +89,64 @@ internal sealed class SoakDatabase : IDisposable
         }
 
         return rows;
-    }
+    });
 
     public void Dispose() => _connection.Dispose();
 
-    private static SoakDatabase Open(DbConnection connection, string name, Action<SoakDatabase> prepare)
+    private static SoakDatabase Open(SoakDatabase database, string name, Action<SoakDatabase> connect)
     {
-        var database = new SoakDatabase(connection);
         try
         {
-            connection.Open();
-            prepare(database);
+            connect(database);
             return database;
         }
-        catch (Exception exception) when (
-            exception is DbException or ArgumentException or System.Net.Sockets.SocketException or UsageException)
+        catch (Exception exception) when (exception is DbException or ArgumentException or SocketException or UsageException)
         {
             database.Dispose();
+            database._reconnection?.ThrowIfInterrupted();
             throw exception as UsageException ?? new UsageException($"{name}: {exception.Message}");
         }
+    }
+
+    private T Repeat<T>(Func<T> work) => _reconnection is null || _isInAttempt ? work() : _reconnection.Run(() => Attempt(work));
+
+    private T Attempt<T>(Func<T> work)
+    {
+        _isInAttempt = true;
+        try
+        {
+            if (_connection.State != ConnectionState.Open)
+            {
+                _connection.Open();
+                SoakSchema.PrepareServer(this);
+                _hasConnected = true;
+            }
+
+            return work();
+        }
+        catch (Exception exception) when (IsOutage(exception))
+        {
+            _connection.Close();
+            bool hasAnswered = _hasConnected || exception is PostgresException;
+            throw new DatabaseLostException(exception.Message, exception) { HasEverAnswered = hasAnswered };
+        }
+        finally
+        {
+            _isInAttempt = false;
+        }
+    }
+
+    private bool IsOutage(Exception exception)
+    {
+        // After a failover, the old server may come back as a standby.
+        if (exception is NpgsqlException { IsTransient: true } or PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction })
+        {
+            return true;
+        }
+
+        // A name or a login that has worked can fail while its server is replaced.
+        bool isOfConnection = exception is DbException or SocketException or IOException or InvalidOperationException;
+        return _hasConnected && isOfConnection && _connection.State != ConnectionState.Open;
     }
 
     private DbCommand CreateCommand(string text, object[] values)
@@ -161,9 +155,7 @@ internal sealed class SoakDatabase : IDisposable
 #pragma warning disable CA2100 // Constants of this folder; what comes from outside is a parameter.
         command.CommandText = text;
 #pragma warning restore CA2100
-
-        // Workers wait for the one that fills the queue.
-        command.CommandTimeout = 600;
+        command.CommandTimeout = StatementSecondsMax;
         for (int i = 0; i < values.Length; i++)
         {
             DbParameter parameter = command.CreateParameter();
@@ -175,16 +167,5 @@ internal sealed class SoakDatabase : IDisposable
         }
 
         return command;
-    }
-
-    private sealed class AdvisoryLock(SoakDatabase database, string name) : IDisposable
-    {
-        public void Dispose()
-        {
-            if (database._connection is NpgsqlConnection { State: System.Data.ConnectionState.Open })
-            {
-                database.Execute("SELECT pg_advisory_unlock(hashtextextended(@p0, 0))", name);
-            }
-        }
     }
 }

@@ -65,8 +65,11 @@ internal sealed record SoakFailure
     /// <summary>Runs that could have shown it, from the first to the last session with it.</summary>
     public long RunsUntilLast { get; init; }
 
-    /// <summary>Such runs after that.</summary>
+    /// <summary>Such runs after that, all of one build.</summary>
     public long CleanRuns { get; init; }
+
+    /// <summary>The earlier commit whose build has made the clean runs; null if it is the build of this session.</summary>
+    public string? CleanCommit { get; init; }
 
     public required FailureStatus Status { get; init; }
 
@@ -101,6 +104,6 @@ internal sealed record SoakFailure
 
     public string ToCommand(IScenario scenario) =>
         Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed)
-        : Artifact is not null ? ReproduceCommand.For(Artifact, scenario)
+        : File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
         : ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString());
 }

@@ -7,7 +7,7 @@ using SimGraph.Soak.Variants;
 namespace SimGraph.Soak.Nightly.State;
 
 /// <summary>Reads the results of all sessions, as one of them sees them.</summary>
-internal sealed class SoakHistory(SoakDatabase database, string session)
+internal sealed class SoakHistory(SoakDatabase database, string session, string revision, string build)
 {
     /// <summary>Of the commits of <see cref="Revisions"/>. Until it is set, only runs of a failure's own commits can clear it.</summary>
     public Ancestry Ancestry { get; set; } = new(new Dictionary<string, string[]>(), []);
@@ -16,11 +16,19 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     public List<string> Revisions() => database.Query("SELECT revision FROM session GROUP BY revision ORDER BY max(started) DESC")
         .ConvertAll(static row => (string)row[0]);
 
+    /// <summary>The builds of the sessions whose ids begin with this text.</summary>
+    public List<string> BuildsOf(string prefix) => database.Query("SELECT id FROM build WHERE session LIKE @p0 ORDER BY id", $"{prefix}%")
+        .ConvertAll(static row => (string)row[0]);
+
     /// <summary>The seed after all that were explored, in a range of seeds. Without a profile, all profiles count.</summary>
+    /// <remarks>Each build of a commit explores the seeds of that commit itself. The next commit gets new ones.</remarks>
     public ulong NextSeed(string scenario, string? profile, ulong first, ulong last) => database.Query(
-        "SELECT max(first_seed + runs) FROM turn "
-            + "WHERE explores = 1 AND scenario = @p0 AND @p1 IN (profile, '') AND first_seed BETWEEN @p2 AND @p3",
-        scenario, profile ?? string.Empty, (long)first, (long)last)[0][0] is long seed ? (ulong)seed : first;
+        """
+        SELECT max(first_seed + runs) FROM turn
+        WHERE explores = 1 AND scenario = @p0 AND @p1 IN (profile, '') AND first_seed BETWEEN @p2 AND @p3 AND session NOT IN (
+            SELECT s.id FROM session s JOIN build b ON b.session = s.id WHERE s.revision = @p4 AND b.id <> @p5)
+        """,
+        scenario, profile ?? string.Empty, (long)first, (long)last, revision, build)[0][0] is long seed ? (ulong)seed : first;
 
     /// <summary>How many turns all sessions have explored of a subject.</summary>
     public long TurnsOf(Subject subject) => (long)database.Query(
@@ -72,10 +80,11 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         SELECT s.started, s.revision, CAST(sum(t.runs) AS BIGINT), sum(t.virtual_seconds),
             (SELECT CAST(coalesce(sum(runs), 0) AS BIGINT) FROM failure WHERE session = s.id),
             (SELECT count(*) FROM probe WHERE session = s.id AND hit = 1 AND name NOT LIKE '{Premises.Prefix}%'),
-            (SELECT count(DISTINCT scenario || ' ' || name) FROM probe WHERE session = s.id AND name NOT LIKE '{Premises.Prefix}%')
+            (SELECT count(DISTINCT scenario || ' ' || name) FROM probe WHERE session = s.id AND name NOT LIKE '{Premises.Prefix}%'),
+            (SELECT id FROM build WHERE session = s.id)
         FROM session s JOIN turn t ON t.session = s.id GROUP BY s.id ORDER BY s.started DESC LIMIT 30
         """).ConvertAll(static row => new SessionTotals(
-            TimeOf(row[0]), (string)row[1], (long)row[2], SpanOf(row[3]), (long)row[4], (long)row[5], (long)row[6]));
+            TimeOf(row[0]), (string)row[1], BuildOf(row[7]), (long)row[2], SpanOf(row[3]), (long)row[4], (long)row[5], (long)row[6]));
 
     /// <summary>All failures of all sessions.</summary>
     public IReadOnlyList<SoakFailure> Failures()
@@ -101,12 +110,9 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             .ToLookup(static row => ((string)row[0], (ViolationClass)(long)row[1], (string)row[2]));
 
         // Last, because other workers of a fleet can add sessions between these queries.
-        Dictionary<string, SessionInfo> sessions = database
-            .Query("SELECT s.id, s.started, s.revision, c.session FROM session s LEFT JOIN change_session c ON c.session = s.id")
-            .Select(static row => new SessionInfo((string)row[0], TimeOf(row[1]), (string)row[2], IsChange: row[3] is string))
-            .ToDictionary(static one => one.Id);
+        Dictionary<string, SessionInfo> sessions = SessionsById();
         var verdicts = new FailureVerdicts(
-            sessions.GetValueOrDefault(session) ?? new SessionInfo(session, DateTimeOffset.MaxValue, string.Empty, IsChange: false),
+            sessions.GetValueOrDefault(session) ?? new SessionInfo(session, DateTimeOffset.MaxValue, revision, build, IsChange: false),
             runs.ToLookup(
                 static row => new Subject((string)row[0], (string)row[1], (string)row[2]), row => (sessions[(string)row[3]], (long)row[4])),
             Ancestry)
@@ -122,6 +128,16 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
                     WithDiagnosis(verdicts.Of(occurrences), occurrences.MinBy(static one => one.Session.Started).Failure)),
         ];
     }
+
+    private Dictionary<string, SessionInfo> SessionsById() => database.Query(
+        """
+        SELECT s.id, s.started, s.revision, b.id, c.session
+        FROM session s LEFT JOIN build b ON b.session = s.id LEFT JOIN change_session c ON c.session = s.id
+        """)
+        .Select(static row => new SessionInfo((string)row[0], TimeOf(row[1]), (string)row[2], BuildOf(row[3]), IsChange: row[4] is string))
+        .ToDictionary(static one => one.Id);
+
+    private static string BuildOf(object id) => id as string ?? string.Empty;
 
     private static SoakFailure OccurrenceOf(object[] row, SessionInfo seenBy) => new()
     {

@@ -1,6 +1,5 @@
 // Every row of results belongs to one session, and is never changed; what is known of a failure is computed from the rows.
 
-using System.Data.Common;
 using System.Globalization;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -10,10 +9,22 @@ using SimGraph.Soak.Variants;
 namespace SimGraph.Soak.Nightly.State;
 
 /// <summary>Stores the results of one session.</summary>
-internal sealed class SoakState(SoakDatabase database, string session)
+/// <param name="database">Has all sessions.</param>
+/// <param name="session">The id of this one.</param>
+/// <param name="revision">Its commit.</param>
+/// <param name="build">Its <see cref="TestedBuild.Id"/>.</param>
+internal sealed class SoakState(SoakDatabase database, string session, string revision, string build)
 {
+    public string Id => session;
+
     /// <summary>The results of this session and of all others.</summary>
-    public SoakHistory History { get; } = new(database, session);
+    public SoakHistory History { get; } = new(database, session, revision, build);
+
+    /// <summary>The results of the last <see cref="Read"/>, with the turns since then, even those that could not be stored.</summary>
+    public SessionResults Known { get; private set; } = new();
+
+    /// <summary>Throws if the results of runs no longer belong to this session.</summary>
+    public Action BeforeStoring { get; set; } = static () => { };
 
     /// <summary>How long the session has run, before a kill too.</summary>
     public TimeSpan Elapsed
@@ -25,23 +36,18 @@ internal sealed class SoakState(SoakDatabase database, string session)
     /// <summary>The sum of the turns that this process has added.</summary>
     public IReadOnlyDictionary<string, long> Counters { get; private set; } = new Dictionary<string, long>();
 
-    public bool HasBegun => database.Query("SELECT 1 FROM session WHERE id = @p0", session).Count > 0;
-
     /// <summary>How many turns it has stored.</summary>
     public long Turns => (long)database.Query("SELECT count(*) FROM turn WHERE session = @p0", session)[0][0];
 
-    /// <summary>Continues the last session if it is unfinished and has these options, and otherwise begins one.</summary>
-    public static SoakState BeginOrResume(SoakDatabase database, string revision, string options)
+    /// <summary>Continues the last session if it is unfinished and has this build and these options, and otherwise begins one.</summary>
+    public static SoakState BeginOrResume(SoakDatabase database, string revision, string build, string options)
     {
-        using DbTransaction transaction = database.BeginTransaction();
+        string key = $"{build} {options}";
         List<object[]> unfinished = database.Query(
-            "SELECT session FROM unfinished WHERE options = @p0 AND session = (SELECT id FROM session ORDER BY started DESC LIMIT 1)",
-            options);
-        string id = unfinished is [[string last]] ? last : Guid.NewGuid().ToString("N");
-        var state = new SoakState(database, id);
-        state.Begin(revision);
-        database.TryInsert("unfinished", id, options, 0.0);
-        transaction.Commit();
+            "SELECT session FROM unfinished WHERE options = @p0 AND session = (SELECT id FROM session ORDER BY started DESC LIMIT 1)", key);
+        var state = new SoakState(database, unfinished is [[string last]] ? last : Guid.NewGuid().ToString("N"), revision, build);
+        state.Begin();
+        database.TryInsert("unfinished", state.Id, key, 0.0);
         return state;
     }
 
@@ -52,67 +58,89 @@ internal sealed class SoakState(SoakDatabase database, string session)
         using SoakDatabase other = File.Exists(file) ? SoakDatabase.OpenFile(file)
             : throw new UsageException($"--merge: there is no file {file}");
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
-        using DbTransaction transaction = database.BeginTransaction();
-        int sessions = Copy("session");
-        string[] tables = ["turn", "variant", "failure", "sweep", "probe", "diagnosis", "answer", "canary", "change_session"];
-        Array.ForEach(tables, table => Copy(table));
-        transaction.Commit();
+        string[] tables = ["build", "turn", "variant", "failure", "sweep", "probe", "diagnosis", "answer", "canary", "change_session"];
+        int sessions = 0;
+        database.Transact(() =>
+        {
+            sessions = Math.Max(sessions, Copy("session"));
+            Array.ForEach(tables, table => Copy(table));
+        });
         return sessions;
     }
 
     /// <summary>Returns a negative number for a turn of a fleet that is not a block. Each machine computes the same.</summary>
     public static long NumberOf(string turn) => (long)StableHash.Of(turn) | long.MinValue;
 
-    public void Begin(string revision) =>
+    /// <summary>Does nothing if the session has begun.</summary>
+    public void Begin() => database.Transact(() =>
+    {
         database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
+        database.TryInsert("build", session, build);
+    });
+
+    /// <summary>Reads the failures and the totals, and keeps them as <see cref="Known"/>.</summary>
+    public SessionResults Read() =>
+        Known = new SessionResults { Failures = History.Failures(), Totals = History.Scenarios(), Canary = History.Canary() };
+
+    /// <summary>Also reads what only the final report needs.</summary>
+    public SessionResults ReadAll() =>
+        Read() with { UnmetPremises = History.UnmetPremises(), Sessions = History.Sessions(), ProbesMissed = [.. History.ProbesMissed()] };
 
     /// <summary>Records that the session judges a change.</summary>
     public void MarkAsChange() => database.TryInsert("change_session", session);
 
     public void End() => database.Execute("DELETE FROM unfinished WHERE session = @p0", session);
 
-    /// <summary>Reserves work that only one worker of a fleet should do; null while another one does it.</summary>
-    public IDisposable? TryReserve(string work) => database.TryLock(work);
+    /// <summary>The numbers of the stored blocks of a fleet, which has this many.</summary>
+    public List<int> Blocks(int count) => database
+        .Query("SELECT number FROM turn WHERE session = @p0 AND number >= 0 AND number < @p1", session, (long)count)
+        .ConvertAll(static row => (int)(long)row[0]);
 
     public bool HasTurn(long number) =>
         database.Query("SELECT 1 FROM turn WHERE session = @p0 AND number = @p1", session, number).Count > 0;
 
     /// <summary>Adds the results of a turn, all or none. Does nothing if a turn with this number is stored.</summary>
-    public void Add(long number, Turn turn, TurnResult result)
-    {
-        using DbTransaction transaction = database.BeginTransaction();
-        Insert(number, turn, result);
-        transaction.Commit();
-    }
+    public void Add(long number, Turn turn, TurnResult result) => Add([(turn, result)], _ => number);
 
-    /// <summary>Adds turns after the stored ones, or as a block of a fleet; all or none.</summary>
-    public void Add(IEnumerable<(Turn Turn, TurnResult Result)> turns, int? block = null)
+    /// <summary>Adds turns after the stored ones, or as a block of a fleet; all or none. Does nothing if the block is stored.</summary>
+    public void Add(IReadOnlyList<(Turn Turn, TurnResult Result)> turns, int? block = null)
     {
-        using DbTransaction transaction = database.BeginTransaction();
-        long first = block ?? Turns;
-        foreach ((int index, (Turn turn, TurnResult result)) in turns.Index())
-        {
-            Insert(block is null || index == 0 ? first + index : NumberOf($"{block} {index}"), turn, result);
-        }
-
-        transaction.Commit();
+        long? first = block;
+        Add(turns, index => block is null || index == 0 ? (first ??= Turns) + index : NumberOf($"{block} {index}"));
     }
 
     public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
         "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
 
-    public void Add(SoakFailure failure, StoredAnswer answer) =>
+    public void Add(SoakFailure failure, StoredAnswer answer)
+    {
+        BeforeStoring();
         database.TryInsert("answer", session, failure.Scenario, (long)failure.Class, failure.Name, answer.IsFixed ? 1L : 0L, answer.Text);
+    }
 
     public void Add(CanaryResult canary) => database.TryInsert("canary", session, canary.IsFound ? 1L : 0L, canary.Description);
 
-    private void Insert(long number, Turn turn, TurnResult result)
+    private void Add(IReadOnlyList<(Turn Turn, TurnResult Result)> turns, Func<int, long> numberOf)
+    {
+        BeforeStoring();
+        Known = Known.Plus(turns, revision);
+
+        // If the answer to a commit is lost, the next attempt finds the rows of the first.
+        bool isAdded = false;
+        database.Transact(() => isAdded |= turns.Index().All(one => TryInsert(numberOf(one.Index), one.Item.Turn, one.Item.Result)));
+        if (isAdded)
+        {
+            Counters = Premises.Sum(Counters.Concat(turns.SelectMany(static one => one.Result.Counters)));
+        }
+    }
+
+    private bool TryInsert(long number, Turn turn, TurnResult result)
     {
         if (!database.TryInsert(
             "turn", session, number, turn.Scenario, turn.Profile, turn.IsRepetition ? 0L : 1L, (long)turn.FromSeed, result.Runs,
             result.VirtualTime.TotalSeconds, result.CpuTime.TotalSeconds))
         {
-            return;
+            return false;
         }
 
         if (turn.Variant is { Method: not Variant.Run } variant)
@@ -143,6 +171,6 @@ internal sealed class SoakState(SoakDatabase database, string session)
             database.TryInsert("probe", session, turn.Scenario, premise, count > 0 ? 1L : 0L);
         }
 
-        Counters = Premises.Sum(Counters.Concat(result.Counters));
+        return true;
     }
 }

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 
@@ -12,7 +13,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>The run in which a test has failed. The state keeps it as JSON in the place of the path of a recording.</summary>
 /// <param name="Tests">The names of its tests, in their order.</param>
 /// <param name="IsParallel">Whether they run at the same time.</param>
-/// <param name="Command">The command that repeats it.</param>
+/// <param name="Command">The command that repeats it on the machine that has found it.</param>
 internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Command)
 {
     private const string ScenarioPrefix = "tests:";
@@ -23,6 +24,9 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
 
     /// <summary>Null in older state.</summary>
     public FindingContext? Context { get; init; }
+
+    /// <summary>The options of <c>simgraph test</c> that select it on any machine; null in older state.</summary>
+    public string? Selection { get; init; }
 
     public static string ScenarioOf(string assembly) => ScenarioPrefix + Path.GetFileNameWithoutExtension(assembly);
 
@@ -38,6 +42,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         {
             IsSwept = found.Routes is not [],
             Context = found.Context,
+            Selection = ReproduceCommand.OptionsOf(found.Run),
         };
         return RunSummaryViolation.Of(finding, found.Run.Seed, found.Failures) with
         {

@@ -20,6 +20,9 @@ internal sealed class SuiteProgram
 
     public TestSuite Suite { get; }
 
+    /// <summary>The path of its assembly.</summary>
+    public string Assembly => _command.Arguments[0];
+
     /// <summary>The names of its tests.</summary>
     public IEnumerable<string> Tests => _methods.Keys.Order(StringComparer.Ordinal);
 

@@ -20,13 +20,13 @@ internal sealed class SuiteSchedule(SoakSession session, SoakState state, SoakOp
     private readonly int _firstProcessor = Thread.GetCurrentProcessorId();
     private TimeSpan _used;
 
-    /// <summary>Builds the chosen suites.</summary>
-    /// <exception cref="UsageException">One does not build, or lacks a chosen test.</exception>
-    public async Task PrepareAsync(Terminal terminal)
+    /// <summary>Gives each chosen test its share.</summary>
+    /// <exception cref="UsageException">A suite lacks a chosen test.</exception>
+    public void Prepare(IReadOnlyList<SuiteProgram> programs)
     {
         foreach (IGrouping<TestSuite, SuiteChoice> choices in options.Suites.GroupBy(static choice => choice.Suite))
         {
-            SuiteProgram program = await SuiteProgram.BuildAsync(choices.Key, options, terminal);
+            SuiteProgram program = programs.Single(one => one.Suite == choices.Key);
             string[] tests = [.. choices.SelectMany(program.TestsOf).Distinct()];
             _shares.AddRange(tests.Select((test, index) => new Share(
                 program, test, state.History.TurnsOf(new Subject(choices.Key.Name, test, Variant.Run)) + ((double)index / tests.Length))));

@@ -70,7 +70,7 @@ public sealed class OldScenarioFilesTests : IDisposable
     public void The_failures_in_a_soak_state_are_known_when_they_occur_again()
     {
         using var database = SoakDatabase.OpenFile(OldFiles.Copy("soak.db", _folder.Path));
-        var state = SoakState.BeginOrResume(database, "unknown", "options");
+        var state = SoakState.BeginOrResume(database, "unknown", "build", "options");
         var options = new ExplorerOptions { FromSeed = 101, Seeds = 2, KeepGoing = true, ArtifactFolder = null };
         CampaignReport report = new Explorer(FailingTasks, options).Run(TestContext.Current.CancellationToken);
 

@@ -89,7 +89,7 @@ public sealed class SweepTests
     {
         CampaignReport report = Explore(_scenario);
         using var database = SoakDatabase.OpenFile(":memory:");
-        var state = SoakState.BeginOrResume(database, "commit", "options");
+        var state = SoakState.BeginOrResume(database, "commit", "build", "options");
         state.Add(0, new Turn(_scenario.Name, Profiles.Swarm, 1), TurnResult.Of(report));
         SoakFailure failure = state.History.Failures().Single();
         Assert.Equal(Variant.Run, failure.Subject.Method);

@@ -1,10 +1,10 @@
-using System.IO.Hashing;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration;
 
@@ -29,7 +29,7 @@ internal static partial class ProgramIdentity
         {
             if (ProgramKind.IsNative(command.Program))
             {
-                modules[$"{command.Machine}/{Path.GetFileNameWithoutExtension(command.Program)}"] = HashOfFile(command.Program);
+                modules[$"{command.Machine}/{Path.GetFileNameWithoutExtension(command.Program)}"] = FileContent.HashOf(command.Program);
                 continue;
             }
 
@@ -56,13 +56,20 @@ internal static partial class ProgramIdentity
         where module.Key == key
         select $"{key} {module.Value.ToString("N")[..8]}";
 
-    private static Guid HashOfFile(string path)
+    /// <summary>The metadata of an assembly, without the module version and the addresses that depend on its folder.</summary>
+    public static byte[] TablesOf(PEReader image, MetadataReader metadata)
     {
-        using FileStream file = File.OpenRead(path);
-        var hash = new XxHash128();
-        hash.Append(file);
-        return new Guid(hash.GetCurrentHash());
+        byte[] tables = [.. image.GetMetadata().GetContent()];
+        tables.AsSpan(metadata.GetHeapMetadataOffset(HeapIndex.Guid), metadata.GetHeapSize(HeapIndex.Guid)).Clear();
+
+        // The data of fields follows the path of the symbol file. The compiler names each such field by a hash of its data.
+        int fieldBytes = metadata.GetTableRowCount(TableIndex.FieldRva) * metadata.GetTableRowSize(TableIndex.FieldRva);
+        tables.AsSpan(metadata.GetTableMetadataOffset(TableIndex.FieldRva), fieldBytes).Clear();
+        return tables;
     }
+
+    public static byte[] WithoutPathChecksums(byte[] tables) =>
+        Encoding.Latin1.GetBytes(PathChecksum.Replace(Encoding.Latin1.GetString(tables), string.Empty));
 
     private static Guid? ReadVersion(string file, OwnAssemblies own)
     {
@@ -87,14 +94,8 @@ internal static partial class ProgramIdentity
     // The module version of an assembly with symbols depends on the folder of its sources, so it differs between two clones.
     private static Guid HashOfCode(PEReader image, MetadataReader metadata)
     {
-        byte[] tables = [.. image.GetMetadata().GetContent()];
-        tables.AsSpan(metadata.GetHeapMetadataOffset(HeapIndex.Guid), metadata.GetHeapSize(HeapIndex.Guid)).Clear();
-
-        // The data of fields follows the path of the symbol file. The compiler names each such field by a hash of its data.
-        int fieldBytes = metadata.GetTableRowCount(TableIndex.FieldRva) * metadata.GetTableRowSize(TableIndex.FieldRva);
-        tables.AsSpan(metadata.GetTableMetadataOffset(TableIndex.FieldRva), fieldBytes).Clear();
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(Encoding.Latin1.GetBytes(PathChecksum.Replace(Encoding.Latin1.GetString(tables), string.Empty)));
+        hash.AppendData(WithoutPathChecksums(TablesOf(image, metadata)));
         foreach (int address in metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress))
         {
             hash.AppendData(address == 0 ? [] : image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());

@@ -12,8 +12,7 @@ public sealed class FleetTests
         await using var server = new PostgresServer();
         await server.StartAsync();
         using var project = new SoakProject();
-        string[] campaign =
-            ["--postgres", server.ConnectionString, "--campaign", "night", "--seeds", "210", "--lease", "3s", "--time", "9h"];
+        string[] campaign = [.. server.Campaign(seeds: 210), "--lease", "3s"];
 
         // The first worker is killed while it builds the planted defect, before the seeds of its first block are stored.
         project.Write("3.defect", "lost");
@@ -22,7 +21,7 @@ public sealed class FleetTests
         await project.CommitAsync("first", "true");
         await project.SoakAsync(137, [.. campaign, "--planted", ".", "--build", "kill -9 $PPID"]);
         using var database = SoakDatabase.OpenServer(server.ConnectionString);
-        Assert.Single(database.Query("SELECT 1 FROM simgraph_queue.jobqueue WHERE fetchedat IS NOT NULL"));
+        Assert.Single(database.Query("SELECT 1 FROM lease"));
 
         string[] outputs = await Task.WhenAll(
             project.SoakAsync(2, [.. campaign, "--on-new", "echo once >> told", "--html", "page.html"]),

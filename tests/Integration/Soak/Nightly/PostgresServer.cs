@@ -3,14 +3,18 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>A PostgreSQL server in a temporary folder, which listens only on a Unix socket there.</summary>
+/// <summary>A PostgreSQL server in a temporary folder, which listens on a loopback address of its own.</summary>
 internal sealed class PostgresServer : IAsyncDisposable
 {
     private const string DebianFolder = "/usr/lib/postgresql";
 
-    private readonly string _folder = Path.Join(Path.GetTempPath(), $"simgraph-pg-{Path.GetRandomFileName()}");
+    /// <summary>The kernel gives this port to no other socket, so it stays free during a restart.</summary>
+    private const int Port = 15_439;
 
-    public string ConnectionString => $"Host={_folder};Database=postgres;Username=test";
+    private readonly string _folder = Path.Join(Path.GetTempPath(), $"simgraph-pg-{Path.GetRandomFileName()}");
+    private readonly string _address = $"127.{Random.Shared.Next(1, 255)}.{Random.Shared.Next(1, 255)}.{Random.Shared.Next(1, 255)}";
+
+    public string ConnectionString => $"Host={_address};Port={Port};Database=postgres;Username=test";
 
     private static IEnumerable<string> DebianPrograms =>
         Directory.Exists(DebianFolder) ? Directory.GetDirectories(DebianFolder).Select(static version => Path.Join(version, "bin")) : [];
@@ -18,14 +22,24 @@ internal sealed class PostgresServer : IAsyncDisposable
     public async Task StartAsync()
     {
         await RunAsync("initdb", "--no-sync", "--no-locale", "--encoding=UTF8", "--auth=trust", "--username=test");
-        await RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h '' -k '{_folder}'");
+        await ResumeAsync();
     }
+
+    /// <summary>Starts the server with the data that it has.</summary>
+    public Task ResumeAsync() =>
+        RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h {_address} -p {Port} -k ''");
+
+    /// <param name="mode">With <c>immediate</c>, the next start recovers as after a crash.</param>
+    public Task StopAsync(string mode) => RunAsync("pg_ctl", "stop", "--timeout=43200", $"--mode={mode}");
+
+    /// <summary>The options of a worker that has no shortage of time.</summary>
+    public string[] Campaign(int seeds) => ["--postgres", ConnectionString, "--campaign", "night", "--seeds", $"{seeds}", "--time", "9h"];
 
     public async ValueTask DisposeAsync()
     {
         if (File.Exists(Path.Join(_folder, "postmaster.pid")))
         {
-            await RunAsync("pg_ctl", "stop", "--timeout=43200", "--mode=immediate");
+            await StopAsync("immediate");
         }
 
         if (Directory.Exists(_folder))

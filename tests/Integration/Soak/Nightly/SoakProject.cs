@@ -4,14 +4,23 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>A temporary project folder in which <c>simgraph soak</c> runs <see cref="FileDefectsScenario"/>.</summary>
+/// <summary>A temporary project folder in which <c>simgraph soak</c> runs a scenario of this assembly.</summary>
 internal sealed class SoakProject : IDisposable
 {
     private static readonly TimeSpan Timeout = RealTime.NoTimeout;
 
     private readonly TemporaryFolder _folder = new();
 
-    public SoakProject() => Directory.CreateSymbolicLink(PathOf("bin"), AppContext.BaseDirectory);
+    public SoakProject()
+    {
+        Directory.CreateDirectory(PathOf("bin"));
+        foreach (string file in Directory.GetFiles(AppContext.BaseDirectory))
+        {
+            File.CreateSymbolicLink(PathOf($"bin/{Path.GetFileName(file)}"), file);
+        }
+    }
+
+    public string Scenario { get; init; } = "files";
 
     /// <summary>The value of <c>--build</c>.</summary>
     public static string Build => $"test ! -e unbuildable && ln -sfn '{AppContext.BaseDirectory}' bin";
@@ -21,6 +30,16 @@ internal sealed class SoakProject : IDisposable
     public string Read(string file) => File.ReadAllText(PathOf(file));
 
     public void Write(string file, string text) => File.WriteAllText(PathOf(file), text);
+
+    /// <summary>Switches between the two builds of <see cref="LedgerScenario"/>.</summary>
+    public void SetFaulty(bool isFaulty)
+    {
+        File.Delete(PathOf(LedgerScenario.FaultyDependency));
+        if (isFaulty)
+        {
+            Write(LedgerScenario.FaultyDependency, "a defect");
+        }
+    }
 
     /// <summary>Runs a shell command and commits the resulting changes.</summary>
     public async Task CommitAsync(string subject, string change)
@@ -43,6 +62,8 @@ internal sealed class SoakProject : IDisposable
         return output;
     }
 
+    public RunningSoak Start(string[] arguments) => new(CommandOf(arguments));
+
     public void Dispose() => _folder.Dispose();
 
     private ChildCommand CommandOf(string[] arguments) => new(
@@ -50,7 +71,7 @@ internal sealed class SoakProject : IDisposable
         [
             "exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak",
             "--assembly", $"bin/{typeof(FileDefectsScenario).Assembly.GetName().Name}.dll",
-            "--scenario", "files", "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
+            "--scenario", Scenario, "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
         ],
         _folder.Path,
         Timeout)

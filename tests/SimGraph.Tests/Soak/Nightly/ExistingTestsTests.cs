@@ -40,7 +40,7 @@ public sealed class ExistingTestsTests
             Session(database, failing with { Findings = [] });
         }
 
-        var state = SoakState.BeginOrResume(database, "commit", "options");
+        var state = SoakState.BeginOrResume(database, "commit", "build", "options");
         state.Add(failure, new StoredAnswer(isFixed, "evidence"));
         state.End();
 
@@ -95,7 +95,7 @@ public sealed class ExistingTestsTests
 
     private static SoakHistory Session(SoakDatabase database, SuiteReport report)
     {
-        var state = SoakState.BeginOrResume(database, "commit", "options");
+        var state = SoakState.BeginOrResume(database, "commit", "build", "options");
         state.Add(TestTurns.Of(report, Scenario, fromSeed: 1));
         state.End();
         return state.History;

@@ -95,7 +95,7 @@ public sealed class FailureVerdictTests : IDisposable
         string path = Path.Join(folder.Path, "soak.db");
         File.Copy(RepositoryFiles.Find("tests", "SimGraph.Tests", "Soak", "Nightly", "change-of-9039a12e.db"), path);
         using var database = SoakDatabase.OpenFile(path);
-        var state = SoakState.BeginOrResume(database, "unknown", "options");
+        var state = SoakState.BeginOrResume(database, "unknown", "build", "options");
         state.MarkAsChange();
         SoakFailure old = Assert.Single(state.History.Failures());
         Assert.NotEmpty(old.Diagnosis!.Picture);
@@ -113,7 +113,7 @@ public sealed class FailureVerdictTests : IDisposable
         string kind, string commit, string profile = "swarm", string method = Variant.Run, long? runs = null, long failedRuns = 1,
         SoakDatabase? database = null)
     {
-        var state = SoakState.BeginOrResume(database ?? _database, commit, "options");
+        var state = SoakState.BeginOrResume(database ?? _database, commit, "build", "options");
         if (kind == "change")
         {
             state.MarkAsChange();

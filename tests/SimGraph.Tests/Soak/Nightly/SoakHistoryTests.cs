@@ -47,7 +47,9 @@ public sealed class SoakHistoryTests
     [Theory]
     [InlineData(1, $"{ToVersion2} DROP TABLE probe; DROP TABLE diagnosis; DROP TABLE canary; DROP TABLE unfinished;")]
     [InlineData(2, ToVersion2)]
+    [InlineData(3, "DROP TABLE change_session;")]
     [InlineData(4, "")]
+    [InlineData(5, "")]
     public void The_failures_of_an_older_file_stay_and_those_of_version_1_count_as_announced(int version, string downgrade)
     {
         using var folder = new TemporaryFolder();
@@ -55,7 +57,8 @@ public sealed class SoakHistoryTests
         using (var old = SoakDatabase.OpenFile(path))
         {
             Session(old, runs: 10, fails: true);
-            old.Execute($"DROP TABLE sweep; {downgrade} PRAGMA user_version = {version}");
+            string sweep = version < 5 ? "DROP TABLE sweep;" : string.Empty;
+            old.Execute($"DROP TABLE build; DROP TABLE answer; {sweep} {downgrade} PRAGMA user_version = {version}");
         }
 
         using var database = SoakDatabase.OpenFile(path);
@@ -94,7 +97,7 @@ public sealed class SoakHistoryTests
     private static SoakState Session(SoakDatabase database, long runs, bool fails)
     {
         var violation = new RunSummaryViolation { Class = ViolationClass.Safety, Name = "n", Message = "m", Seed = 1, Runs = 1 };
-        var state = SoakState.BeginOrResume(database, "commit", "options");
+        var state = SoakState.BeginOrResume(database, "commit", "build", "options");
         state.Add(0, new Turn("s", "swarm", 1), TurnResult.Empty with { Runs = runs, Violations = fails ? [violation] : [] });
         state.End();
         return state;

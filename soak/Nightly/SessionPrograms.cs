@@ -1,0 +1,58 @@
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Nightly;
+
+/// <summary>Everything that a session runs. It is built first, because the build decides which session begins or continues.</summary>
+/// <param name="Scenarios">The scenarios, or the one of a Compose system.</param>
+/// <param name="Tests">The assemblies of <c>--tests</c>; null without that option.</param>
+/// <param name="Suites">The programs of the chosen suites.</param>
+/// <param name="Build">Identifies all of them.</param>
+internal sealed record SessionPrograms(
+    IReadOnlyList<IScenario> Scenarios, BuiltSuites? Tests, IReadOnlyList<SuiteProgram> Suites, TestedBuild Build)
+{
+    /// <exception cref="UsageException">A project does not build.</exception>
+    public static async Task<SessionPrograms> BuildAsync(IReadOnlyList<IScenario> scenarios, SoakOptions options, Terminal terminal)
+    {
+        List<SuiteProgram> suites = [];
+        foreach (TestSuite suite in options.Suites.Select(static choice => choice.Suite).Distinct())
+        {
+            suites.Add(await SuiteProgram.BuildAsync(suite, options, terminal));
+        }
+
+        List<string> programs = [.. suites.Select(static suite => suite.Assembly)];
+        programs.AddRange(options.Assembly is { } assembly ? [assembly] : []);
+        HostedScenario? system = options.Compose?.ToScenario(warm: null);
+        BuiltSuites? tests = null;
+        if (options.Tests is not [])
+        {
+            tests = BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
+            programs.AddRange(tests.Assemblies);
+            if (options.ComposeFiles is not [])
+            {
+                // Opening any assembly builds the services.
+                using TestAssembly opened = tests.Open(tests.Assemblies.Min(StringComparer.Ordinal)!, terminal.Interrupted);
+                system = (HostedScenario)opened.Scenario;
+            }
+        }
+
+        // A folder is an image, whose digest is in the plan.
+        programs.AddRange(system?.Programs.Built.Values.Where(File.Exists) ?? []);
+        return new SessionPrograms(scenarios, tests, suites, new TestedBuild(programs, system is null ? string.Empty : Describe(system)));
+    }
+
+    // A variable or an argument of a service can switch on a defect. Paths and secrets differ between the machines of a fleet.
+    private static string Describe(HostedScenario system)
+    {
+        HostedPlan concealed = system.Secrets.Conceal(system.Plans[0]);
+        HostedPlan plan = PlanPaths.Replace(concealed, static path => Path.GetFileName(path), static _ => ".");
+        string text = PlanText.Write(plan with { Folder = null, System = plan.System with { Notes = [] } });
+        return PlanSecrets.Reference.Replace(text, string.Empty).Replace(Environment.CurrentDirectory, ".", StringComparison.Ordinal);
+    }
+}
