@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
@@ -52,14 +53,22 @@ internal sealed class ReportingAction(
     public int Refuse(ParseResult parsed, CommandFailure failure) => new ResultFiles(Check(parsed).Usable, terminal.Error).Refuse(failure);
 
     /// <summary>The paths of the command's other files, such as its project, its baseline and its state.</summary>
-    private static IEnumerable<string> OtherFiles(ParseResult parsed, List<ResultFile> results) =>
-        parsed.CommandResult.Children.SelectMany(result => result switch
+    private static IEnumerable<string> OtherFiles(ParseResult parsed, List<ResultFile> results)
+    {
+        bool NamesOtherFile(Option option) =>
+            option.HelpName?.StartsWith("FILE", StringComparison.Ordinal) == true && !results.Exists(file => file.Option == option.Name);
+
+        return parsed.CommandResult.Children.SelectMany(result => result switch
         {
-            OptionResult { Option: var option } when results.Exists(file => file.Option == option.Name) => [],
-            OptionResult { Option.HelpName: var kind } when kind?.StartsWith("FILE", StringComparison.Ordinal) != true => [],
-            OptionResult { Implicit: true, Option: Option<string> option } => [parsed.GetValue(option) ?? string.Empty],
+            OptionResult { Option: var option } when !NamesOtherFile(option) => [],
+            OptionResult { Implicit: true, Option: Option<string> withDefault } => [parsed.GetValue(withDefault) ?? string.Empty],
             _ => result.Tokens.Select(static token => token.Value),
         });
+    }
+
+    // In "test --junit Shop.csproj" the name of the file is missing, and the option has taken the argument of the command.
+    private static bool IsProgram(string path) =>
+        ProjectBuild.IsProject(path) || ProjectBuild.IsSourceFile(path) || Solutions.IsSolution(path) || Path.GetExtension(path) == ".dll";
 
     /// <summary>Returns the files that would replace no other file of the command, and the first mistake.</summary>
     private (List<ResultFile> Usable, string? Mistake) Check(ParseResult parsed)
@@ -84,7 +93,11 @@ internal sealed class ReportingAction(
         List<ResultFile> usable = [];
         foreach (ResultFile file in files.OrderByDescending(static file => file.IsRequested))
         {
-            if (taken.Add(OutputFile.TargetOf(file.Path)))
+            if (IsProgram(file.Path))
+            {
+                mistake ??= $"{file.Option} needs the name of a file to write, but {file.Path} names code";
+            }
+            else if (taken.Add(OutputFile.TargetOf(file.Path)))
             {
                 usable.Add(file);
             }

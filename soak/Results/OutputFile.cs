@@ -19,6 +19,9 @@ internal sealed partial class OutputFile
     /// <summary>EBUSY, which a rename gets if the file is a mount point of a container.</summary>
     private const int Busy = 16;
 
+    /// <summary>EROFS, as in a container with a read-only root, into which only the file is mounted.</summary>
+    private const int ReadOnlyFileSystem = 30;
+
     private readonly string _target;
     private readonly bool _isStepSummary;
     private string _written = string.Empty;
@@ -90,15 +93,15 @@ internal sealed partial class OutputFile
         }
     }
 
-    /// <summary>The word with which the text that <see cref="Write(string)"/> would destroy begins; null if there is none.</summary>
-    public string? FirstWord()
+    /// <summary>The beginning of the text that <see cref="Write(string)"/> would destroy; null if there is none.</summary>
+    public string? Beginning()
     {
         try
         {
             using StreamReader? reader = IsReplaceable && !_isStepSummary ? new StreamReader(_target) : null;
             char[] start = new char[100];
             string text = new(start, 0, reader?.ReadBlock(start) ?? 0);
-            return text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).FirstOrDefault();
+            return string.IsNullOrWhiteSpace(text) ? null : text;
         }
         catch (Exception exception) when (IsFailure(exception))
         {
@@ -178,7 +181,13 @@ internal sealed partial class OutputFile
         {
             WholeFile.Write(_target, text);
         }
-        catch (Exception exception) when (exception is UnauthorizedAccessException or IOException { HResult: Busy } && File.Exists(_target))
+        catch (PathTooLongException)
+        {
+            // The name of the temporary file is longer than that of the target.
+            Overwrite(text);
+        }
+        catch (Exception exception)
+            when (exception is UnauthorizedAccessException or IOException { HResult: Busy or ReadOnlyFileSystem } && File.Exists(_target))
         {
             // The file may be writable although its folder is not.
             Overwrite(text);

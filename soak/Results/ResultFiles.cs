@@ -58,9 +58,6 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
     /// <returns>The final exit code.</returns>
     public int Close(int exitCode)
     {
-        CommandFailure? CauseSoFar() => _failure ?? (Array.Find(_entries, static entry => entry.FailsCommand) is { } failed
-            ? new CommandFailure(exitCode == ExitCodes.Held ? failed.ProblemCode : exitCode, failed.Message) : null);
-
         // A command that prints its partial results after Ctrl-C returns this code without an exception.
         _failure ??= exitCode == ExitCodes.Interrupted ? CommandFailure.Interrupted : null;
 
@@ -69,10 +66,11 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
         Write(replaceable, _failure, exitCode);
         foreach (Entry pipe in _entries.Except(replaceable))
         {
-            Write([pipe], CauseSoFar(), exitCode);
+            Write([pipe], CauseSoFar(exitCode), exitCode);
         }
 
-        CommandFailure? cause = CauseSoFar();
+        // The other files must tell that one has failed.
+        CommandFailure? cause = CauseSoFar(exitCode);
         if (cause != _failure)
         {
             Write(replaceable.Where(static entry => entry.Problem is null), cause);
@@ -87,19 +85,30 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
     }
 
     /// <summary>
-    /// Ends a command that has not begun, because its command line is wrong. A path may be wrong too, as in <c>--junit Shop.csproj</c>,
+    /// Ends a command that has not begun, because its command line is wrong. A path may be wrong too, as in <c>--junit compose.yaml</c>,
     /// so a file of another kind is kept.
     /// </summary>
     public int Refuse(CommandFailure failure)
     {
-        bool MayWrite(Entry entry) => entry.Output.FirstWord() is { } word
-            ? entry.File.WithoutResults(failure).StartsWith(word, StringComparison.Ordinal)
-            : entry.File.IsRequested && entry.Output.HasFolder;
+        bool MayWrite(Entry entry)
+        {
+            if (entry.Output.Beginning() is { } earlier)
+            {
+                return KindOf(earlier) == KindOf(entry.File.WithoutResults(failure));
+            }
+
+            // Nothing would be lost. But a refused command creates no folder, and no page that nobody has asked for.
+            return entry.File.IsRequested && entry.Output.HasFolder;
+        }
 
         int exitCode = Fail(failure);
         Write(_entries.Where(MayWrite).OrderByDescending(static entry => entry.Output.IsReplaceable), failure);
         return exitCode;
     }
+
+    // The first word of a text, such as "<testsuites" or "##". All JSON begins alike, so there it is the first key.
+    private static string? KindOf(string text) =>
+        text.Split((char[]?)null, count: 3, StringSplitOptions.RemoveEmptyEntries).FirstOrDefault(static word => word != "{");
 
     private static void Write(IEnumerable<Entry> entries, CommandFailure? failure, int exitCode = ExitCodes.Harness)
     {
@@ -116,6 +125,17 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
                 entry.Problem = exception.Message;
             }
         }
+    }
+
+    /// <summary>The failure of the command itself, or else that of its first file that could not be written.</summary>
+    private CommandFailure? CauseSoFar(int exitCode)
+    {
+        if (_failure is null && Array.Find(_entries, static entry => entry.FailsCommand) is { } failed)
+        {
+            return new CommandFailure(exitCode == ExitCodes.Held ? failed.ProblemCode : exitCode, failed.Message);
+        }
+
+        return _failure;
     }
 
     private sealed class Entry(ResultFile file)

@@ -13,7 +13,7 @@ internal static class RunExports
     private static void Remove(string? path, string beginning)
     {
         OutputFile? file = path is null ? null : new OutputFile(path);
-        if (file?.FirstWord() is { } word && word.StartsWith(beginning, StringComparison.Ordinal))
+        if (file?.Beginning() is { } text && text.StartsWith(beginning, StringComparison.Ordinal))
         {
             file.TryDelete();
         }

@@ -43,6 +43,16 @@ public sealed class OutputFileTests : IDisposable
     }
 
     [Fact]
+    public void A_name_that_leaves_no_room_for_a_temporary_one_is_written_in_place()
+    {
+        string path = PathOf(new string('a', 255));
+
+        new OutputFile(path).Write("new");
+
+        Assert.Equal("new", File.ReadAllText(path));
+    }
+
+    [Fact]
     public void A_descriptor_gets_only_the_last_text_and_keeps_what_it_has()
     {
         using var log = new FileStream(PathOf("log"), FileMode.Create, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);

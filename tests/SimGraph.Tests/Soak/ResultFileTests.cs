@@ -63,17 +63,35 @@ public sealed class ResultFileTests : IDisposable
         Assert.Contains(page is null ? "earlier" : cause, Read(page ?? "other"), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_wrong_command_line_keeps_a_file_of_another_kind_and_every_input()
+    [Theory]
+    [InlineData("--junit", "<configuration />")]
+    [InlineData("--trx", "<?xml version=\"1.0\"?>\n<configuration />")]
+    [InlineData("--markdown", "# Shop")]
+    [InlineData("--sarif", "{\n  \"Logging\": {}\n}")]
+    [InlineData("--summary", "{\n  \"Logging\": {}\n}")]
+    public void A_wrong_command_line_keeps_a_file_of_another_kind(string option, string text)
     {
-        string project = PathOf("Shop.csproj");
-        File.WriteAllText(project, "<Project />");
+        File.WriteAllText(PathOf("own"), text);
 
-        CommandRun.Of([], "run", "--junit", project, "--seeds", "many").AssertIsUsageError("many");
-        CommandRun.Of([], "host", project, "--junit", project).AssertIsUsageError("a file of its own");
-        CommandRun.Of([], "soak", "--merge", project, "--html", project).AssertIsUsageError("a file of its own");
+        CommandRun.Of([], "run", option, PathOf("own"), "--seeds", "many").AssertIsUsageError("many");
 
-        Assert.Equal("<Project />", Read("Shop.csproj"));
+        Assert.Equal(text, Read("own"));
+    }
+
+    [Theory]
+    [InlineData("host FILE --junit FILE", "compose.yaml", "a file of its own")]
+    [InlineData("soak --merge FILE --html FILE", "other.db", "a file of its own")]
+    [InlineData("test --junit FILE", "Shop.csproj", "names code")]
+    [InlineData("test --faults --markdown FILE", "Shop.slnx", "names code")]
+    [InlineData("test --trx FILE", "Shop.Tests.dll", "names code")]
+    public void No_input_becomes_a_result_file(string command, string name, string cause)
+    {
+        File.WriteAllText(PathOf(name), "input");
+        string[] words = [.. command.Split(' ').Select(word => word == "FILE" ? PathOf(name) : word)];
+
+        CommandRun.Of([], [.. words, "--artifacts", _folder.Path]).AssertIsUsageError(cause);
+
+        Assert.Equal("input", Read(name));
     }
 
     [Fact]
