@@ -30,6 +30,8 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
             ("Work.Many_timers", null, [CheckLimits.ThreadsAndTimers]),
             ("Work.Many_failed_tasks", null, [CheckLimits.FailedTasks]),
             ("Work.Large_shared_array", null, [CheckLimits.ArrayElements]),
+            ("Work.Many_services_in_turn", new RequestPlan(), []),
+            ("Work.Many_services_at_once", new RequestPlan(), [CheckLimits.ResolvedServices]),
             ("Requests.Short_loop_and_small_answer", References, []),
             ("Requests.Open_connections", References, [CheckLimits.OpenConnections]),
             ("Requests.Busy_poller", References, [CheckLimits.IdleCalls]),

@@ -9,6 +9,9 @@ internal sealed class Location(nint offset, Location? next)
     private Access[] _reads = [];
     private int _count;
 
+    // For each slot, the time of its last read that had to make room in the list. That tells whether there is a race, but not where.
+    private int[] _droppedTimes = [];
+
     public nint Offset => offset;
 
     /// <summary>Another location of the same object.</summary>
@@ -25,14 +28,25 @@ internal sealed class Location(nint offset, Location? next)
     /// <summary>The reads since the last write that no later read follows.</summary>
     public ReadOnlySpan<Access> Reads => _reads.AsSpan(0, _count);
 
-    /// <summary>Whether a read has been dropped to make room, so that the next write is not compared with it.</summary>
-    public bool HasDroppedRead { get; private set; }
+    /// <summary>Whether a write of the actor comes after the reads that are no longer among the <see cref="Reads"/>.</summary>
+    public bool FollowsDroppedReads(Actor writer)
+    {
+        for (int slot = 0; slot < _droppedTimes.Length; slot++)
+        {
+            if (slot != writer.Slot && _droppedTimes[slot] > writer.Known[slot])
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     public void Add(in Access access)
     {
         if (access.Writes)
         {
-            (Write, _count, HasDroppedRead) = (access, 0, false);
+            (Write, _count, _droppedTimes) = (access, 0, []);
             KnownToWriter = access.Kind == MemoryEvent.WriteReference ? access.Actor.Known : default;
             return;
         }
@@ -48,8 +62,8 @@ internal sealed class Location(nint offset, Location? next)
 
         if (kept == CheckLimits.ConcurrentReads.Max)
         {
+            Drop(_reads[0]);
             Array.Copy(_reads, 1, _reads, 0, --kept);
-            HasDroppedRead = true;
         }
 
         if (kept == _reads.Length)
@@ -59,5 +73,15 @@ internal sealed class Location(nint offset, Location? next)
 
         _reads[kept] = access;
         _count = kept + 1;
+    }
+
+    private void Drop(in Access read)
+    {
+        if (read.Slot >= _droppedTimes.Length)
+        {
+            Array.Resize(ref _droppedTimes, 2 * (read.Slot + 1));
+        }
+
+        _droppedTimes[read.Slot] = Math.Max(_droppedTimes[read.Slot], read.Time);
     }
 }

@@ -145,7 +145,7 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
     {
         if (shadow.Count >= CheckLimits.ArrayElements.Max && owner is Array && shadow.Find(offset) is null)
         {
-            SkipElement(actor, shadow, site);
+            RecordInRest(actor, shadow, kind, site);
             return;
         }
 
@@ -176,7 +176,7 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             }
         }
 
-        if (access.Writes && location.HasDroppedRead && site is not null)
+        if (access.Writes && site is not null && !location.FollowsDroppedReads(actor))
         {
             NoteGap(CheckLimits.ConcurrentReads.Gap);
         }
@@ -190,14 +190,23 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         }
     }
 
-    // A buffer that only one task fills and reads has no race to miss.
-    private void SkipElement(Actor actor, Shadow array, string? site)
+    // If all accesses to these elements are ordered, or only read, there is no race to miss. Otherwise they may concern different elements.
+    private void RecordInRest(Actor actor, Shadow array, MemoryEvent kind, string? site)
     {
-        array.UserOfRest ??= actor;
-        if (array.UserOfRest != actor && site is not null)
+        Location rest = array.Rest ??= new Location(offset: 0, next: null);
+        Access access = Stamp(actor, kind, site: null);
+        bool isOrdered = actor.Follows(rest.Write) && (!access.Writes || rest.FollowsDroppedReads(actor));
+        foreach (ref readonly Access read in access.Writes ? rest.Reads : [])
+        {
+            isOrdered &= actor.Follows(read);
+        }
+
+        if (!isOrdered && site is not null)
         {
             NoteGap(CheckLimits.ArrayElements.Gap);
         }
+
+        rest.Add(access);
     }
 
     // Trials run under the detector too, but only simultaneous copies report races.

@@ -15,8 +15,8 @@ internal sealed class Shadow
 
     public string? LockName { get; set; }
 
-    /// <summary>For a large array: the first actor that has used an element which has no location.</summary>
-    public Actor? UserOfRest { get; set; }
+    /// <summary>For a large array: one history for all elements that have no location of their own.</summary>
+    public Location? Rest { get; set; }
 
     public Location? Find(nint offset)
     {
@@ -34,5 +34,5 @@ internal sealed class Shadow
     public Location Add(nint offset) =>
         ++Count <= ListedMax ? _listed = new Location(offset, _listed) : (_others ??= [])[offset] = new Location(offset, next: null);
 
-    public void Clear() => (_listed, _others, Count) = (null, null, 0);
+    public void Clear() => (_listed, _others, Rest, Count) = (null, null, null, 0);
 }

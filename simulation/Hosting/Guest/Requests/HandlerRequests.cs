@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Requests;
@@ -12,10 +13,9 @@ namespace SimGraph.Hosting.Guest.Requests;
 /// <summary>Treats a test's call of a mediator, or of another service that it has resolved, as a request.</summary>
 internal sealed class HandlerRequests
 {
-    private const int ServicesMax = 256;
-
     private readonly RequestRun _run;
     private readonly List<ResolvedService> _services = [];
+    private readonly List<Type> _forgottenTypes = [];
     private readonly List<(int Owner, ObservedRequest Request, Task? Result)> _returned = [];
     private readonly AsyncLocal<Frame?> _frame = new();
 
@@ -32,7 +32,7 @@ internal sealed class HandlerRequests
             case ThreadCall.AskProvider or ThreadCall.AskService when _run.Calls.Owner.Value != 0 && !EndThrownCall():
                 return false;
             case ThreadCall.AskService:
-                return _run.Session.IsInTest && _services.Exists(known => known.Instance == subject);
+                return _run.Session.IsInTest && IsResolved(subject);
             case ThreadCall.CallService when subject is object?[] values:
                 var method = Caller.Unsimulated(() =>
                     (MethodInfo)MethodBase.GetMethodFromHandle((RuntimeMethodHandle)values[0]!, (RuntimeTypeHandle)values[1]!)!);
@@ -95,10 +95,36 @@ internal sealed class HandlerRequests
             : ProgramObjects.Call(source, HostHooks.ScopeProvider.Name);
         if (provider is not null && type is not null && instance is not null)
         {
-            // The services of a fixture come first, and live longest.
-            _services.RemoveRange(_services.Count / 2, _services.Count < ServicesMax ? 0 : 1);
+            if (_services.Count == CheckLimits.ResolvedServices.Max)
+            {
+                // The services of a fixture come first, and live longest.
+                Forget(_services.Count / 2);
+            }
+
             _services.Add(new ResolvedService(provider, type, instance));
         }
+    }
+
+    private void Forget(int index)
+    {
+        Type type = _services[index].Instance.GetType();
+        _services.RemoveAt(index);
+        if (!_forgottenTypes.Exists(known => known == type))
+        {
+            _forgottenTypes.Add(type);
+        }
+    }
+
+    // Most forgotten services are never used again, so only a call that may be one of theirs leaves a gap.
+    private bool IsResolved(object? subject)
+    {
+        bool isKnown = _services.Exists(known => known.Instance == subject);
+        if (!isKnown && _forgottenTypes.Exists(type => type == subject?.GetType()))
+        {
+            NotedGaps.Add(CheckLimits.ResolvedServices.Gap);
+        }
+
+        return isKnown;
     }
 
     private void ListReturned()

@@ -29,6 +29,16 @@ internal sealed class RaceLog(HostedPlan plan)
         }
     }
 
+    /// <summary>Each replica, and each restart, finds the same races again. They count once.</summary>
+    public void Add(DetectedRace race, string machine, TimeSpan at, Action<CoverageGap> noteGap)
+    {
+        bool isKnown = _found.Exists(known => known.Race.First.Label == race.First.Label && known.Race.Second.Label == race.Second.Label);
+        if (!isKnown && CheckLimits.Races.Allows(_found.Count + 1, noteGap))
+        {
+            _found.Add((race, machine, at));
+        }
+    }
+
     public RunResult AddTo(RunResult result)
     {
         if (_found.Count == 0)
@@ -73,9 +83,6 @@ internal sealed class RaceLog(HostedPlan plan)
     private void Add(HostedProcess process, DetectedRace race)
     {
         process.Races.Schedule?.OnRace(race);
-        if (CheckLimits.Races.Allows(_found.Count + 1, NotedGaps.Add))
-        {
-            _found.Add((race, process.Machine.Name, process.Machine.World.Now));
-        }
+        Add(race, process.Machine.Name, process.Machine.World.Now, NotedGaps.Add);
     }
 }

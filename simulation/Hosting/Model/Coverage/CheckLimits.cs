@@ -36,6 +36,9 @@ internal static class CheckLimits
     public static CheckLimit GraphDepth =>
         new(32, "Arguments, results and rows in memory are copied and compared only 32 levels deep.", AssertInTest);
 
+    public static CheckLimit ResolvedServices =>
+        new(256, "Tests have resolved more than 256 services, so the calls of some get no faults.", SmallerTest);
+
     public static CheckLimit IdleCalls => new(
         300,
         "An idle host made 300 calls in less than a minute, so trials may not wait for its slower background work.",
@@ -82,7 +85,7 @@ internal static class CheckLimits
         500_000, "The race detector starts again after 500,000 memory locations, and misses races with earlier accesses.", SmallerTest);
 
     public static CheckLimit ConcurrentReads => new(
-        8, "A value is written after more than 8 concurrent reads, and races with the earlier of them may be missed.", SmallerTest);
+        8, "A write races with a read that is not reported, because only the last 8 concurrent reads are kept.", SmallerTest);
 
     public static CheckLimit UnorderedTasks =>
         new(256, "A run has more than 256 unordered threads and tasks, so races with the earliest may be missed.", SmallerTest);
@@ -110,7 +113,7 @@ internal static class CheckLimits
         new(4_096, "While 4,096 tasks are running, further ones are not checked at the stop of their owner.", SmallerTest);
 
     public static CheckLimit ThreadsAndTimers =>
-        new(1_000, "Only the first 1,000 threads, timers, sockets and files of a run are checked for leaks.", SmallerTest);
+        new(2_000, "Only the first 2,000 threads, timers, sockets and files of a run are checked for leaks.", SmallerTest);
 
     public static CheckLimit LateActions =>
         new(200, "Only the first 200 actions after a stop are examined for work that has outlived it.", SmallerTest);

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Large.Tests;
@@ -55,7 +56,7 @@ public sealed class Work
     [Fact]
     public void Many_timers()
     {
-        for (int count = 0; count < 1_001; count++)
+        for (int count = 0; count < 2_001; count++)
         {
             using var timer = new Timer(static _ => { }, state: null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan);
         }
@@ -75,8 +76,7 @@ public sealed class Work
     public async Task Large_shared_array()
     {
         int[] numbers = new int[1_025];
-        await Task.Run(Fill);
-        await Task.Run(Fill);
+        await Task.WhenAll(Task.Run(Fill), Task.Run(Fill));
 
         void Fill()
         {
@@ -84,6 +84,21 @@ public sealed class Work
             {
                 numbers[index] = index;
             }
+        }
+    }
+
+    [Fact]
+    public void Many_services_in_turn() => Assert.All(Resolve(), static counters => counters.Increment());
+
+    [Fact]
+    public void Many_services_at_once() => Assert.All([.. Resolve()], static counters => counters.Increment());
+
+    private static IEnumerable<Counters> Resolve()
+    {
+        using ServiceProvider provider = new ServiceCollection().AddTransient<Counters>().BuildServiceProvider();
+        for (int count = 0; count < 257; count++)
+        {
+            yield return provider.GetRequiredService<Counters>();
         }
     }
 

@@ -3,7 +3,9 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Guest.Races;
 using SimGraph.Hosting.Guest.Requests;
 using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
 using Xunit;
 
@@ -26,16 +28,44 @@ public sealed class RaceLimitTests
     });
 
     [Fact]
+    public void Races_that_every_process_finds_count_once() => LimitAssert.BeginsAboveMax(CheckLimits.Races, static count =>
+    {
+        var log = new RaceLog(new HostedPlan());
+        List<CoverageGap> gaps = [];
+        foreach (string machine in new[] { "first", "second" })
+        {
+            for (int line = 0; line < count; line++)
+            {
+                var access = new RacingAccess($"used `a` at A.cs:{line}", "A.Run", Writes: true, "thread", [], string.Empty);
+                log.Add(new DetectedRace("A.a", default, access, access), machine, TimeSpan.Zero, gaps.Add);
+            }
+        }
+
+        return gaps;
+    });
+
+    [Fact]
     public void Elements_of_a_shared_array() => AssertLimit(CheckLimits.ArrayElements, static (detector, count) =>
     {
         int[] array = new int[count];
         ReadAll(detector, array, count);
-        ReadAll(detector, array, count);
+        detector.OnAccess(Start(detector), array, count - 1, MemoryEvent.Write, Site);
     });
 
     [Fact]
-    public void The_large_array_of_one_task_leaves_no_gap() =>
-        Assert.Empty(GapsOf(static detector => ReadAll(detector, new int[5_000], count: 5_000)));
+    public void A_large_array_that_is_handed_on_or_only_read_leaves_no_gap() => Assert.Empty(GapsOf(static detector =>
+    {
+        int[] array = new int[5_000];
+        Actor[] readers = [ReadAll(detector, array, array.Length), ReadAll(detector, array, array.Length)];
+        detector.OnAccess(After(detector, readers), array, array.Length - 1, MemoryEvent.Write, Site);
+    }));
+
+    [Fact]
+    public void A_write_that_awaits_all_its_readers_leaves_no_gap() => Assert.Empty(GapsOf(static detector =>
+    {
+        Actor[] readers = [.. Enumerable.Range(0, 20).Select(_ => ReadAll(detector, owner: null, count: 1))];
+        detector.OnAccess(After(detector, readers), owner: null, offset: 0, MemoryEvent.Write, Site);
+    }));
 
     [Fact]
     public void Bytes_of_a_struct() => AssertLimit(CheckLimits.StructBytes, static (detector, size) =>
@@ -137,6 +167,13 @@ public sealed class RaceLimitTests
         AccessSite.Of($"used `a` at A.cs:{line}", "A.Run", "A.a", initializes: false, isOfTests: false);
 
     private static Actor Start(RaceDetector detector) => detector.Fork(parent: null, name: null);
+
+    private static Actor After(RaceDetector detector, Actor[] earlier)
+    {
+        Actor actor = Start(detector);
+        Array.ForEach(earlier, one => actor.Acquire(one.Publish()));
+        return actor;
+    }
 
     private static Actor ReadAll(RaceDetector detector, object? owner, int count)
     {
