@@ -28,10 +28,14 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
 
     // The arguments are those of the server. The temporary server must neither accept clients nor wait for a standby. A script
     // that is not executable runs in this shell, and may use the functions and the array that the entry point of the image defines.
+    // As in the image, the default login method is how the server, with its arguments, would store a password. The first password is
+    // stored without those arguments, because the image lets initdb store it.
     private const string ScriptsProgram = $$"""
         set -eo pipefail
         printf '%s\n' "$SETTINGS" >> "$PGDATA/postgresql.conf"
-        printf '%s\n' "$RULES" >> "$PGDATA/pg_hba.conf"
+        POSTGRES_HOST_AUTH_METHOD=${POSTGRES_HOST_AUTH_METHOD:-$(postgres -C password_encryption "$@")}
+        for databases in $HBA_DATABASES; do echo "host $databases all all $POSTGRES_HOST_AUTH_METHOD"; done >> "$PGDATA/pg_hba.conf"
+        initial_encryption=$(postgres -C password_encryption)
         export PGHOST={{SocketFolder}} PGPASSWORD="${PGPASSWORD:-$POSTGRES_PASSWORD}" PGPORT="${PGPORT:-5432}"
         docker_temp_server_start() {
             [ "${1-}" != postgres ] || shift
@@ -55,7 +59,8 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
         }
         psql=(docker_process_sql)
         docker_temp_server_start "$@"
-        docker_process_sql -d postgres -v name="$POSTGRES_DB" -v password="$POSTGRES_PASSWORD" <<'SQL'
+        docker_process_sql -d postgres -v name="$POSTGRES_DB" -v password="$POSTGRES_PASSWORD" -v encryption="$initial_encryption" <<'SQL'
+        set password_encryption = :'encryption';
         select format('alter role current_user password %L', :'password') where :'password' <> '' \gexec
         select format('create database %I', :'name') where not exists (select from pg_database where datname = :'name') \gexec
         SQL
@@ -75,7 +80,7 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
         CheckWrapper(service);
         ImmutableSortedDictionary<string, string> variables = Of(system, service, installedMajor: 0);
         if (service.StandbyOf is null && FindOwnData(service, variables) is null
-            && string.IsNullOrEmpty(variables.GetValueOrDefault(Password)) && variables[Authentication] != "trust")
+            && string.IsNullOrEmpty(variables.GetValueOrDefault(Password)) && variables.GetValueOrDefault(Authentication) != "trust")
         {
             throw Error(service, $"has no password, so its image refuses to start: set {Password}, or {Authentication} to trust");
         }
@@ -196,18 +201,18 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
     {
         InstalledServer server = servers(service);
         List<string> settings = [.. Defaults.Where(one => server.Version.Major >= one.Since).Select(static one => one.Line)];
-        List<string> rules = [$"host all all all {variables[Authentication]}"];
+        List<string> databases = ["all"];
         if (system.Services.Any(other => other.StandbyOf == service.Name))
         {
             // A standby starts from the initial data, also after a wipe, and needs all changes since then.
             settings.Add("wal_keep_size = 10GB");
-            rules.Add($"host replication all all {variables[Authentication]}");
+            databases.Add("replication");
         }
 
         IReadOnlyList<string> arguments = Path.GetFileName(service.Program.Path) == server.Preset.Program ? service.Program.Arguments : [];
         var job = new HostedProgram(Shell, ["-c", ExtensionProgram(service, server) + ScriptsProgram, "init", .. arguments])
         {
-            Environment = variables.SetItem("SETTINGS", string.Join('\n', settings)).SetItem("RULES", string.Join('\n', rules)),
+            Environment = variables.SetItem("SETTINGS", string.Join('\n', settings)).SetItem("HBA_DATABASES", string.Join(' ', databases)),
         };
         ServiceVolume[] volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(SocketFolder));
         return folders.Create(

@@ -14,7 +14,6 @@ internal static class PostgreSqlSettings
     public const string Authentication = "POSTGRES_HOST_AUTH_METHOD";
 
     private const int FirstVersionWithOwnFolder = 18;
-    private const int FirstVersionWithScram = 14;
 
     /// <summary>Returns the variables of a container, with those of the image and the content of the <c>_FILE</c> forms.</summary>
     /// <exception cref="InvalidSystemException">The image would refuse to start.</exception>
@@ -36,7 +35,6 @@ internal static class PostgreSqlSettings
         SetDefault(Data, major >= FirstVersionWithOwnFolder ? $"/var/lib/postgresql/{major}/docker" : "/var/lib/postgresql/data");
         SetDefault(User, "postgres");
         SetDefault(Database, variables[User]);
-        SetDefault(Authentication, installedMajor >= FirstVersionWithScram ? "scram-sha-256" : "md5");
         SetDefault("LANG", ImageLocale.Name);
         SetDefault("PG_MAJOR", $"{installedMajor}");
         string folder = ServiceFiles.Normalize(variables[Data], service.WorkingFolder);
