@@ -41,6 +41,6 @@ internal sealed class BaselineFile(string? path, bool updates)
                 .Write(path);
         }
 
-        return Baseline.Parse(Parsing.Read(path), path);
+        return Baseline.Read(path);
     }
 }

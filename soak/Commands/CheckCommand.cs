@@ -31,7 +31,7 @@ internal static class CheckCommand
     public static Command Create(Terminal terminal)
     {
         string names = string.Join('|', HistoryCatalog.All.Select(static model => model.Name));
-        var files = new Argument<string[]>("FILE") { Description = "Histories.", Arity = ArgumentArity.OneOrMore };
+        var files = new Argument<string[]>("FILE") { Description = "Histories; - is standard input.", Arity = ArgumentArity.OneOrMore };
         var model = new Option<string>("--model")
         {
             Description = $"What the objects are: "

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
+using SimGraph.Simulation.TextFiles;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using Spectre.Console;
@@ -14,6 +15,8 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
     private const int Unclear = 3;
 
     private const int NotLinearizable = 2;
+
+    private const string StandardInput = "-";
 
     /// <summary>The time spent on each explanation. A longer search seldom finds a smaller one.</summary>
     private static readonly TimeSpan ExplanationTimeout = TimeSpan.FromSeconds(1);
@@ -54,7 +57,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
     {
         try
         {
-            JudgedHistory judged = model.Judge(Path.GetFileName(file), File.ReadLines(file), Limits(time, timeout));
+            JudgedHistory judged = model.Judge(Path.GetFileName(file), LinesOf(file), Limits(time, timeout));
             terminal.Interrupted.ThrowIfCancellationRequested();
             return judged;
         }
@@ -62,9 +65,23 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         {
             throw new UsageException($"{file}:{exception.Line}: {exception.Problem}");
         }
+        catch (TextFileException exception)
+        {
+            throw new UsageException($"{file}:{exception.Line}: {exception.Problem}");
+        }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new UsageException($"{file} cannot be read: {exception.Message}");
+        }
+    }
+
+    private IEnumerable<string> LinesOf(string file)
+    {
+        using Stream stream = file == StandardInput ? Console.OpenStandardInput() : File.OpenRead(file);
+        foreach (TextLine line in TextFile.Lines(stream))
+        {
+            terminal.Interrupted.ThrowIfCancellationRequested();
+            yield return line.Text;
         }
     }
 
@@ -87,6 +104,19 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         terminal.Out.WriteLine(
             $"  {Quantity.Count(report.Operations),7} operations  {Quantity.Count(report.Partitions),4} partitions"
             + $"  {Quantity.Count(report.States),9} states  {Quantity.Time(time),9}");
+        if (report.Skipped is { Count: > 0 } skipped)
+        {
+            terminal.Out.WriteLine(skipped.Count == 1
+                ? $"  1 line skipped, because it is not an event: line {skipped.First}"
+                : $"  {Quantity.Count(skipped.Count)} lines skipped, because they are not events; the first is line {skipped.First}");
+        }
+
+        if (report.Containers.Count > 1)
+        {
+            terminal.Out.WriteLine(
+                $"  The events come from {report.Containers.Count} containers, whose lines Docker may print out of order. "
+                + "The verdict holds only if they are sorted by time.");
+        }
     }
 
     /// <summary>Skips styles when there is no terminal: loading the renderer would take longer than most checks.</summary>

@@ -1,18 +1,24 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
 /// <summary>The findings that a team has accepted. docs/formats.md describes the file.</summary>
-internal sealed class Baseline
+internal sealed partial class Baseline
 {
     private const string Header = "# SimGraph baseline 1";
     private const int UnusedMax = 10;
 
     private readonly SortedDictionary<string, BaselineLine> _lines = new(StringComparer.Ordinal);
+    private TextStyle _style = TextStyle.Default;
+
+    // The header as it was written, with the comments above it.
+    private string? _head;
     private string _lastComments = string.Empty;
     private string _path = string.Empty;
 
@@ -21,33 +27,17 @@ internal sealed class Baseline
     /// <summary>The tables that the sweep of requests must not compare.</summary>
     public IReadOnlyList<string> Tables => [.. _lines.Values.Select(static line => line.Table).OfType<string>()];
 
+    [GeneratedRegex(@"^\s*#\s*SimGraph\s+baseline\s+(?<version>\d+)\s*$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex HeaderLine { get; }
+
+    /// <exception cref="UsageException">The file cannot be read, or is malformed.</exception>
+    public static Baseline Read(string path) => Parse(TextFile.Lines(path), path);
+
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
     {
-        string[] lines = text.ReplaceLineEndings("\n").Split('\n');
-        if (!string.IsNullOrWhiteSpace(text) && lines[0].TrimEnd() != Header)
-        {
-            throw new UsageException($"{path}:1: a baseline begins with the line '{Header}'");
-        }
-
-        var baseline = new Baseline { _path = path };
-        var comments = new StringBuilder();
-        foreach ((int index, string line) in lines.Index().Skip(1).Where(static one => !string.IsNullOrWhiteSpace(one.Item)))
-        {
-            if (line.TrimStart().StartsWith('#'))
-            {
-                comments.Append(line).Append('\n');
-                continue;
-            }
-
-            BaselineLine entry = ParseLine(line, $"{path}:{index + 1}");
-            string? ofDuplicate = baseline._lines.GetValueOrDefault(entry.Text)?.Comments;
-            baseline._lines[entry.Text] = entry with { Comments = ofDuplicate + comments };
-            comments.Clear();
-        }
-
-        baseline._lastComments = comments.ToString();
-        return baseline;
+        using var bytes = new MemoryStream(TextStyle.Default.Encode(text));
+        return Parse(TextFile.Lines(bytes), path);
     }
 
     /// <summary>A finding needs its own line, or lines that cover all of its routes and rules.</summary>
@@ -83,18 +73,23 @@ internal sealed class Baseline
     public List<string> DescribeUnused(IEnumerable<BaselineLine> unused)
     {
         BaselineLine[] all = [.. unused.OrderBy(static line => line.Suite is not null)];
-        List<string> sentences =
-            [.. all.Take(UnusedMax).Select(line => SafeText.Printable($"{_path}: this line matched nothing: {line.Text}"))];
+        List<string> sentences = [.. all.Take(UnusedMax).Select(Describe)];
         if (all.Length > UnusedMax)
         {
             sentences.Add($"and {all.Length - UnusedMax} more");
         }
 
         return sentences;
+
+        string Describe(BaselineLine line) => SafeText.Printable(
+            $"{_path}: this line matched nothing: {InvalidBytes.Reveal(line.Text)}{LookAlikes.HintFor(line.WithoutComment)}");
     }
 
     public string ToText() =>
-        $"{Header}\n{string.Concat(_lines.Values.Select(static line => $"{line.Comments}{line.Text}\n"))}{_lastComments}";
+        $"{_head ?? Header}\n{string.Concat(_lines.Values.Select(static line => $"{line.Comments}{line.Text}\n"))}{_lastComments}";
+
+    /// <summary>The file in the encoding and with the line breaks of its first line, so that each comment keeps its bytes.</summary>
+    public byte[] ToBytes() => _style.Encode(ToText());
 
     /// <summary>Replaces the file atomically.</summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
@@ -102,7 +97,7 @@ internal sealed class Baseline
     {
         try
         {
-            WholeFile.Write(OutputFile.TargetOf(path), ToText());
+            WholeFile.Write(OutputFile.TargetOf(path), ToBytes());
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -115,15 +110,85 @@ internal sealed class Baseline
         from route in finding.Routes
         select (rule, route);
 
+    private static Baseline Parse(IEnumerable<TextLine> lines, string path)
+    {
+        var baseline = new Baseline { _path = path };
+        var comments = new StringBuilder();
+        try
+        {
+            foreach (TextLine line in lines)
+            {
+                baseline._style = line.Number == 1 ? line.Style : baseline._style;
+                baseline.Take(line.Text, $"{path}:{line.Number}", comments);
+            }
+        }
+        catch (TextFileException exception)
+        {
+            throw new UsageException($"{path}:{exception.Line}: {exception.Problem}");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new UsageException($"{path} cannot be read: {exception.Message}");
+        }
+
+        baseline._lastComments = comments.ToString();
+        return baseline;
+    }
+
+    /// <summary>Takes the next line of the file. Comments are collected until the header or the entry that follows them.</summary>
+    private void Take(string text, string place, StringBuilder comments)
+    {
+        // Only UTF-8 could keep such a byte in an update.
+        if (_style.Encoding != TextEncodings.Utf8 && InvalidBytes.ProblemOf(text) is { } problem)
+        {
+            throw new UsageException($"{place}: {problem}");
+        }
+
+        Match header = HeaderLine.Match(text);
+        bool isHeader = header.Success && _head is null && IsEmpty;
+        if (isHeader && header.Groups["version"].Value is not "1" and var version)
+        {
+            throw new UsageException($"{place}: this baseline has version {version}, but this SimGraph reads only '{Header}'");
+        }
+
+        if (isHeader)
+        {
+            _head = comments + text;
+            comments.Clear();
+        }
+        else if (text.TrimStart().StartsWith('#'))
+        {
+            comments.Append(text).Append('\n');
+        }
+        else if (!string.IsNullOrWhiteSpace(text))
+        {
+            BaselineLine entry = ParseLine(text, place);
+            string? ofDuplicate = _lines.GetValueOrDefault(entry.Text)?.Comments;
+            _lines[entry.Text] = entry with { Comments = ofDuplicate + comments };
+            comments.Clear();
+        }
+    }
+
     private static BaselineLine ParseLine(string text, string place)
     {
-        BaselineLine line = BaselineLine.Parse(text) ?? throw new UsageException(
-            $"{place}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, separated by tabs; "
-            + "or 'table NAME', 'route METHOD /PATH', 'rule NAME' or 'rule NAME METHOD /PATH'");
+        BaselineLine? line = BaselineLine.Parse(text);
+        if (InvalidBytes.ProblemOf(line?.WithoutComment ?? text) is { } problem)
+        {
+            throw new UsageException($"{place}: {problem}");
+        }
+
+        if (line is null)
+        {
+            throw new UsageException(
+                $"{place}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature; "
+                + $"or 'table NAME', 'route METHOD /PATH', 'rule NAME' or 'rule NAME METHOD /PATH'{LookAlikes.HintFor(text)}");
+        }
+
         string[] rules = [.. RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal)];
         if (line.Rule is { } name && !rules.Contains(name))
         {
-            throw new UsageException($"{place}: there is no rule '{SafeText.Printable(name)}'; there are: {string.Join(", ", rules)}");
+            throw new UsageException(
+                $"{place}: there is no rule '{SafeText.Printable(name)}'{LookAlikes.HintFor(name)}; there are: {string.Join(", ", rules)}");
         }
 
         return line;

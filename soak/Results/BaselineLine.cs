@@ -5,7 +5,7 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Soak.Results;
 
 /// <summary>One entry of a <see cref="Baseline"/>: a finding, a table, a route or a rule.</summary>
-/// <param name="Text">The line, with its trailing comment.</param>
+/// <param name="Text">The line as it was written, with its trailing comment but without indentation.</param>
 internal sealed partial record BaselineLine(string Text)
 {
     /// <summary>The comment lines above it, which move with it.</summary>
@@ -23,36 +23,47 @@ internal sealed partial record BaselineLine(string Text)
 
     public string? Rule { get; private init; }
 
+    public string WithoutComment => TrailingComment.Replace(Text, string.Empty).TrimEnd();
+
     private string? Route { get; init; }
 
     [GeneratedRegex(@"\s+#.*")]
     private static partial Regex TrailingComment { get; }
 
+    // An editor may have expanded the tabs. The name of a test can contain spaces, so the rank shows where it ends.
+    [GeneratedRegex(@"^(?<suite>\S+)\s+(?<subject>\S.*?)(?<!\s)\s+(?:error|warning|always-fails)\s+(?<kind>[^\s#]\S*)")]
+    private static partial Regex SpacedFields { get; }
+
     /// <summary>Returns null if the text is malformed.</summary>
     public static BaselineLine? Parse(string text)
     {
+        var line = new BaselineLine(text.TrimStart());
         string[] fields = text.Trim().Split('\t', StringSplitOptions.TrimEntries);
-        var line = new BaselineLine(string.Join('\t', fields));
         if (fields is [not "", not "", "error" or "warning" or "always-fails", not "", .. [] or [['#', ..], ..]])
         {
-            return line with { Suite = fields[0], Subject = fields[1], Kind = fields[3].Split(' ')[0] };
+            return line with { Suite = fields[0], Subject = fields[1], Kind = WordsOf(fields[3])[0] };
         }
 
-        return TrailingComment.Replace(line.Text, string.Empty).Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
+        string[] words = WordsOf(line.WithoutComment);
+        return (words.FirstOrDefault()?.ToLowerInvariant(), words) switch
         {
-            ["table", .. [_, ..] name] => line with { Table = string.Join(' ', name) },
-            ["route", .. [_, ..] route] => line with { Route = string.Join(' ', route) },
-            ["rule", var rule] => line with { Rule = rule },
-            ["rule", var rule, .. var route] => line with { Rule = rule, Route = string.Join(' ', route) },
+            ("table", [_, .. [_, ..] name]) => line with { Table = string.Join(' ', name) },
+            ("route", [_, .. [_, ..] route]) => line with { Route = string.Join(' ', route) },
+            ("rule", [_, var rule]) => line with { Rule = rule },
+            ("rule", [_, var rule, .. var route]) => line with { Rule = rule, Route = string.Join(' ', route) },
+            _ when SpacedFields.Match(line.Text) is { Success: true, Groups: var found } =>
+                line with { Suite = found["suite"].Value, Subject = found["subject"].Value, Kind = found["kind"].Value },
             _ => null,
         };
     }
 
     /// <summary>Returns null if a baseline cannot list findings of its rank.</summary>
-    public static BaselineLine? Of(Finding finding) => Parse(TextOf(finding, finding.Rank, finding.Signatures[0]));
+    public static BaselineLine? Of(Finding finding) =>
+        NameOf(finding.Rank) is [] ? null : Parse(string.Join('\t', FieldsOf(finding, finding.Rank, finding.Signatures[0])));
 
     /// <summary>An accepted error also covers the same failure as a warning. An accepted warning does not cover the error.</summary>
-    public bool Lists(Finding finding) => Subject == Field(finding.Subject)
+    public bool Lists(Finding finding) => Suite is not null
+        && Spaced(Text).Contains(Spaced(Field(finding.Subject)), StringComparison.Ordinal)
         && (ListsAs(finding, finding.Rank) || (finding.Rank == FindingRank.Warning && ListsAs(finding, FindingRank.Error)));
 
     /// <summary>Whether it accepts that a route breaks a rule.</summary>
@@ -63,18 +74,23 @@ internal sealed partial record BaselineLine(string Text)
             return Rule == rule;
         }
 
-        return (Rule is null || Rule == rule) && WithUpperMethod(Route) == WithUpperMethod(Field(route));
+        return (Rule is null || Rule == rule) && WithUpperMethod(Route) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
     }
 
     /// <summary>Whether it is about this route alone.</summary>
     public bool Names(string route) =>
-        TrailingComment.Replace(Text, string.Empty).EndsWith($" {Field(route)}", StringComparison.OrdinalIgnoreCase);
+        string.Join(' ', WordsOf(WithoutComment)).EndsWith($" {Field(route)}", StringComparison.OrdinalIgnoreCase);
+
+    private static string[] WordsOf(string text) => text.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries);
+
+    // A copy from a web page has no-break spaces.
+    private static string Spaced(string text) => text.Replace('\u00A0', ' ');
 
     private static string WithUpperMethod(string route) =>
         route.Split(' ', 2) is [var method, var path] ? $"{method.ToUpperInvariant()} {path}" : route;
 
-    private static string TextOf(Finding finding, FindingRank rank, string signature) =>
-        string.Join('\t', Field(finding.Suite), Field(finding.Subject), NameOf(rank), Field(signature));
+    private static string[] FieldsOf(Finding finding, FindingRank rank, string signature) =>
+        [Field(finding.Suite), Field(finding.Subject), NameOf(rank), Field(signature)];
 
     private static string NameOf(FindingRank rank) => rank switch
     {
@@ -86,9 +102,28 @@ internal sealed partial record BaselineLine(string Text)
 
     private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
 
-    private bool ListsAs(Finding finding, FindingRank rank) => finding.Signatures.Any(signature => Is(TextOf(finding, rank, signature)));
+    private bool ListsAs(Finding finding, FindingRank rank) => finding.Signatures.Any(signature => Is(FieldsOf(finding, rank, signature)));
 
-    // A signature may contain '#', so only the entry shows where a comment begins.
-    private bool Is(string entry) =>
-        Text.StartsWith(entry, StringComparison.Ordinal) && TrailingComment.Replace(Text[entry.Length..], string.Empty).Length == 0;
+    // Fields may contain spaces and '#', so only the expected ones show where the next field or a comment begins.
+    private bool Is(string[] fields)
+    {
+        ReadOnlySpan<char> rest = Spaced(Text);
+        foreach (string field in fields)
+        {
+            if (field.Length == 0 || !rest.StartsWith(Spaced(field), StringComparison.Ordinal))
+            {
+                return false;
+            }
+
+            rest = rest[field.Length..];
+            if (!rest.IsEmpty && !char.IsWhiteSpace(rest[0]))
+            {
+                return false;
+            }
+
+            rest = rest.TrimStart();
+        }
+
+        return rest is [] or ['#', ..];
+    }
 }

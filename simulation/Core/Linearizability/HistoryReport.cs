@@ -12,6 +12,12 @@ internal sealed record HistoryReport(Verdict Verdict, int Operations, int Partit
     /// <summary>The number of successful operations that reveal something about the state. Counted only for histories in JSON.</summary>
     public int Observations { get; init; }
 
+    /// <summary>The other output among the events. Only a history in JSON may have any.</summary>
+    public SkippedLines Skipped { get; init; }
+
+    /// <summary>The containers whose names <c>docker compose logs</c> has put before the events of a history in JSON.</summary>
+    public IReadOnlyCollection<string> Containers { get; init; } = [];
+
     /// <summary>The operations of the <see cref="Explanation"/>; null if there is none.</summary>
     public ConflictCore? Core { get; init; }
 }

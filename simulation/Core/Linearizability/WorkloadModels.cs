@@ -40,7 +40,13 @@ internal static class WorkloadModels
         {
             var history = new JsonHistory(lines, functions);
             JudgedHistory judged = judge(history, title, limits);
-            return judged.With(judged.Verdict with { Operations = history.Operations.Count, Observations = history.Observations });
+            return judged.With(judged.Verdict with
+            {
+                Operations = history.Operations.Count,
+                Observations = history.Observations,
+                Skipped = history.Skipped,
+                Containers = history.Containers,
+            });
         };
 
     // Reads the lines only once, because they may come from a pipe.
@@ -54,7 +60,8 @@ internal static class WorkloadModels
             while (!isJson && first.Count < PreambleLinesMax && rest.MoveNext())
             {
                 first.Add(rest.Current);
-                isJson = JsonEvent.IsEvent(rest.Current);
+                string text = LogLine.Of(rest.Current).Text;
+                isJson = !JepsenHistory.IsEvent(text) && EventSearch.StartIn(text) >= 0;
             }
 
             return (isJson ? json : jepsen)(title, first.Concat(Remaining(rest)), limits);

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Linux.Files;
@@ -45,7 +46,8 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
     // The console logger writes a long entry in blocks, which rarely end with a line.
     private void Emit(bool endsEntry = true)
     {
-        string text = Encoding.UTF8.GetString(_pending.WrittenSpan);
+        // With a replacement character, different values in a history would become equal.
+        string text = InvalidBytes.Reveal(InvalidBytes.Decode(_pending.WrittenSpan));
         _pending.ResetWrittenCount();
         foreach (string line in text.Split('\n'))
         {

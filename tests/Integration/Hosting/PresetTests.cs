@@ -102,6 +102,41 @@ public sealed class PresetTests : IDisposable
     }
 
     [Fact]
+    public async Task The_login_method_is_the_default_of_the_server_unless_a_variable_names_it()
+    {
+        Write("client.sh", """
+            for host in old named; do
+                psql -h $host -U postgres -Atc "select auth_method from pg_hba_file_rules where address = 'all'"
+            done
+            """);
+        HostedSystem system = Load("""
+            services:
+              old:
+                image: postgres:15
+                command: -c password_encryption=md5
+                environment: { POSTGRES_PASSWORD: secret }
+              named:
+                image: postgres:15
+                command: -c password_encryption=md5
+                environment: { POSTGRES_PASSWORD: secret, POSTGRES_HOST_AUTH_METHOD: scram-sha-256 }
+              client:
+                image: postgres:15
+                command: bash /client.sh
+                environment: { PGPASSWORD: secret }
+                volumes: [./client.sh:/client.sh]
+            x-simgraph: { workload: client, faults: [] }
+            """);
+        Assert.Equal(["md5", "scram-sha-256"], LinesOf("client", await WorldOf(system).RunAsync(1, TestContext.Current.CancellationToken)));
+    }
+
+    [Fact]
+    public async Task Printed_bytes_that_are_not_text_stay_different()
+    {
+        var system = new HostedSystem([Shell(@"printf 'caf\351 caf\350\n'")], "client") { RandomFaults = [] };
+        Assert.Equal([@"caf\xE9 caf\xE8"], LinesOf("client", await WorldOf(system).RunAsync(1, TestContext.Current.CancellationToken)));
+    }
+
+    [Fact]
     public async Task A_failing_init_script_is_a_usage_error_with_the_message_of_the_server()
     {
         HostedService db = HostedService.PostgreSql("db", initScripts: Write("bad.sql", "select 1;\nselect * from missing;"), version: 15);

@@ -62,8 +62,9 @@ public sealed class JsonHistoryTests
     [InlineData("{")]
     public void Other_output_is_no_event_and_alone_it_is_no_history(string line)
     {
-        Assert.False(JsonEvent.IsEvent(Json(line)));
-        Assert.Equal("the history has no operation", Assert.Throws<HistoryFormatException>(() => HistoryFiles.Check("set", line)).Problem);
+        Assert.Equal(-1, EventSearch.StartIn(Json(line)));
+        var error = Assert.Throws<HistoryFormatException>(() => HistoryFiles.Check("set", Json(line)));
+        Assert.Equal("the history has no operation", error.Problem);
     }
 
     [Theory]

@@ -40,6 +40,19 @@ public sealed class RunHistoryTests
         Assert.Equal((2, 1), (result.Counters["history.operations"], result.Counters["history.observations"]));
     }
 
+    [Theory]
+    [InlineData("\e[0m", "history.not-linearizable")]
+    [InlineData("\uFEFF", "history.not-linearizable")]
+    [InlineData("progress...", "history.malformed")]
+    public void An_event_after_other_text_is_never_dropped(string before, string violation)
+    {
+        string[] events = JsonHistoryTests.Events("0 invoke read", "0 ok read 1");
+        var history = new RunHistory("register", static _ => { });
+        history.Add(Sent(boot: 1, events[0]));
+        history.Add(Sent(boot: 1, before + events[1]));
+        Assert.Equal(violation, history.Judge(EmptyRun(seed: 1)).Violation?.Name);
+    }
+
     private static string Sent(int? boot, string text) =>
         $"{ChannelMarks.MayBeEvent}{boot}{ChannelMarks.MayBeEvent}   1.0000 me | {text}";
 

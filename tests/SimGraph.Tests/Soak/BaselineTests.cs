@@ -1,6 +1,9 @@
+using System.Text;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak;
 using SimGraph.Soak.Results;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -22,6 +25,12 @@ public sealed class BaselineTests
     [InlineData("rule lost-update Post /a", true)]
     [InlineData("Shop\t-\terror\tRequest overlap POST /a\t# why", true)]
     [InlineData("Shop\t-\terror\tRequest former #1 # why", true)]
+    [InlineData("route\tPOST\t/a", true)]
+    [InlineData("Route\u00A0POST\u00A0/a", true)]
+    [InlineData("Shop    -   error Request overlap POST /a  # why", true)]
+    [InlineData("Shop\u00A0-\terror\u00A0 Request\u00A0former #1", true)]
+    [InlineData("Shop - warning Request overlap POST /a", false)]
+    [InlineData("Shop - error Request overlap POST /ab", false)]
     [InlineData("Shop\t-\terror\tRequest former #2", false)]
     [InlineData("Shop\t-\terror\tRequest overlap POST /a and POST /b", false)]
     [InlineData("route POST /ab", false)]
@@ -59,6 +68,56 @@ public sealed class BaselineTests
     [Fact]
     public void A_table_that_the_sweep_has_not_met_is_reported() =>
         Assert.Equal("lgos", Assert.Single(Parse("table logs # why\ntable lgos").Unused([], ["logs"])).Table);
+
+    [Theory]
+    [InlineData("\n# SimGraph baseline 1\nroute POST /a\n")]
+    [InlineData("route POST /a")]
+    [InlineData("# Ask Ann\r#SimGraph  Baseline 1 \rroute POST /a\r")]
+    [InlineData("\uFEFF# SimGraph baseline 1\r\ntable logs\r\n\uFEFF# SimGraph baseline 1\r\nroute POST /a\r\n")]
+    public void The_header_may_be_anywhere_or_missing(string text) => Assert.True(Baseline.Parse(text, "known.txt").Accepts(Overlap));
+
+    [Fact]
+    public void Spaces_inside_the_name_of_a_test_still_matter_after_tabs_are_expanded()
+    {
+        Baseline baseline = Parse("Shop  Cart.Add(\"a  b\") error  Request overlap POST /a");
+        Assert.True(baseline.Accepts(Overlap with { Subject = "Cart.Add(\"a  b\")" }));
+        Assert.False(baseline.Accepts(Overlap with { Subject = "Cart.Add(\"a b\")" }));
+    }
+
+    [Theory]
+    [InlineData("iso-8859-1", "\r\n")]
+    [InlineData("utf-8", "\n")]
+    [InlineData("utf-16", "\r\n")]
+    [InlineData("utf-32BE", "\r")]
+    public void An_update_keeps_the_bytes_of_comments(string name, string lineBreak)
+    {
+        Encoding encoding = Encoding.GetEncoding(name);
+        byte[] Saved(string text) => [.. encoding.Preamble, .. encoding.GetBytes(text.Replace("\n", lineBreak, StringComparison.Ordinal))];
+        const string Head = "# Für alle\n# SimGraph baseline 1\n";
+        const string Old = "  # Geprüft von Jörg\u0085 \f\ntable logs \t# später \t behoben \n# Ende\n";
+        using var folder = new TemporaryFolder();
+        string path = Path.Join(folder.Path, "known.txt");
+        File.WriteAllBytes(path, Saved(Head + Old));
+
+        var baseline = Baseline.Read(path);
+        baseline.Add([Overlap]);
+        baseline.Write(path);
+        Assert.Equal(Saved($"{Head}Shop\t-\terror\tRequest overlap POST /a\n{Old}"), File.ReadAllBytes(path));
+    }
+
+    [Theory]
+    [InlineData("iso-8859-1", "route POST /größe # why", "this line is not text in UTF-8: it has the byte 0xF6")]
+    [InlineData("utf-8", "\u200Broute POST /a", "the line has a zero-width space (U+200B)")]
+    [InlineData("utf-8", "rule lost\u2013update", "the line has a typographic dash (U+2013)")]
+    public void A_wrong_byte_or_character_is_named_with_its_line(string encoding, string line, string cause)
+    {
+        using var folder = new TemporaryFolder();
+        string path = Path.Join(folder.Path, "known.txt");
+        File.WriteAllText(path, $"# SimGraph baseline 1\n{line}\n", Encoding.GetEncoding(encoding));
+        string message = Assert.Throws<UsageException>(() => Baseline.Read(path)).Message;
+        Assert.StartsWith($"{path}:2: ", message, StringComparison.Ordinal);
+        Assert.Contains(cause, message, StringComparison.Ordinal);
+    }
 
     private static Baseline Parse(string lines) => Baseline.Parse($"# SimGraph baseline 1\n{lines}\n", "known.txt");
 }

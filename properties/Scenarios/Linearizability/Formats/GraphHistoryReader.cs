@@ -2,36 +2,51 @@ using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Simulation.Linearizability.Models;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Properties.Linearizability.Formats;
 
 /// <summary>Reads histories of a graph (docs/reference/histories.md).</summary>
 internal static class GraphHistoryReader
 {
+    private const string MissingHeader = $"a graph history begins with '{GraphFormat.Header}'";
+
     public static IReadOnlyList<Operation<GraphAction>> Read(IEnumerable<string> lines)
     {
         var history = new HistoryBuilder<GraphAction>();
         int number = 0;
+        bool hasHeader = false;
         foreach (string line in lines)
         {
-            var cursor = new LineCursor(++number, line);
-            if (number == 1)
+            string text = LogLine.Of(line).Text.Trim();
+            var cursor = new LineCursor(++number, text);
+            if (text == GraphFormat.Header)
             {
-                if (line.TrimEnd() != GraphFormat.Header)
-                {
-                    throw cursor.Wrong($"a graph history begins with '{GraphFormat.Header}'");
-                }
+                // Joined files have several headers.
+                hasHeader = true;
             }
             else if (!cursor.IsAtEnd && !cursor.TryTake("#"))
             {
-                ReadLine(ref cursor, history);
+                try
+                {
+                    if ((hasHeader ? InvalidBytes.ProblemOf(text) : MissingHeader) is { } problem)
+                    {
+                        throw cursor.Wrong(problem);
+                    }
+
+                    ReadLine(ref cursor, history);
+                }
+                catch (Simulation.Linearizability.Formats.HistoryFormatException exception)
+                {
+                    throw exception.WithCauseIn(text);
+                }
             }
         }
 
-        return number > 0 && !history.IsEmpty
+        return !history.IsEmpty
             ? history.Build(static action => action.Kind is GraphActionKind.Get or GraphActionKind.Neighbours)
             : throw new Simulation.Linearizability.Formats.HistoryFormatException(
-                Math.Max(1, number), number > 0 ? "the history has no operation" : $"a graph history begins with '{GraphFormat.Header}'");
+                Math.Max(1, number), hasHeader ? "the history has no operation" : MissingHeader);
     }
 
     private static void ReadLine(ref LineCursor cursor, HistoryBuilder<GraphAction> history)

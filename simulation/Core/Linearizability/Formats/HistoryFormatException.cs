@@ -1,3 +1,5 @@
+using SimGraph.Simulation.TextFiles;
+
 namespace SimGraph.Simulation.Linearizability.Formats;
 
 /// <summary>A history cannot be parsed. Line numbers start at 1.</summary>
@@ -8,4 +10,7 @@ internal sealed class HistoryFormatException(int line, string problem) : Excepti
     public int Line { get; } = line;
 
     public string Problem { get; } = problem;
+
+    /// <summary>Adds what is hard to see in the line: an invalid byte, or a character that only looks right.</summary>
+    public HistoryFormatException WithCauseIn(string text) => new(Line, InvalidBytes.ProblemOf(text) ?? Problem + LookAlikes.HintFor(text));
 }

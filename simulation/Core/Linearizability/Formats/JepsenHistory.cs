@@ -7,6 +7,8 @@
 //   INFO  jepsen.util - 3    :invoke :cas    [3 0]
 //   2023-11-08 20:02:38,144{GMT}	INFO	[jepsen worker 3] jepsen.util: 3	:invoke	:cas	[3 0]
 
+using SimGraph.Simulation.TextFiles;
+
 namespace SimGraph.Simulation.Linearizability.Formats;
 
 /// <summary>Reads Jepsen events, skipping those of the nemesis.</summary>
@@ -14,6 +16,11 @@ internal static class JepsenHistory
 {
     private const string Nemesis = ":nemesis";
     private const string Logger = "jepsen.util";
+
+    /// <summary>Whether a line begins like an event. Its value may still look like JSON.</summary>
+    public static bool IsEvent(string line) =>
+        line.AsSpan().TrimStart() is ['{', ':', ..] || line.StartsWith("#jepsen.", StringComparison.Ordinal)
+        || (!line.StartsWith('{') && line.Contains(Logger, StringComparison.Ordinal));
 
     /// <exception cref="HistoryFormatException">A line cannot be parsed, or there are no events.</exception>
     public static IEnumerable<JepsenEvent> Read(IEnumerable<string> lines)
@@ -23,7 +30,8 @@ internal static class JepsenHistory
         foreach (string line in lines)
         {
             number++;
-            if (!string.IsNullOrWhiteSpace(line) && ReadLine(number, line) is { } read)
+            string text = LogLine.Of(line).Text;
+            if (!string.IsNullOrWhiteSpace(text) && ReadLine(number, text) is { } read)
             {
                 isEmpty = false;
                 yield return read;
@@ -38,8 +46,18 @@ internal static class JepsenHistory
 
     private static JepsenEvent? ReadLine(int number, string line)
     {
-        ReadOnlySpan<char> text = line.AsSpan().TrimStart();
-        return text[0] is '{' or '#' ? ReadMap(number, text) : ReadLog(number, text);
+        ReadOnlySpan<char> text = line.AsSpan().Trim();
+        JepsenEvent? read;
+        try
+        {
+            read = text[0] is '{' or '#' ? ReadMap(number, text) : ReadLog(number, text);
+        }
+        catch (HistoryFormatException exception)
+        {
+            throw exception.WithCauseIn(line);
+        }
+
+        return read is not null && InvalidBytes.ProblemOf(line) is { } problem ? throw read.Wrong(problem) : read;
     }
 
     private static JepsenEvent? ReadMap(int number, ReadOnlySpan<char> text)
@@ -71,7 +89,7 @@ internal static class JepsenHistory
         int logger = text.IndexOf(Logger, StringComparison.Ordinal);
         if (logger < 0 || !text[..logger].Contains("INFO", StringComparison.Ordinal))
         {
-            throw new HistoryFormatException(number, $"neither a map nor an INFO line of {Logger}");
+            throw new HistoryFormatException(number, $"neither an event in JSON, nor a map, nor an INFO line of {Logger}");
         }
 
         ReadOnlySpan<char> message = text[(logger + Logger.Length)..].TrimStart();

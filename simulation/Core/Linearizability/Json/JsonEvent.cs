@@ -1,6 +1,6 @@
-using System.Text;
 using System.Text.Json;
 using SimGraph.Simulation.Linearizability.Formats;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Simulation.Linearizability.Json;
 
@@ -13,47 +13,18 @@ namespace SimGraph.Simulation.Linearizability.Json;
 /// <param name="Value">Null if the line has no value.</param>
 internal sealed record JsonEvent(JsonDatum Process, string Origin, string Type, string Function, string? Key, JsonDatum? Value)
 {
-    /// <summary>
-    /// Tells history lines from other output, such as logs in JSON. A line counts if its well-formed start looks like an event, so that a
-    /// damaged event is an error instead of a gap in the history.
-    /// </summary>
-    public static bool IsEvent(string line)
-    {
-        if (line.AsSpan().TrimStart() is not ['{', .. var rest] || rest.TrimStart() is not ['"', ..])
-        {
-            return false;
-        }
-
-        (bool hasProcess, bool hasFunction, string? type) = (false, false, null);
-        var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(line.TrimStart()));
-        try
-        {
-            reader.Read();
-            while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
-            {
-                string name = reader.GetString()!;
-                hasProcess |= Is(name, "process");
-                hasFunction |= Is(name, "f");
-                reader.Read();
-                type = !Is(name, "type") ? type : reader.TokenType == JsonTokenType.String ? reader.GetString() : string.Empty;
-                reader.Skip();
-            }
-        }
-        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
-        {
-            return hasProcess || hasFunction || type is "invoke" or "ok" or "fail";
-        }
-
-        // Logs also have lines with a process and the type "info".
-        return type == "invoke" || (hasFunction && (hasProcess || type is not null)) || (hasProcess && type is "ok" or "fail");
-    }
-
     /// <exception cref="HistoryFormatException">The line is malformed.</exception>
     public static JsonEvent Parse(int number, string line)
     {
+        if (InvalidBytes.ProblemOf(line) is { } problem)
+        {
+            throw new HistoryFormatException(number, problem);
+        }
+
         try
         {
-            using var document = JsonDocument.Parse(line);
+            // The events may be the items of an array, one on each line.
+            using var document = JsonDocument.Parse(line.TrimEnd().TrimEnd(',', ']'));
             JsonElement root = document.RootElement;
             JsonDatum? process = Member(root, "process");
             JsonDatum? key = Member(root, "key");
@@ -69,16 +40,26 @@ internal sealed record JsonEvent(JsonDatum Process, string Origin, string Type, 
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            throw new HistoryFormatException(number, $"the line is not valid JSON: {exception.Message.Split(" LineNumber:")[0]}");
+            string reason = exception.Message.Split(" LineNumber:")[0].TrimEnd('.');
+            throw new HistoryFormatException(
+                number, $"the line is not valid JSON with one whole event: {reason}{LookAlikes.HintFor(line)}");
         }
     }
 
-    // Serializers write the properties of a C# record with capital letters.
-    private static bool Is(string name, string wanted) => name.Equals(wanted, StringComparison.OrdinalIgnoreCase);
+    /// <summary>Serializers write the properties of a C# record with capital letters.</summary>
+    public static bool IsName(string name, string wanted) => name.Equals(wanted, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Serializers write the members of an enum as "Invoke" or "INVOKE", and a keyword of Clojure as ":invoke".</summary>
+    public static string WordOf(string written) => written.Trim().TrimStart(':').ToLowerInvariant();
 
     private static JsonDatum? Member(JsonElement root, string name) =>
-        root.EnumerateObject().Where(member => Is(member.Name, name)).Select(static member => JsonDatum.Of(member.Value)).FirstOrDefault();
+        root.EnumerateObject().Where(member => IsName(member.Name, name)).Select(static one => JsonDatum.Of(one.Value)).FirstOrDefault();
 
-    private static string Word(int number, JsonElement root, string name) => Member(root, name) is { Kind: JsonValueKind.String } word
-        ? word.Plain : throw new HistoryFormatException(number, $"\"{name}\" is missing, or not a string");
+    private static string Word(int number, JsonElement root, string name) => Member(root, name) switch
+    {
+        { Kind: JsonValueKind.String } word => WordOf(word.Plain),
+        { Kind: JsonValueKind.Number } => throw new HistoryFormatException(
+            number, $"\"{name}\" is a number; write the name of an enum's member, for example with JsonStringEnumConverter"),
+        _ => throw new HistoryFormatException(number, $"\"{name}\" is missing, or not a string"),
+    };
 }

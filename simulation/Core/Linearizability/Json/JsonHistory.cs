@@ -10,9 +10,10 @@ internal sealed class JsonHistory
     private readonly HistoryBuilder<JsonCall> _builder = new();
     private readonly Dictionary<string, int> _clients = new(StringComparer.Ordinal);
     private readonly Dictionary<int, string> _names = [];
+    private readonly SortedSet<string> _containers = new(StringComparer.Ordinal);
     private int _spareClient;
 
-    /// <param name="lines">Events, and other lines, which are skipped.</param>
+    /// <param name="lines">Events, and other lines, which are skipped and counted.</param>
     /// <param name="functions">The operations of the model.</param>
     /// <exception cref="HistoryFormatException">An event is malformed, or there is none.</exception>
     public JsonHistory(IEnumerable<string> lines, IReadOnlyList<JsonFunction> functions)
@@ -22,10 +23,7 @@ internal sealed class JsonHistory
         foreach (string line in lines)
         {
             number++;
-            if (JsonEvent.IsEvent(line))
-            {
-                Add(number, JsonEvent.Parse(number, line));
-            }
+            Read(number, LogLine.Of(line));
         }
 
         Operations = _builder.IsEmpty ? throw new HistoryFormatException(Math.Max(1, number), "the history has no operation")
@@ -38,12 +36,37 @@ internal sealed class JsonHistory
     /// <summary>The number of successful operations that reveal something about the state.</summary>
     public int Observations { get; private set; }
 
+    /// <summary>The lines without an event, except empty ones.</summary>
+    public SkippedLines Skipped { get; private set; }
+
+    /// <summary>The containers whose names precede events.</summary>
+    public IReadOnlyCollection<string> Containers => _containers;
+
     /// <summary>Says which process each client is, unless its number already does. Each line starts with a line break.</summary>
     public string Legend(IEnumerable<int> clients) => string.Concat(
         from client in clients.Distinct().Order()
         let number = client.ToString(CultureInfo.InvariantCulture)
         where _names[client] != number
         select $"\nClient {number} is process {_names[client]}.");
+
+    private void Read(int number, LogLine line)
+    {
+        int start = EventSearch.StartIn(line.Text);
+        if (start < 0)
+        {
+            Skipped = string.IsNullOrWhiteSpace(line.Text) ? Skipped : Skipped.And(number);
+            return;
+        }
+
+        JsonEvent read = JsonEvent.Parse(number, line.Text[start..]);
+        if (line.Container is { } container && read.Origin.Length == 0)
+        {
+            _containers.Add(container);
+            read = read with { Origin = $" on {container}" };
+        }
+
+        Add(number, read);
+    }
 
     private void Add(int line, JsonEvent read)
     {

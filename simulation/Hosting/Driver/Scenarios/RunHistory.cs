@@ -23,6 +23,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
     private readonly HistoryTimes _times = new();
     private TraceRecord? _latest;
     private long _characters;
+    private string? _misplaced;
 
     /// <summary>In steps and bytes, not in real time, so that the verdict depends only on the seed.</summary>
     public CheckLimits Limits { get; init; } = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
@@ -53,9 +54,16 @@ internal sealed class RunHistory(string? model, Action<string> print)
         }
 
         // A line without a line break has no boot. The end of its process may have cut it off, which is no fault of the program.
-        string text = content.TrimStart('\uFEFF').Trim();
-        if (!JsonEvent.IsEvent(text) || (boot.Length == 0 && !text.EndsWith('}')))
+        string text = LogLine.Of(content).Text.Trim();
+        int start = EventSearch.StartIn(text);
+        if (start < 0 || (boot.Length == 0 && !text.EndsWith('}')))
         {
+            print(printed);
+        }
+        else if (start > 0 || text[0] != '{')
+        {
+            // A logger writes later, so the place of such a line among the events proves nothing.
+            _misplaced ??= text;
             print(printed);
         }
         else if ((_characters += text.Length) <= CharactersMax)
@@ -82,6 +90,13 @@ internal sealed class RunHistory(string? model, Action<string> print)
             return Failed(result, ViolationClass.Harness, "history.too-long", $"the history has more than {CharactersMax >> 20} MiB");
         }
 
+        if (_misplaced is not null)
+        {
+            return Failed(
+                result, ViolationClass.Harness, "history.malformed",
+                $"a line has an event among other text, or only a part of one; print each event alone on one line\n  {Quote(_misplaced)}");
+        }
+
         if (_lines.Count == 0)
         {
             return Failed(
@@ -96,13 +111,14 @@ internal sealed class RunHistory(string? model, Action<string> print)
         }
         catch (HistoryFormatException exception)
         {
-            string line = _lines[exception.Line - 1];
             return Failed(
                 result, ViolationClass.Harness, "history.malformed",
                 string.Create(CultureInfo.InvariantCulture, $"line {exception.Line} of the history: {exception.Problem}\n  ")
-                    + (line.Length > QuotedLengthMax ? $"{line[..QuotedLengthMax]}…" : line));
+                    + Quote(_lines[exception.Line - 1]));
         }
     }
+
+    private static string Quote(string line) => line.Length > QuotedLengthMax ? $"{line[..QuotedLengthMax]}…" : line;
 
     private static RunResult Failed(RunResult result, ViolationClass kind, string name, string message, HistoryConflict? conflict = null) =>
         result with { Violation = new Violation(kind, name, message, result.Steps, result.VirtualTime) { Conflict = conflict } };

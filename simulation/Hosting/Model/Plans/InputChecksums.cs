@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Security.Cryptography;
 using System.Text;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Model.Plans;
 
@@ -18,9 +19,9 @@ internal sealed record InputChecksums(string? Files, string? Variables)
     {
         try
         {
-            return ChecksumOf(paths.Select(static path => File.ReadAllText(path).ReplaceLineEndings("\n")));
+            return ChecksumOf(paths.Select(static path => TextFile.Join(TextFile.Lines(path)).ReplaceLineEndings("\n")));
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
         {
             return null;
         }

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Plans;
@@ -99,17 +100,21 @@ internal sealed partial class PlanSecrets
     }
 
     // Compose can substitute these variables into settings of any name.
-    private static IEnumerable<string> SecretsBeside(string compose) => LinesOf(Path.Join(Path.GetDirectoryName(compose), ".env"))
+    private static IEnumerable<string> SecretsBeside(string compose) =>
+        LinesOf(Path.Join(Path.GetDirectoryName(compose), ".env"), static path => [.. TextFile.Lines(path).Select(static one => one.Text)])
         .Select(static line => line.Split(" #")[0].Split('=', 2, StringSplitOptions.TrimEntries))
         .SelectMany(static parts => parts is [var name, var value] ? SecretsOf(name, value.Trim('"', '\'')) : []);
 
-    private static string[] LinesOf(string? path)
+    // A mounted secret may be binary.
+    private static string[] LinesOf(string? path) => LinesOf(path, File.ReadAllLines);
+
+    private static string[] LinesOf(string? path, Func<string, string[]> read)
     {
         try
         {
-            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= FileBytesMax ? File.ReadAllLines(path) : [];
+            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= FileBytesMax ? read(path) : [];
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
         {
             // The programs cannot read it either.
             return [];

@@ -1,5 +1,5 @@
-using System.Text;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Model.Syntax;
 
@@ -40,7 +40,40 @@ internal sealed class ComposeInput
         }
     }
 
-    /// <summary>Returns the text of a file, with line feeds as line ends.</summary>
+    /// <summary>Notes a character in a value without quotes that is probably not what it looks like. Docker keeps it too.</summary>
+    public void NoteLookAlikes(SourceLine line, string value)
+    {
+        foreach ((int index, char letter) in value.Index())
+        {
+            // Emoji and some scripts need the joiners.
+            bool isJoiner = letter is '\u200C' or '\u200D' && index > 0 && !char.IsAscii(value[index - 1]);
+            if ((LookAlikes.IsInvisible(letter) && !isJoiner) || (index == 0 && LookAlikes.IsTypographicQuote(letter)))
+            {
+                Note(line, $"this value has {LookAlikes.NameOf(letter)}, which stays a part of it");
+                return;
+            }
+        }
+    }
+
+    /// <summary>Returns the text of a Dockerfile or a script, in which only lines of comment may have invalid bytes.</summary>
+    public string ReadCommands(string path, SourceLine reference)
+    {
+        string text = Read(path, reference);
+        foreach ((int index, string line) in text.Split('\n').Index())
+        {
+            if (!line.TrimStart().StartsWith('#'))
+            {
+                new SourceLine(path, string.Empty, index + 1).RefuseInvalidBytes(line);
+            }
+        }
+
+        return text;
+    }
+
+    /// <summary>
+    /// Returns the text of a file, with line feeds as line ends. A comment in a legacy encoding does no harm, so the caller must refuse
+    /// <see cref="InvalidBytes"/> in what it uses.
+    /// </summary>
     /// <param name="path">The full path.</param>
     /// <param name="reference">The place that names the file, if any.</param>
     public string Read(string path, SourceLine? reference)
@@ -71,14 +104,25 @@ internal sealed class ComposeInput
         var start = new SourceLine(path, string.Empty);
         Charge(bytes.Length + FileCost, reference ?? start);
         bytes.Position = 0;
-        using var reader = new StreamReader(bytes, Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
-        string text = reader.ReadToEnd().Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
-
-        // A comment in a legacy encoding does no harm, but a value would be misread.
-        string[] lines = text.Split('\n');
-        int bad = Array.FindIndex(lines, static line => !line.TrimStart().StartsWith('#') && line.AsSpan().ContainsAny('\uFFFD', '\0'));
-        return bad < 0 ? text : throw (start with { Number = bad + 1 }).Error("this line is not text in UTF-8; save the file as UTF-8");
+        return Decode(bytes, start);
 
         FormatException Error(string message) => reference?.Error(message) ?? new FormatException(message);
     }
+
+    private static string Decode(Stream bytes, SourceLine start)
+    {
+        try
+        {
+            return TextFile.Join(TextFile.Lines(bytes).Select(RefuseInnerMark));
+        }
+        catch (TextFileException e)
+        {
+            throw (start with { Number = e.Line }).Error(e.Problem);
+        }
+    }
+
+    // Otherwise the first line of the second file would become a part of a value or a comment.
+    private static TextLine RefuseInnerMark(TextLine line) => !line.Text.Contains('\uFEFF', StringComparison.Ordinal) ? line
+        : throw new TextFileException(
+            line.Number, "this line has a byte order mark (U+FEFF) inside it; if two files were joined here, add a line break");
 }

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.TextFiles;
+
 namespace SimGraph.Hosting.Model.Syntax;
 
 /// <summary>A place in a Compose file, a Dockerfile or a file of variables.</summary>
@@ -12,6 +14,15 @@ internal sealed record SourceLine(string File, string Folder, int Number = 1)
             ? relative : path;
 
     public FormatException Error(string message) => new($"{this}: {message}");
+
+    /// <exception cref="FormatException">The text, which is a part of this line, has a byte that is not UTF-8.</exception>
+    public void RefuseInvalidBytes(string text)
+    {
+        if (InvalidBytes.ProblemOf(text) is { } problem)
+        {
+            throw Error(problem);
+        }
+    }
 
     public string FullPathOf(string path)
     {

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.TextFiles;
+
 namespace SimGraph.Hosting.Model.Syntax;
 
 /// <summary>Words the errors about unknown names.</summary>
@@ -18,9 +20,12 @@ internal static class Spelling
         .Select(static other => other.Name)
         .FirstOrDefault();
 
-    /// <summary>Quotes a text of the user on one line of limited length.</summary>
-    public static string Quote(string text) =>
-        $"'{(text.Length > ShownMax ? $"{text[..ShownMax]}..." : text).Trim().ReplaceLineEndings(" ")}'";
+    /// <summary>Quotes a text of the user on one line of limited length, and shows its invisible characters.</summary>
+    public static string Quote(string text)
+    {
+        string shown = text.Length > ShownMax ? $"{text[..ShownMax]}..." : text;
+        return $"'{LookAlikes.Reveal(shown.ReplaceLineEndings(" ").Trim(' ', '\t'))}'";
+    }
 
     // The edit distance, in which swapping two neighbors is one edit.
     private static int Distance(string left, string right)

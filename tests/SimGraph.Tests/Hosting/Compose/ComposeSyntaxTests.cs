@@ -126,6 +126,7 @@ public sealed class ComposeSyntaxTests : IDisposable
     [InlineData("# nothing\n---\n", "1.yaml:1: the file is empty")]
     [InlineData("- app", "1.yaml:1: a Compose file is a mapping")]
     [InlineData("services:\n\tapp: {}", "1.yaml:2: this line is indented with a tab")]
+    [InlineData("# shop\nservices:\n  app:\n\tbuild: App\n    init: true", "1.yaml:4: this line is indented with a tab")]
     [InlineData(Head + "\timage: x", "1.yaml:4: this line is indented with a tab")]
     [InlineData(Head + "    image:\u00A0x\n    init: true", "1.yaml:4: this line has a no-break space")]
     [InlineData("```yaml\n" + Head, "1.yaml:1: this line is a fence of Markdown")]

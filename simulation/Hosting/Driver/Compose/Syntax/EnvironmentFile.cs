@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Driver.Compose.Syntax;
 
@@ -28,18 +29,31 @@ internal static partial class EnvironmentFile
 
             var line = new SourceLine(path, reference.Line.Folder, i + 1);
             Match match = Assignment().Match(lines[i]);
-            string name = match.Success ? match.Groups["name"].Value : throw line.Error("this line is not of the form NAME=VALUE");
+            if (!match.Success)
+            {
+                line.RefuseInvalidBytes(lines[i]);
+                throw line.Error($"this line is not of the form NAME=VALUE{LookAlikes.HintFor(lines[i])}");
+            }
+
+            string name = match.Groups["name"].Value;
             Group written = match.Groups["value"];
-            string? value = !written.Success ? outer(name) : isRaw ? written.Value : written.Value.TrimStart() switch
+            string? value = !written.Success ? outer(name) : isRaw ? Checked(written.Value, line) : written.Value.TrimStart() switch
             {
                 ['\'', ..] quoted => ReadQuoted(quoted, lines, ref i, line),
                 ['"', ..] quoted => interpolation.Expand(ReadQuoted(quoted, lines, ref i, line), line),
-                var plain => interpolation.Expand(plain.Split(" #")[0].TrimEnd(), line),
+                var plain => interpolation.Expand(Checked(plain.Split(" #")[0].TrimEnd(), line), line),
             };
             if (value is not null)
             {
                 variables[name] = value;
             }
+        }
+
+        string Checked(string unquoted, SourceLine line)
+        {
+            line.RefuseInvalidBytes(unquoted);
+            input.NoteLookAlikes(line, unquoted);
+            return unquoted;
         }
     }
 
@@ -50,12 +64,15 @@ internal static partial class EnvironmentFile
         var value = new StringBuilder();
         for (string text = first[1..]; ; text = $"\n{lines[index]}")
         {
+            SourceLine current = line with { Number = index + 1 };
             for (int i = 0; i < text.Length; i++)
             {
                 if (text[i] == quote)
                 {
-                    return text[(i + 1)..].TrimStart() is "" or ['#', ..] ? value.ToString()
-                        : throw (line with { Number = index + 1 }).Error($"only a comment may follow the closing {quote}");
+                    current.RefuseInvalidBytes(text[..i]);
+                    string rest = text[(i + 1)..];
+                    return rest.TrimStart() is "" or ['#', ..] ? value.ToString()
+                        : throw current.Error($"only a comment may follow the closing {quote}{LookAlikes.HintFor(rest)}");
                 }
 
                 if (quote == '"' && OctalEscape().Match(text, i) is { Success: true } octal)
@@ -68,9 +85,10 @@ internal static partial class EnvironmentFile
                 _ = text[i] == '\\' && i + 1 < text.Length ? value.Append(Unescape(text[++i], quote)) : value.Append(text[i]);
             }
 
+            current.RefuseInvalidBytes(text);
             if (++index == lines.Length)
             {
-                throw line.Error($"the {quote} of this value is not closed");
+                throw line.Error($"the {quote} of this value is not closed{LookAlikes.HintFor(first)}");
             }
         }
     }

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Driver.Suites.Selection;
 
@@ -67,10 +68,10 @@ internal sealed partial class RunSettings
     {
         try
         {
-            return XElement.Parse(File.ReadAllText(file)) is { Name.LocalName: "RunSettings" } root ? root
+            return XElement.Parse(TextFile.ReadValid(file)) is { Name.LocalName: "RunSettings" } root ? root
                 : throw new XmlException("The root element is not RunSettings.");
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or ArgumentException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or ArgumentException or TextFileException)
         {
             throw new FormatException($"the run settings '{file}' cannot be read: {e.Message}", e);
         }
