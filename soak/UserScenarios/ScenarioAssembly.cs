@@ -55,7 +55,9 @@ internal static class ScenarioAssembly
 
             // Loading by name must also find the user's assemblies, because they are part of a build's identity.
             context.EnterContextualReflection();
-            return context.LoadFromAssemblyPath(file).GetExportedTypes();
+            Assembly assembly = context.LoadFromAssemblyPath(file);
+            CheckRuntime(path, assembly);
+            return assembly.GetExportedTypes();
         }
         catch (BadImageFormatException)
         {
@@ -66,6 +68,17 @@ internal static class ScenarioAssembly
         {
             const string Advice = "build it as a program or test project, which has its dependencies beside it";
             throw Problem($"{path} cannot be loaded: {exception.Message}; {Advice}");
+        }
+    }
+
+    // Unlike a hosted program, a scenario runs in this process, and so on its runtime.
+    private static void CheckRuntime(string path, Assembly assembly)
+    {
+        int? needed = Array.Find(assembly.GetReferencedAssemblies(), static used => used.Name == "System.Runtime")?.Version?.Major;
+        if (needed > Environment.Version.Major)
+        {
+            throw Problem($"{path} is built for .NET {needed}, and simgraph runs on .NET {Environment.Version.Major}; "
+                + $"with .NET {needed} installed, set DOTNET_ROLL_FORWARD=LatestMajor");
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Simulation.Exploration;
@@ -18,12 +17,13 @@ internal static class PrecompiledSimulator
             return simulator.Location;
         }
 
-        // The calling program may replace an assembly of the framework with a newer package. Runs do not need that package, and without
-        // it all programs share one copy.
-        KeyValuePair<string, Guid>[] modules = [.. BuildIdentity.Of(simulator).Modules
-            .Where(static module => !File.Exists(Path.Join(RuntimeEnvironment.GetRuntimeDirectory(), $"{module.Key}.dll")))];
-        byte[] hash = SHA256.HashData([.. modules.SelectMany(static module => module.Value.ToByteArray())]);
+        // Runs take an assembly from their framework if it has one. That may be a later framework than the caller's, which includes former
+        // packages. The caller may also replace an assembly with a newer package, and without that all callers share one copy.
         string root = Path.GetDirectoryName(runtime.Dotnet)!;
+        string framework = Path.Join(root, "shared", InstalledRuntime.Core, runtime.Version);
+        KeyValuePair<string, Guid>[] modules = [.. BuildIdentity.Of(simulator).Modules
+            .Where(module => !File.Exists(Path.Join(framework, $"{module.Key}.dll")))];
+        byte[] hash = SHA256.HashData([.. modules.SelectMany(static module => module.Value.ToByteArray())]);
         string folder = Path.Join(root, "simulators", $"{runtime.Version}-{Convert.ToHexStringLower(hash, 0, 8)}");
         try
         {
@@ -44,12 +44,11 @@ internal static class PrecompiledSimulator
                 File.Copy(Assembly.Load(name).Location, Path.Join(temporary, $"{name}.dll"));
             }
 
-            // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
-            string framework = Path.Join(root, "shared", "Microsoft.NETCore.App", runtime.Version, "*.dll");
-
             // Only the parent process reads YAML.
             string[] used = [.. Directory.GetFiles(temporary).Where(static file => Path.GetFileName(file) != "YamlDotNet.dll")];
-            compiler.Compile(used, ["--reference", framework, "--inputbubble"], static _ => { }, cancellation);
+
+            // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
+            compiler.Compile(used, ["--reference", Path.Join(framework, "*.dll"), "--inputbubble"], static _ => { }, cancellation);
         }
     }
 }

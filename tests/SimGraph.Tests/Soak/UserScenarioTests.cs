@@ -1,3 +1,4 @@
+using Mono.Cecil;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -41,6 +42,17 @@ public sealed class UserScenarioTests
         // Use a separate folder, because the runtime caches a loaded assembly by its path.
         using var other = new TemporaryFolder();
         Refuse(UserAssembly.Write(other.Path, "First", "Second"), "has two scenarios named 'mine': First, Second");
+    }
+
+    [Fact]
+    public void An_assembly_for_a_later_runtime_is_refused_with_the_way_to_run_it()
+    {
+        using var folder = new TemporaryFolder();
+        string assembly = Path.Combine(folder.Path, "Later.dll");
+        using ModuleDefinition module = ModuleDefinition.CreateModule("Later.dll", ModuleKind.Dll);
+        module.AssemblyReferences.Add(new AssemblyNameReference("System.Runtime", new Version(99, 0, 0, 0)));
+        module.Write(assembly);
+        Refuse(assembly, "with .NET 99 installed, set DOTNET_ROLL_FORWARD=LatestMajor");
     }
 
     [Fact]
