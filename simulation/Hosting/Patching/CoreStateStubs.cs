@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Programs;
 using static SimGraph.Hosting.Patching.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
@@ -31,6 +32,11 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 
     /// <summary>An unassigned bit, which marks a method to which rewriting has added NoInlining.</summary>
     public const MethodImplAttributes WasInlinable = (MethodImplAttributes)0x8000;
+
+    public const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)RuntimeAsyncCode.Flag;
+
+    /// <summary>An unassigned bit, which hides <see cref="RuntimeAsync"/> from reflection and from stack traces.</summary>
+    public const MethodImplAttributes PosesAsStateMachine = (MethodImplAttributes)0x4000;
 
     private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
     private const string Thread = "System.Threading.Thread";
@@ -252,6 +258,9 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         {
             RestoreFlag(Find(type, "GetMethodImplementationFlags"), (int)WasInlinable, (int)MethodImplAttributes.NoInlining);
         }
+
+        MethodDefinition flagsOfMethod = Find("System.Reflection.RuntimeMethodInfo", "GetMethodImplementationFlags");
+        RestoreFlag(flagsOfMethod, (int)PosesAsStateMachine, (int)RuntimeAsync);
     }
 
     /// <summary>If the result of the method has the mark, it loses the mark, and the flag is inverted.</summary>

@@ -57,7 +57,9 @@ internal sealed record RuntimeProfile
         PrivateMembers =
         [
             ("System.Diagnostics.StackFrame", ["GetMethodFromNativeIP"]),
-            ("System.Runtime.CompilerServices.AsyncHelpers", ["AddContinuationToExInternal"]),
+            ("System.Runtime.CompilerServices.AsyncDispatcherInfo", ["t_current", "NextContinuation", "CurrentTask"]),
+            ("System.Runtime.CompilerServices.AsyncHelpers", ["AddContinuationToExInternal", "t_runtimeAsyncAwaitState"]),
+            ("System.Runtime.CompilerServices.AsyncHelpers/RuntimeAsyncAwaitState", ["SentinelContinuation"]),
             ("System.Runtime.CompilerServices.AsyncHelpers/ValueTaskSourceContinuation", ["Source"]),
             ("System.Runtime.CompilerServices.Continuation", ["Next", "ResumeInfo"]),
             ("System.Runtime.CompilerServices.ResumeInfo", ["DiagnosticIP"]),
@@ -68,7 +70,7 @@ internal sealed record RuntimeProfile
     };
 
     /// <summary>The profile of the runtime that runs this process.</summary>
-    public static RuntimeProfile Current => Of(Environment.Version);
+    public static RuntimeProfile Current => Of(Environment.Version.Major);
 
     /// <summary>In addition to <see cref="ThreadingMethod.All"/>.</summary>
     public required ThreadingMethod[] Threading { get; init; }
@@ -115,8 +117,8 @@ internal sealed record RuntimeProfile
     public (string Type, string[] Members)[] PrivateMembers { get; init; } = [];
 
     /// <summary>Returns the profile for an assembly of the framework.</summary>
-    public static RuntimeProfile Of(ModuleDefinition module) => Of(module.Assembly.Name.Version);
+    public static RuntimeProfile Of(ModuleDefinition module) => Of(module.Assembly.Name.Version.Major);
 
-    // A later version gets the latest profile, and the patcher reports whatever does not fit.
-    private static RuntimeProfile Of(Version version) => version.Major <= 10 ? Net10 : Net11;
+    /// <summary>A later version gets the latest profile, and the patcher reports whatever does not fit.</summary>
+    public static RuntimeProfile Of(int major) => major <= 10 ? Net10 : Net11;
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
@@ -47,6 +48,11 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         .. MachineCheck.Lacks(),
         MachineCheck.NoLibrary,
     ];
+
+    /// <summary>What no run of these programs can check on this runtime.</summary>
+    public IReadOnlyList<CoverageGap> Gaps { get; } = RuntimeProfile.Of(runtime.Major).HasRuntimeAsync
+        ? []
+        : RuntimeAsyncCode.GapsOfPreview(machines.Select(static machine => HostedCommandText.Parse(machine).Program));
 
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
     public void Precompile(CancellationToken abort)

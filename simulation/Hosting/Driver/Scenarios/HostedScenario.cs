@@ -151,6 +151,11 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
             var standIns = new StandInEvidence();
             ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static _ => PortSetup.Closed);
             RunResult result = standIns.Annotate(outcome.Result);
+            if (RunGaps.PremisesOf(result.Counters) is [_, ..] unmet)
+            {
+                result = result with { Counters = Premises.Sum(result.Counters.Concat(unmet)) };
+            }
+
             return outcome with { Result = MustBeComplete ? RunGaps.Forbid(result) : result };
         }
 
@@ -199,6 +204,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
         wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
+        result = RunGaps.Add(result, launcher.Gaps);
         if (result.Violation is { } violation)
         {
             violation = violation.With(SectionKind.Output, print is null ? printed.Lines : []);

@@ -42,9 +42,12 @@ internal sealed class ActivityPoints(HookType hook)
     // A stop cannot have ended a loop that only computes. An async method waits only where it awaits.
     private static bool MayWait(MethodBody body, Instruction start, Instruction end)
     {
-        Instruction[] awaits = [.. body.Instructions.Where(static one => one.Operand is MethodReference { Name: "GetAwaiter" })];
+        Instruction[] awaits = [.. body.Instructions.Where(IsAwait)];
         return awaits is [] || Array.Exists(awaits, one => one.Offset >= start.Offset && one.Offset < end.Offset);
     }
+
+    private static bool IsAwait(Instruction call) =>
+        call.Operand is MethodReference { Name: "GetAwaiter" } || AsyncStubs.IsAwaitOfTask(call);
 
     private static bool IsInSource(ExceptionHandler handler, MethodDefinition method) =>
         !method.Module.HasSymbols || method.DebugInformation.SequencePoints.Any(point =>

@@ -9,12 +9,10 @@ namespace SimGraph.Hosting.Guest.Rewriting;
 /// <summary>Shows the simulator when the methods of objects that can be stopped begin and end, so that their work has an owner.</summary>
 internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
 {
-    private const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)0x2000;
-
     public static bool IsOfHost(string path) => Path.GetFileNameWithoutExtension(path) is var name
         && (name == HostHooks.Host.Assembly || name == HostHooks.BackgroundService.Assembly || name == WebHooks.Pipeline.Assembly);
 
-    /// <summary>Reads the original code. Invoke the result after the other points have been inserted.</summary>
+    /// <summary>Call it after <see cref="AsyncStubs"/>, and invoke the result after the other points have been inserted.</summary>
     public Action PlanProgram()
     {
         TypeDefinition[] classes =
@@ -41,6 +39,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
             .. EntriesOf(module.GetType(HostHooks.Host.Type)).Intersect(HookedMethods.In(module, HostHooks.HostEntries)),
             .. EntriesOf(module.GetType(WebHooks.Pipeline.Type)).Intersect(HookedMethods.In(module, WebHooks.PipelineEntries)),
         ];
+        AsyncStubs.Insert(entries);
         Array.ForEach(entries, Surround);
         return entries is not [];
     }
@@ -85,7 +84,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         from method in type?.Methods ?? []
         where method is { HasBody: true, IsGetter: false, Name: not CollectorStubs.Finalizer }
         where !method.IsStatic || method.IsConstructor || IsFactory(method)
-        where !method.ImplAttributes.HasFlag(RuntimeAsync) && !Has(method, Code.Tail, Code.Jmp)
+        where !Has(method, Code.Tail, Code.Jmp)
         where IsStop(method) || method.ReturnType.Name == nameof(Task) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
         select method;
 

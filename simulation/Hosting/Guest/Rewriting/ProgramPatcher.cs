@@ -81,8 +81,9 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         try
         {
             using var image = new PEReader(File.OpenRead(path));
-            return image.HasMetadata
-                && (GetsSwitchPoints(path) || GetsOwnerPoints(path) || HasNativeCallOrFinalizer(image.GetMetadataReader()));
+            return image.HasMetadata && (GetsSwitchPoints(path) || GetsOwnerPoints(path)
+                || HasNativeCallOrFinalizer(image.GetMetadataReader())
+                || (Own.Contains(path) && RuntimeAsyncCode.IsIn(image.GetMetadataReader())));
         }
         catch (BadImageFormatException)
         {
@@ -105,6 +106,11 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         if (isPatched)
         {
             bool isPackage = !Own.Contains(path);
+            if (!isPackage)
+            {
+                AsyncStubs.Insert(module.GetTypes().SelectMany(static type => type.Methods));
+            }
+
             Action? showOwners = GetsOwnerPoints(path) ? new OwnerPoints(module, Hook).PlanProgram() : null;
             if (GetsSwitchPoints(path))
             {

@@ -1,9 +1,11 @@
 // The compiler turns an async method into a state machine, or leaves it to the runtime. In the second case, one task holds a list of
-// continuations, one for each suspended method. Their types have no metadata, so they are read through their layout.
+// continuations, one for each suspended method. Their types have no metadata, so they are read through their layout. A method of the
+// user's own code is alone in its task either way, and is the MoveNext of a nested type: see AsyncStubs.
 
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
@@ -18,7 +20,6 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     public const string StateField = "<>1__state";
     private const string Helpers = "System.Runtime.CompilerServices.AsyncHelpers";
     private const BindingFlags Private = BindingFlags.Static | BindingFlags.NonPublic;
-    private const MethodImplAttributes RuntimeAsync = (MethodImplAttributes)0x2000;
 
     private static readonly MethodInfo? MethodAt = typeof(StackFrame).GetMethod("GetMethodFromNativeIP", Private);
 
@@ -34,7 +35,8 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
 
     /// <summary>Whether an exception that leaves this frame of a stack is stored in the task of an async method.</summary>
     public static bool FailsTask(MethodBase method) =>
-        method.Name == "MoveNext" || method.MethodImplementationFlags.HasFlag(RuntimeAsync) || IsRuntimeTask(method.DeclaringType);
+        method.Name == "MoveNext" || method.MethodImplementationFlags.HasFlag(RuntimeAsyncCode.Flag)
+        || IsRuntimeTask(method.DeclaringType);
 
     /// <summary>Returns the methods in a task, a pooled box or an async iterator, innermost first; none for other objects.</summary>
     public static List<AsyncFrame> In(object? holder)
@@ -44,17 +46,27 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
             return machine.GetType().GetMethod("MoveNext", Members.OfInstance) is { } moveNext ? [new(moveNext, machine)] : [];
         }
 
-        List<AsyncFrame> frames = [];
-        for (Continuation? next = FirstOf(holder); next is not null; next = next.Next)
-        {
-            if (next.Address != 0 && MethodAt!.Invoke(null, [next.Address]) is MethodBase { DeclaringType.FullName: not Helpers } method)
-            {
-                frames.Add(new AsyncFrame(method, next, next.Address));
-            }
-        }
-
-        return frames;
+        return From(FirstOf(holder));
     }
+
+    /// <summary>Returns the methods that await the running runtime-async method in its own task, innermost first.</summary>
+    public static List<AsyncFrame> CallersOfResumed() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Callers));
+
+    /// <summary>Returns the type that contains the code of an async method. Call it while its task is constructed.</summary>
+    public static Type? TypeOfNew(Task task) => IsRuntimeTask(task.GetType())
+        ? Caller.Unsimulated(static () => Suspending().LastOrDefault()?.Type)
+        : task.GetType().GenericTypeArguments[^1];
+
+    /// <summary>
+    /// Returns the current stack with source lines. If the work that is being constructed is the task of a runtime-async method, that
+    /// method has already left the real stack, and is added.
+    /// </summary>
+    public static StackTrace StackOfNew(object? work) => Caller.Unsimulated(() =>
+    {
+        IEnumerable<AsyncFrame> suspended = IsRuntimeTask(work?.GetType()) ? Suspending() : [];
+        StackFrame[] running = new StackTrace(fNeedFileInfo: true).GetFrames();
+        return new StackTrace(suspended.Select(static frame => frame.Locate()).OfType<StackFrame>().Concat(running));
+    });
 
     /// <summary>Returns what the innermost method in a holder waits for; null if that is unknown.</summary>
     public static object? AwaitedIn(object? holder)
@@ -87,6 +99,22 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
         typeof(object).Assembly.GetType(Helpers)!.GetMethod("AddContinuationToExInternal", Private, [typeof(void*), typeof(Exception)])!
             .Invoke(null, [Address, carrier]);
         return new StackTrace(carrier, fNeedFileInfo: true).GetFrame(0);
+    }
+
+    private static List<AsyncFrame> Suspending() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Suspending));
+
+    private static List<AsyncFrame> From(Continuation? innermost)
+    {
+        List<AsyncFrame> frames = [];
+        for (Continuation? next = innermost; next is not null; next = next.Next)
+        {
+            if (next.Address != 0 && MethodAt!.Invoke(null, [next.Address]) is MethodBase { DeclaringType.FullName: not Helpers } method)
+            {
+                frames.Add(new AsyncFrame(method, next, next.Address));
+            }
+        }
+
+        return frames;
     }
 
     private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? Members.Read(holder, "StateMachine");

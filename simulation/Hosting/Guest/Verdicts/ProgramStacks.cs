@@ -57,7 +57,7 @@ internal sealed class ProgramStacks : IDisposable
         {
             var stack = new StackTrace();
             List<SourceFrame> frames = _stacks.Frames(stack, out MethodBase? resumed);
-            AsyncFrame[] waiting = [.. Waiting(process, resumed).SelectMany(AsyncFrame.In)];
+            AsyncFrame[] waiting = [.. Waiting(process, resumed)];
             frames.AddRange(waiting.Select(FrameOf).OfType<SourceFrame>());
             IEnumerable<MethodBase?> running = stack.GetFrames().Select(static frame => frame.GetMethod())
                 .TakeWhile(static method => !Resumes(method?.DeclaringType));
@@ -69,13 +69,24 @@ internal sealed class ProgramStacks : IDisposable
         private static bool Resumes(Type? type) =>
             AsyncFrame.IsRuntimeTask(type) || type?.Name.Contains("StateMachineBox", StringComparison.Ordinal) == true;
 
-        private static IEnumerable<object> Waiting(HostedProcess process, MethodBase? resumed)
+        private static IEnumerable<AsyncFrame> Waiting(HostedProcess process, MethodBase? resumed)
+        {
+            if (!AsyncFrame.IsRuntimeTask(resumed?.DeclaringType))
+            {
+                return WaitingTasks(process, resumed).SelectMany(AsyncFrame.In);
+            }
+
+            return RuntimeAsyncThread.Resumed is { IsCompleted: false } running
+                ? AsyncFrame.CallersOfResumed().Concat(AsyncStack.ContinuationsOf(running).SelectMany(AsyncFrame.In))
+                : [];
+        }
+
+        private static IEnumerable<object> WaitingTasks(HostedProcess process, MethodBase? resumed)
         {
             if (resumed?.DeclaringType is { } stateMachine)
             {
                 Task? running = process.Activity.Latest().FirstOrDefault(task => !task.IsCompleted
-                    && (AsyncFrame.IsRuntimeTask(stateMachine) ? AsyncFrame.IsRuntimeTask(task.GetType()) && AsyncFrame.In(task) is []
-                        : task.GetType().GenericTypeArguments is [.., var type] && type.HasSameMetadataDefinitionAs(stateMachine)));
+                    && task.GetType().GenericTypeArguments is [.., var type] && type.HasSameMetadataDefinitionAs(stateMachine));
                 return running is null ? [] : AsyncStack.ContinuationsOf(running);
             }
 

@@ -58,7 +58,8 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
             _compactAt = StacksMax + (2 * _methods.Count);
         }
 
-        _methods.Add((method, session.Run.IsDescribed && _compactAt == StacksMax && _methods.Count < StacksMax ? Capture() : null));
+        bool hasStack = session.Run.IsDescribed && _compactAt == StacksMax && _methods.Count < StacksMax;
+        _methods.Add((method, hasStack ? AsyncFrame.StackOfNew(method) : null));
     }
 
     /// <summary>Called shortly before <see cref="Collect"/>. A method that is ready now and has not resumed by then never will.</summary>

@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Guest.Suites.Stops;
 
 /// <summary>A task, a thread or a timer of the user's code.</summary>
 /// <param name="handle">The <see cref="Task"/>, the <see cref="HostedThread"/> or the runtime's timer.</param>
-/// <param name="code">A state machine, the method of a task, or the method that has created a thread or a timer.</param>
+/// <param name="code">The type of an async method, the method of a task, or the method that has created a thread or a timer.</param>
 /// <param name="call">The call in which it has started.</param>
 internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call)
 {
@@ -40,7 +40,7 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
     {
         get
         {
-            MethodBase method = code as MethodBase ?? ((Type)code).GetMethod("MoveNext", Members.OfInstance)!;
+            MethodBase method = code as MethodBase ?? ((Type)code).GetMethod("MoveNext", Members.OfInstance | BindingFlags.Static)!;
             string name = CallSites.NameOf(method).Split('.', '-')[^1];
             string full = name == "ctor" ? NameOf(Class) : $"{NameOf(Class)}.{name}";
             bool isLambda = code.Name.Contains(">b__", StringComparison.Ordinal) || name == "ctor";

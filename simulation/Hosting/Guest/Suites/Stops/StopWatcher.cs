@@ -292,9 +292,9 @@ internal sealed class StopWatcher
             case ThreadCall.CreatePart when current.Owner is { } owner && !owner.Parts.Contains(subject!.GetType()):
                 owner.Parts.Add(subject.GetType());
                 break;
-            case ThreadCall.Resume:
-                _ledger.AddAsyncMethod((Task)subject!, current);
-                current.OnWait(subject!.GetType().GenericTypeArguments[^1].Name);
+            case ThreadCall.Resume when subject is Task method && AsyncFrame.TypeOfNew(method) is { } code:
+                _ledger.AddAsyncMethod(method, code, current);
+                current.OnWait(code.Name);
                 break;
             case ThreadCall.QueueWork when subject is Task { Status: TaskStatus.WaitingToRun } task:
                 _ledger.AddTask(task, current);

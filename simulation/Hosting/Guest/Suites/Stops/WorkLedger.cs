@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 
@@ -18,13 +19,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
     private int _descriptions;
     private int _resources;
 
-    public void AddAsyncMethod(Task method, OwnerCall call)
-    {
-        if (method.GetType().GenericTypeArguments is [_, var machine])
-        {
-            Add(method, machine, call);
-        }
-    }
+    public void AddAsyncMethod(Task method, Type code, OwnerCall call) => Add(method, code, call);
 
     public void AddTask(Task task, OwnerCall call) =>
         Add(task, Caller.Unsimulated(() => (Members.Read(task, "m_action") as Delegate)?.Method), call);
@@ -56,10 +51,9 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
     public StartedWork? Find(Task task) => _work.FindLast(work => work.Handle == task);
 
     /// <summary>Returns null unless the run is described.</summary>
-    public StackTrace? Describe() =>
-        process.Tests is { Run.IsDescribed: true } && ++_descriptions < StacksMax
-            ? Caller.Unsimulated(static () => new StackTrace(fNeedFileInfo: true))
-            : null;
+    /// <param name="work">The work that is being started, if any.</param>
+    public StackTrace? Describe(object? work = null) =>
+        process.Tests is { Run.IsDescribed: true } && ++_descriptions < StacksMax ? AsyncFrame.StackOfNew(work) : null;
 
     private void Add(object handle, MemberInfo? code, OwnerCall call)
     {
@@ -74,7 +68,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
             _untilCompaction = CompactionMin + _work.Count;
         }
 
-        var work = new StartedWork(handle, code, call) { At = process.Machine.World.Now, Stack = Describe() };
+        var work = new StartedWork(handle, code, call) { At = process.Machine.World.Now, Stack = Describe(handle) };
         if (CheckLimits.LivingWork.Allows(_work.Count + 1, NotedGaps.Add))
         {
             _work.Add(work);
