@@ -4,6 +4,10 @@ namespace SimGraph.FlakyTests;
 [TestClass]
 public sealed class Broken
 {
+#if NO_TIMEOUTS
+    [Fact]
+    public async Task Exceeds_its_timeout() => await Task.Delay(TimeSpan.FromSeconds(20)).WaitAsync(TimeSpan.FromSeconds(10));
+#else
 #if XUNIT2 || XUNIT3
     [Fact(Timeout = 10_000)]
 #elif NUNIT
@@ -12,4 +16,5 @@ public sealed class Broken
     [Test, Timeout(10_000)]
 #endif
     public async Task Exceeds_its_timeout() => await Task.Delay(TimeSpan.FromSeconds(20));
+#endif
 }

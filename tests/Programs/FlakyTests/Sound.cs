@@ -18,7 +18,9 @@ public sealed class Sound
         Expect.Equal(4, 2 + 2);
 
         // The run settings, if there are any, have the same value as a variable and as a parameter.
-#if MSTEST
+#if MSTEST3
+        Expect.Equal(Environment.GetEnvironmentVariable("FLAKY_REGION"), TestContext.Properties["region"]);
+#elif MSTEST
         TestContext.Properties.TryGetValue("region", out object? region);
         Expect.Equal(Environment.GetEnvironmentVariable("FLAKY_REGION"), region);
 #elif NUNIT
