@@ -20,6 +20,12 @@ internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (Ses
         List<(SessionInfo Session, SoakFailure Failure)> sinceFixed = [];
         foreach ((SessionInfo Session, SoakFailure Failure) next in occurrences)
         {
+            // The sessions of other builds can begin while that of a fleet continues. It still reports the runs in which it has failed.
+            if (sinceFixed.Count > 0 && sinceFixed[^1].Session == current && next.Session != current)
+            {
+                break;
+            }
+
             // A failure that comes back after it was fixed is a new one: otherwise a change that brings it back would pass.
             if (sinceFixed.Count > 0 && sinceFixed[^1].Session != next.Session
                 && Count(sinceFixed, next.Session, next.Session.Started, static _ => true).IsFixed)

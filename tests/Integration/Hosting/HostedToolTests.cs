@@ -60,6 +60,22 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     }
 
     [Fact, Slow]
+    public async Task Another_program_or_variable_of_a_service_is_another_build_but_another_secret_is_not()
+    {
+        async Task<bool> BeginsAnewAsync(string variables, string program)
+        {
+            File.Copy(program, Path.Join(_tool.Folder, "app"), overwrite: true);
+            string output = await RunAsync(0, "soak", "--machine", $"me={variables} ./app", "--time", "1ms");
+            return output.Contains("seeds from 1:", StringComparison.Ordinal);
+        }
+
+        Assert.True(await BeginsAnewAsync("MODE=a API_KEY=madeup1", "/bin/true"));
+        Assert.False(await BeginsAnewAsync("MODE=a API_KEY=madeup2", "/bin/true"));
+        Assert.True(await BeginsAnewAsync("MODE=b API_KEY=madeup1", "/bin/true"));
+        Assert.True(await BeginsAnewAsync("MODE=a API_KEY=madeup1", "/bin/echo"));
+    }
+
+    [Fact, Slow]
     public async Task A_session_takes_the_machines_and_options_of_host()
     {
         string output = await RunAsync(2, "soak", "--machine", "me=API_KEY=madeup1 /bin/false", "--leaks", "--time", "1ms");

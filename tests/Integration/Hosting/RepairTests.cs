@@ -46,6 +46,10 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
         string[] lines = string.Join('\n', outputs).Split('\n');
         Assert.Single(lines, static line => line.EndsWith("errors: 1", StringComparison.Ordinal));
         Assert.Equal(8, lines.Count(static line => line.EndsWith("errors: 0", StringComparison.Ordinal)));
+
+        // Like a machine that has not found it.
+        Directory.Delete(Path.Join(_tool.Folder, "artifacts"), recursive: true);
+        Assert.Matches(@"Reproduce: .* test bin/\S+/Bank.dll --filter \S+ --faults", await _tool.RunAsync(2, command));
     }
 
     // The libraries are those of DatabaseTests, so the build needs no package source.

@@ -36,4 +36,20 @@ public sealed class FleetTests
                 FROM turn, generate_series(first_seed, first_seed + runs - 1) AS seed GROUP BY profile
                 """));
     }
+
+    [Fact]
+    public async Task A_database_without_the_tables_of_version_7_keeps_its_failures()
+    {
+        await using var server = new PostgresServer();
+        await server.StartAsync();
+        using var project = new SoakProject();
+        project.Write("3.defect", "lost");
+        await project.SoakAsync(2, server.Campaign(seeds: 10));
+        using (var old = SoakDatabase.OpenServer(server.ConnectionString))
+        {
+            old.Execute("DROP TABLE build, lease");
+        }
+
+        Assert.Contains("0 new, 1 known", await project.SoakAsync(2, server.Campaign(seeds: 11)));
+    }
 }

@@ -45,6 +45,14 @@ public sealed class SessionBuildTests : IDisposable
         Assert.Equal(200, Play("one a fails, one b 200, one a fails").History.Failures().Single().RunsUntilLast);
 
     [Fact]
+    public void A_session_keeps_its_failure_after_other_builds_have_fixed_it_and_brought_it_back()
+    {
+        SoakState first = Play("one a fails");
+        Play("one b 1000, one c fails");
+        Assert.Equal(FailureStatus.New, first.History.Failures().Single().Status);
+    }
+
+    [Fact]
     public void The_answer_of_a_check_holds_only_for_its_build()
     {
         SoakState repaired = Play("one a fails, one b 1");
