@@ -21,10 +21,10 @@ public sealed class FleetOutageTests
         await using RunningSoak first = project.Start(campaign), second = project.Start(campaign), killed = project.Start(campaign);
 
         // An ordinary restart, which is over before a worker needs the server.
-        await gate.StepAsync(workers: 3, runs: 90, Cancellation);
+        await RunningSoak.DuringAsync(gate.StepAsync(workers: 3, runs: 90, Cancellation), first, second, killed);
         await server.StopAsync("fast");
         await server.ResumeAsync();
-        await gate.StepAsync(workers: 3, runs: 90, Cancellation);
+        await RunningSoak.DuringAsync(gate.StepAsync(workers: 3, runs: 90, Cancellation), first, second, killed);
         await AllAsync("Reconnected", first, second, killed);
 
         // A crash, which lasts until each worker has a result that it cannot store.
@@ -32,7 +32,7 @@ public sealed class FleetOutageTests
         await gate.PassUntilAsync(AllAsync("The database is away", first, second, killed), Cancellation);
         await server.ResumeAsync();
 
-        await gate.HoldAsync(3, Cancellation);
+        await RunningSoak.DuringAsync(gate.HoldAsync(3, Cancellation), first, second, killed);
         killed.Kill();
         await gate.PassUntilAsync(AllAsync("Campaign: 1,975 of 2,000 seeds, 79 of 80 blocks", first, second), Cancellation);
 
@@ -62,7 +62,7 @@ public sealed class FleetOutageTests
         using var gate = new RunGate(project);
         await using RunningSoak worker = project.Start([.. server.Campaign(50), "--reconnect", "1ms", "--junit", "j", "--html", "h"]);
 
-        await gate.HoldAsync(1, Cancellation);
+        await RunningSoak.DuringAsync(gate.HoldAsync(1, Cancellation), worker);
         await server.StopAsync("fast");
         Task<string> output = worker.EndAsync(exitCode);
         await gate.PassUntilAsync(output, Cancellation);

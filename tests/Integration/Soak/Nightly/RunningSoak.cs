@@ -40,6 +40,19 @@ internal sealed class RunningSoak : IAsyncDisposable
         Assert.Fail($"it has ended without '{text}':\n{string.Join('\n', Lines)}");
     }
 
+    /// <summary>Waits for a step that needs all these sessions. If one ends before, the test fails with its output.</summary>
+    public static async Task DuringAsync(Task step, params RunningSoak[] sessions)
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        await Task.WhenAny(sessions.Select(one => one._process.WaitForExitAsync(cancellation)).Append(step));
+        if (Array.Find(sessions, static one => one._process.HasExited) is { } ended)
+        {
+            Assert.Fail($"it has ended too early:\n{await ended.EndAsync(ended._process.ExitCode)}");
+        }
+
+        await step.WaitAsync(cancellation);
+    }
+
     /// <summary>Sends SIGKILL to this process alone.</summary>
     public void Kill() => _process.Kill();
 

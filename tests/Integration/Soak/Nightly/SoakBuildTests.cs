@@ -43,7 +43,7 @@ public sealed class SoakBuildTests
         using var gate = new RunGate(project);
         await using RunningSoak session = project.Start([]);
 
-        await gate.HoldAsync(1, Cancellation);
+        await RunningSoak.DuringAsync(gate.HoldAsync(1, Cancellation), session);
         project.SetFaulty(false);
         Task<string> output = session.EndAsync(7);
         await gate.PassUntilAsync(output, Cancellation);
