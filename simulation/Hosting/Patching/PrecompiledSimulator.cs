@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Security.Cryptography;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Simulation.Exploration;
 
@@ -23,8 +22,10 @@ internal static class PrecompiledSimulator
         string framework = Path.Join(root, "shared", InstalledRuntime.Core, runtime.Version);
         KeyValuePair<string, Guid>[] modules = [.. BuildIdentity.Of(simulator).Modules
             .Where(module => !File.Exists(Path.Join(framework, $"{module.Key}.dll")))];
-        byte[] hash = SHA256.HashData([.. modules.SelectMany(static module => module.Value.ToByteArray())]);
-        string folder = Path.Join(root, "simulators", $"{runtime.Version}-{Convert.ToHexStringLower(hash, 0, 8)}");
+
+        // A tool that instruments an assembly, such as one for code coverage, keeps its module version.
+        string content = FileContent.KeyOf(modules.Select(static module => Assembly.Load(module.Key).Location));
+        string folder = Path.Join(root, "simulators", $"{runtime.Version}-{content[..16]}");
         try
         {
             CachedFolder.Ensure(folder, CacheLimits.Simulators, Fill);
