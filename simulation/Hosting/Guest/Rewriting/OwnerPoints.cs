@@ -19,7 +19,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
             [.. module.GetTypes().Where(static type => type is { IsClass: true, IsValueType: false, Name: not ['<', ..] })];
         ILookup<bool, TypeDefinition> byStop = classes.Where(static type => !UsagePoints.IsGenerated(type)).ToLookup(CanBeStopped);
         TypeDefinition[] parts = [.. byStop[false].Where(MayStartWork)];
-        MethodDefinition[] entries = [.. byStop[true].SelectMany(EntriesOf)];
+        MethodDefinition[] entries = [.. byStop[true].SelectMany(EntriesOf).Where(static one => !AsyncStubs.HasAsyncFlag(one))];
         var activity = new ActivityPoints(hook);
         Action[] marks = [.. byStop[true].Concat(byStop[false]).SelectMany(activity.Plan)];
         return () =>

@@ -66,6 +66,9 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     private bool GetsOnlyOrderPoints(string path) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path);
 
+    // The preview of runtime-async in .NET 10 refuses the split code. RuntimeAsyncCode reports its gap.
+    private bool GetsAsyncStubs(string path) => RuntimeProfile.Current.HasRuntimeAsync && Own.Contains(path);
+
     private bool GetsOwnerPoints(string path) => ShowsOwners && Own.Contains(path);
 
     private bool GetsHostPoints(string path) => ShowsOwners && OwnerPoints.IsOfHost(path);
@@ -83,7 +86,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             using var image = new PEReader(File.OpenRead(path));
             return image.HasMetadata && (GetsSwitchPoints(path) || GetsOwnerPoints(path)
                 || HasNativeCallOrFinalizer(image.GetMetadataReader())
-                || (Own.Contains(path) && RuntimeAsyncCode.IsIn(image.GetMetadataReader())));
+                || (GetsAsyncStubs(path) && RuntimeAsyncCode.IsIn(image.GetMetadataReader())));
         }
         catch (BadImageFormatException)
         {
@@ -106,7 +109,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         if (isPatched)
         {
             bool isPackage = !Own.Contains(path);
-            if (!isPackage)
+            if (GetsAsyncStubs(path))
             {
                 AsyncStubs.Insert(module.GetTypes().SelectMany(static type => type.Methods));
             }
