@@ -1,8 +1,5 @@
 using System.Data.Common;
-using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.ExistingTests;
@@ -21,23 +18,12 @@ internal sealed class SoakRun(SessionPrograms programs, SoakDatabase database, S
 
     private SuiteReport _tests = new([], [], TimeSpan.Zero);
 
-    // The commit and the names of what is explored.
-    private string Work
-    {
-        get
-        {
-            SecretValues? secrets = programs.Scenarios is [HostedScenario hosted] ? hosted.Secrets.Values : null;
-            string[] names = [.. programs.Scenarios.Select(static one => one.Name), .. options.Suites.Select(static one => $"{one}")];
-            IEnumerable<string> hostOptions = options.HostOptions.Select(word => Secrets.Hide(secrets?.Hide(word) ?? word));
-            return $"{options.Revision} {string.Join(' ', [.. names, .. options.ComposeFiles, .. hostOptions, .. options.Tests])}";
-        }
-    }
-
     /// <summary>Runs the session of a machine that works alone, or as a shard.</summary>
     /// <exception cref="DbException">The session cannot begin.</exception>
     public async Task<SoakReport> RunAloneAsync()
     {
-        var state = SoakState.BeginOrResume(database, options.Revision, programs.Build.Id, $"{Work} {options.FirstSeed} {options.Time}");
+        string work = $"{SessionWork.Describe(programs.Scenarios, options)} {options.FirstSeed} {options.Time}";
+        var state = SoakState.BeginOrResume(database, options.Revision, programs.Build.Id, work);
         await using var session = new SoakSession(programs, state, options, terminal);
         return await ReportAsync(state, async () =>
         {
@@ -57,7 +43,7 @@ internal sealed class SoakRun(SessionPrograms programs, SoakDatabase database, S
     /// <summary>Runs a worker of a fleet.</summary>
     public async Task<SoakReport> RunInFleetAsync(FleetOptions fleet, Reconnection reconnection)
     {
-        var campaign = new Campaign(fleet, options.InjectsFaults ? $"{Work} --faults" : Work);
+        var campaign = new Campaign(fleet, SessionWork.Describe(programs.Scenarios, options));
         var state = new SoakState(database, campaign.SessionOf(programs.Build.Id), options.Revision, programs.Build.Id);
         await using var session = new SoakSession(programs, state, options, terminal);
         (ulong, long)[] seeds = [.. campaign.Ranges()];

@@ -33,7 +33,7 @@ internal sealed record SessionPrograms(
         if (options.Tests is not [])
         {
             tests = BuiltSuites.Of(options.Tests, terminal, new SuiteSetup { Compose = [.. options.ComposeFiles] });
-            programs.AddRange(tests.Assemblies);
+            programs.AddRange(tests.Assemblies.Order(StringComparer.Ordinal));
             if (options.ComposeFiles is not [])
             {
                 // Opening any assembly builds the services.
@@ -42,9 +42,24 @@ internal sealed record SessionPrograms(
             }
         }
 
-        // A folder is an image, whose digest is in the plan.
-        programs.AddRange(system?.Programs.Built.Values.Where(File.Exists) ?? []);
-        return new SessionPrograms(scenarios, tests, suites, new TestedBuild(programs, system is null ? string.Empty : Describe(system)));
+        return new SessionPrograms(scenarios, tests, suites, system is null ? new TestedBuild(programs) : BuildOf(system, programs));
+    }
+
+    /// <summary>Identifies a system by its plan, and by the program of each service, upgrade and script.</summary>
+    /// <param name="system">Its programs are built.</param>
+    /// <param name="others">The programs of the session that are not part of it.</param>
+    public static TestedBuild BuildOf(HostedScenario system, IEnumerable<string> others)
+    {
+        // This skips the programs in images, whose digests are in the plan.
+        List<string> programs = [.. others];
+        PlanPaths.Replace(system.Programs.Resolve(system.Plans[0], CancellationToken.None), Collect, static path => path);
+        return new TestedBuild(programs, Describe(system));
+
+        string Collect(string path)
+        {
+            programs.Add(path);
+            return path;
+        }
     }
 
     // A variable or an argument of a service can switch on a defect. Paths and secrets differ between the machines of a fleet.

@@ -24,6 +24,9 @@ internal sealed partial class Baseline
 
     public bool IsEmpty => _lines.Count == 0;
 
+    /// <summary>What it accepts, whatever the order, the comment lines and the line ends of its file.</summary>
+    public IEnumerable<string> Entries => _lines.Keys;
+
     /// <summary>The tables that the sweep of requests must not compare.</summary>
     public IReadOnlyList<string> Tables => [.. _lines.Values.Select(static line => line.Table).OfType<string>()];
 

@@ -59,6 +59,8 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
             : throw new UsageException($"--merge: there is no file {file}");
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
         string[] tables = ["build", "turn", "variant", "failure", "sweep", "probe", "diagnosis", "answer", "canary", "change_session"];
+
+        // If the answer to the commit is lost, the next attempt finds no new session.
         int sessions = 0;
         database.Transact(() =>
         {
@@ -72,11 +74,7 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
     public static long NumberOf(string turn) => (long)StableHash.Of(turn) | long.MinValue;
 
     /// <summary>Does nothing if the session has begun.</summary>
-    public void Begin() => database.Transact(() =>
-    {
-        database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
-        database.TryInsert("build", session, build);
-    });
+    public void Begin() => database.Transact(InsertSession);
 
     /// <summary>Reads the failures and the totals, and keeps them as <see cref="Known"/>.</summary>
     public SessionResults Read() =>
@@ -105,6 +103,7 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
     /// <summary>Adds turns after the stored ones, or as a block of a fleet; all or none. Does nothing if the block is stored.</summary>
     public void Add(IReadOnlyList<(Turn Turn, TurnResult Result)> turns, int? block = null)
     {
+        // Counted once, so that a repeated transaction has the same numbers.
         long? first = block;
         Add(turns, index => block is null || index == 0 ? (first ??= Turns) + index : NumberOf($"{block} {index}"));
     }
@@ -125,13 +124,25 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
         BeforeStoring();
         Known = Known.Plus(turns, revision);
 
-        // If the answer to a commit is lost, the next attempt finds the rows of the first.
+        // The first turn whose number is taken ends the work: another worker has stored the block, or an earlier attempt whose answer
+        // was lost. Only in the second case do the counters belong to this process.
         bool isAdded = false;
-        database.Transact(() => isAdded |= turns.Index().All(one => TryInsert(numberOf(one.Index), one.Item.Turn, one.Item.Result)));
+        database.Transact(() =>
+        {
+            // A server that was restored from a backup may have lost the session. Nobody could read a turn without one.
+            InsertSession();
+            isAdded |= turns.Index().All(one => TryInsert(numberOf(one.Index), one.Item.Turn, one.Item.Result));
+        });
         if (isAdded)
         {
             Counters = Premises.Sum(Counters.Concat(turns.SelectMany(static one => one.Result.Counters)));
         }
+    }
+
+    private void InsertSession()
+    {
+        database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
+        database.TryInsert("build", session, build);
     }
 
     private bool TryInsert(long number, Turn turn, TurnResult result)

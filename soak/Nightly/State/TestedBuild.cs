@@ -1,6 +1,7 @@
 // A commit does not identify what is tested: a property of MSBuild, an uncommitted edit or a stale output folder give another build of it.
 // So a session is bound to the content of its code. Folders and times play no part, so that all machines with one build agree.
 
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
@@ -8,19 +9,19 @@ using SimGraph.Hosting.Model.Programs;
 namespace SimGraph.Soak.Nightly.State;
 
 /// <summary>The code that a session runs: the simulator, and the user's programs with their dependencies.</summary>
-internal sealed class TestedBuild
+internal sealed partial class TestedBuild
 {
     private const int IdDigits = 12;
 
     /// <summary>Reaches <c>runtimes/unix/lib/net10.0</c>.</summary>
     private const int FolderDepthMax = 4;
 
-    private static readonly string[] CodeEndings = [".dll", ".exe", ".so", ".dylib", ".deps.json", ".runtimeconfig.json"];
-
     private readonly OwnAssemblies _own = new();
     private readonly Dictionary<string, (string Stamp, Guid Content)> _files = [];
 
-    /// <param name="programs">Assemblies, each of which stands for its folder, and native programs.</param>
+    /// <param name="programs">
+    /// Assemblies, each of which stands for its folder, and native programs. Their order counts, because it says which service runs which.
+    /// </param>
     /// <param name="system">Describes how the programs are started, without the paths of this machine.</param>
     /// <exception cref="UsageException">A file cannot be read.</exception>
     public TestedBuild(IEnumerable<string> programs, string system = "")
@@ -29,7 +30,7 @@ internal sealed class TestedBuild
         {
             // The subfolders of the simulator have only copies that depend on the processor.
             string simulator = HashOfFolder(AppContext.BaseDirectory, depth: 0);
-            IEnumerable<string> parts = programs.Select(Path.GetFullPath).Distinct().Select(Describe).Order(StringComparer.Ordinal);
+            IEnumerable<string> parts = programs.Select(Path.GetFullPath).Select(Describe);
             Id = ContentCache.KeyOf([], [simulator, system, .. parts])[..IdDigits];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -71,7 +72,7 @@ internal sealed class TestedBuild
     {
         var search = new EnumerationOptions { RecurseSubdirectories = depth > 0, MaxRecursionDepth = depth };
         IEnumerable<string> files = Directory.EnumerateFiles(folder, "*", search)
-            .Where(static file => CodeEndings.Any(ending => file.EndsWith(ending, StringComparison.OrdinalIgnoreCase)))
+            .Where(static file => CodeFile.IsMatch(file))
             .Where(static file => FileContent.StampOf(file) is not []);
         IEnumerable<string> lines = files.Select(file => $"{Path.GetRelativePath(folder, file).Replace('\\', '/')} {ContentOf(file)}");
         return ContentCache.KeyOf([], lines.Order(StringComparer.Ordinal));
@@ -88,4 +89,8 @@ internal sealed class TestedBuild
 
         return known.Content;
     }
+
+    // A native library may end with its version, as libz.so.1 does.
+    [GeneratedRegex(@"\.(dll|exe|so(\.\d+)*|dylib|deps\.json|runtimeconfig\.json)$", RegexOptions.IgnoreCase)]
+    private static partial Regex CodeFile { get; }
 }

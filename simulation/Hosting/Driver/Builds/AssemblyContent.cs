@@ -1,6 +1,6 @@
 // The bytes of an assembly depend on the folder of its sources: through the path of its symbols, and through the paths that the compiler
-// passes for [CallerFilePath]. So the user's own assemblies are hashed without those. The module version is no substitute, because it
-// also depends on the folder, and stays the same when a tool rewrites the code.
+// passes for [CallerFilePath], to methods and to attributes such as xunit's [Fact]. So the user's own assemblies are hashed without those.
+// The module version is no substitute, because it also depends on the folder, and stays the same when a tool rewrites the code.
 
 using System.Buffers.Binary;
 using System.Reflection.Metadata;
@@ -39,12 +39,13 @@ internal static partial class AssemblyContent
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
-        // The header has the size of the heap of literals.
         byte[] tables = ProgramIdentity.TablesOf(image, metadata);
-        int first = metadata.GetTableMetadataOffset(TableIndex.Module), literals = metadata.GetHeapMetadataOffset(HeapIndex.UserString);
-        int literalBytes = metadata.GetHeapSize(HeapIndex.UserString);
-        byte[] rest = literalBytes == 0 ? tables[first..] : [.. tables[first..literals], .. tables[(literals + literalBytes)..]];
-        hash.AppendData(ProgramIdentity.WithoutPathChecksums(rest));
+        int names = metadata.GetHeapMetadataOffset(HeapIndex.String);
+        hash.AppendData(ProgramIdentity.WithoutPathChecksums(tables[names..(names + metadata.GetHeapSize(HeapIndex.String))]));
+        foreach (TableIndex table in Enum.GetValues<TableIndex>())
+        {
+            AppendRows(hash, table, tables, metadata);
+        }
 
         Dictionary<int, int> ranks = AppendLiterals(hash, metadata);
         foreach (int address in metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress))
@@ -62,6 +63,65 @@ internal static partial class AssemblyContent
         DirectoryEntry resources = image.PEHeaders.CorHeader!.ResourcesDirectory;
         hash.AppendData(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
         return new Guid(hash.GetHashAndReset().AsSpan(0, 16));
+    }
+
+    // A row refers to a blob by an offset, which depends on the lengths of the paths before it. So the blob itself takes that place.
+    private static void AppendRows(IncrementalHash hash, TableIndex table, byte[] tables, MetadataReader metadata)
+    {
+        int rows = metadata.GetTableRowCount(table);
+        hash.AppendData(BitConverter.GetBytes(rows));
+        if (rows == 0)
+        {
+            return;
+        }
+
+        int rowBytes = metadata.GetTableRowSize(table), offsetBytes = metadata.GetTableRowSize(TableIndex.StandAloneSig);
+        int[] columns = BlobColumnsOf(table, last: rowBytes - offsetBytes, nameBytes: metadata.GetTableRowSize(TableIndex.ModuleRef));
+        for (int number = 0; number < rows; number++)
+        {
+            ReadOnlySpan<byte> row = tables.AsSpan(metadata.GetTableMetadataOffset(table) + (number * rowBytes), rowBytes);
+            int done = 0;
+            foreach (int column in columns)
+            {
+                int offset = offsetBytes == sizeof(ushort) ? BinaryPrimitives.ReadUInt16LittleEndian(row[column..])
+                    : BinaryPrimitives.ReadInt32LittleEndian(row[column..]);
+                byte[] blob = metadata.GetBlobBytes(MetadataTokens.BlobHandle(offset));
+                blob = table == TableIndex.CustomAttribute ? WithoutSourceFolders(blob) : blob;
+                hash.AppendData([.. row[done..column], .. BitConverter.GetBytes(blob.Length), .. blob]);
+                done = column + offsetBytes;
+            }
+
+            hash.AppendData(row[done..]);
+        }
+    }
+
+    // The positions of the offsets of blobs in a row, by ECMA-335, II.22.
+    private static int[] BlobColumnsOf(TableIndex table, int last, int nameBytes) => table switch
+    {
+        TableIndex.MethodDef => [8 + nameBytes],
+        TableIndex.Assembly => [16],
+        TableIndex.AssemblyRef => [12, last],
+        TableIndex.Field or TableIndex.MemberRef or TableIndex.Constant or TableIndex.CustomAttribute or TableIndex.FieldMarshal
+            or TableIndex.DeclSecurity or TableIndex.StandAloneSig or TableIndex.Property or TableIndex.TypeSpec or TableIndex.File
+            or TableIndex.MethodSpec => [last],
+        _ => [],
+    };
+
+    // A string argument of an attribute follows its length, which has one byte, or two if the first has its highest bit set. Each position
+    // is tried, because the size of an enum before it is only known to the assembly of that enum.
+    private static byte[] WithoutSourceFolders(byte[] arguments)
+    {
+        string text = Encoding.Latin1.GetString(arguments);
+        for (int i = 0; i + 1 < text.Length; i++)
+        {
+            (int start, int length) = text[i] < 0x80 ? (i + 1, text[i]) : (i + 2, ((text[i] & 0x3F) << 8) | text[i + 1]);
+            if (start + length <= text.Length && SourceFolder.IsMatch(text.AsSpan(start, length)))
+            {
+                text = text[..i] + SourceFolder.Replace(text.Substring(start, length), string.Empty) + text[(start + length)..];
+            }
+        }
+
+        return Encoding.Latin1.GetBytes(text);
     }
 
     // Returns the rank of each literal by its token. A token is an offset, so it depends on the lengths of the paths before it.

@@ -112,6 +112,17 @@ public sealed class SessionBuildTests : IDisposable
     }
 
     [Fact]
+    public void A_turn_can_be_read_although_the_database_has_lost_its_session()
+    {
+        var state = SoakState.BeginOrResume(_database, "one", "a", "options");
+        _database.Execute("DELETE FROM session; DELETE FROM build");
+
+        state.Add(0, new Turn("s", "swarm", 1), TurnResult.Empty with { Runs = 10 });
+
+        Assert.Equal("a", state.ReadAll().Sessions.Single().Build);
+    }
+
+    [Fact]
     public void A_block_of_several_turns_that_is_stored_again_adds_nothing()
     {
         SoakState state = Play("one a 0");

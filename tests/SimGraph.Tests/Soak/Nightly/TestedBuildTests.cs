@@ -1,5 +1,9 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -38,6 +42,66 @@ public sealed class TestedBuildTests : IDisposable
         string source, string text, byte data, bool isSame) =>
         Assert.Equal(isSame, IdOfAssembly("a", "/clone/Shop.cs", "text", 1) == IdOfAssembly("b", source, text, data));
 
+    [Theory]
+    [InlineData("/a/longer/clone/Shop.cs", 7, true)]
+    [InlineData(@"C:\clone\Shop.cs", 7, true)]
+    [InlineData("/clone/Other.cs", 7, false)]
+    [InlineData("/clone/Shop.cs", 8, false)]
+    public void An_attribute_counts_without_the_folder_of_its_source(string source, int line, bool isSame) =>
+        Assert.Equal(isSame, IdOfAttribute("a", "/clone/Shop.cs", 7) == IdOfAttribute("b", source, line));
+
+    [Fact]
+    public void A_folder_whose_length_needs_two_bytes_is_also_left_out() =>
+        Assert.Equal(IdOfAttribute("a", "/clone/Shop.cs", 7), IdOfAttribute("b", $"/{new string('x', 300)}/Shop.cs", 7));
+
+    [Fact]
+    public void A_native_library_counts_also_if_its_name_ends_with_a_version()
+    {
+        string program = Create("a");
+        Write("a/libz.so.1.3", "one");
+        string before = new TestedBuild([program]).Id;
+
+        Write("a/libz.so.1.3", "another");
+        Assert.NotEqual(before, new TestedBuild([program]).Id);
+    }
+
+    [Fact]
+    public void A_system_is_another_build_if_its_services_exchange_programs_of_one_name()
+    {
+        string old = Write("1/Shop.dll", "old"), next = Write("2/Shop.dll", "new"), copy = Write("3/Shop.dll", "new");
+
+        Assert.Equal(IdOfSystem(old, next), IdOfSystem(old, copy));
+        Assert.NotEqual(IdOfSystem(old, next), IdOfSystem(next, old));
+    }
+
+    private static string IdOfSystem(string server, string client)
+    {
+        var plan = new HostedPlan { Machines = [$"server={server}", $"client={client}"] };
+        Dictionary<string, string> built = new[] { server, client }.Distinct().ToDictionary(static path => path);
+        return SessionPrograms.BuildOf(new HostedScenario(plan) { Programs = new ProgramFiles(static _ => { }, built) }, []).Id;
+    }
+
+    // As xunit's [Fact], whose parameters receive the file and the line of a test. The second attribute has a blob behind the path.
+    private string IdOfAttribute(string name, string source, int line)
+    {
+        using var module = ModuleDefinition.CreateModule("Shop.dll", ModuleKind.Dll);
+        var fact = new TypeReference("Xunit", "FactAttribute", module, module.TypeSystem.CoreLibrary);
+        var constructor = new MethodReference(".ctor", module.TypeSystem.Void, fact)
+        {
+            HasThis = true,
+            Parameters = { new(module.TypeSystem.String), new(module.TypeSystem.Int32) },
+        };
+        foreach (int number in new[] { line, 100 })
+        {
+            module.CustomAttributes.Add(new CustomAttribute(constructor)
+            {
+                ConstructorArguments = { new(module.TypeSystem.String, source), new(module.TypeSystem.Int32, number) },
+            });
+        }
+
+        return IdOf(module, name);
+    }
+
     // All have one module version, as after a tool has rewritten them.
     private string IdOfAssembly(string name, string source, string text, byte data)
     {
@@ -51,6 +115,11 @@ public sealed class TestedBuildTests : IDisposable
         {
             InitialValue = [0, 0, 0, data],
         });
+        return IdOf(module, name);
+    }
+
+    private string IdOf(ModuleDefinition module, string name)
+    {
         string assembly = Path.ChangeExtension(Write($"{name}/Shop.pdb", "symbols mark an own assembly"), ".dll");
         module.Write(assembly);
         return new TestedBuild([assembly]).Id;
