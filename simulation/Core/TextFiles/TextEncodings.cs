@@ -54,7 +54,8 @@ internal static class TextEncodings
         };
     }
 
-    private static bool IsPlainUtf8(ReadOnlySpan<byte> start)
+    /// <summary>Whether at most <see cref="SampleBytes"/> bytes are text in UTF-8. Their last character may be cut off.</summary>
+    public static bool IsPlainUtf8(ReadOnlySpan<byte> start)
     {
         foreach (byte value in start)
         {

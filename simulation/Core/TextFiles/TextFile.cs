@@ -97,6 +97,14 @@ internal sealed class TextFile
         }
 
         Encoding encoding = marked ?? TextEncodings.Recognize(Peek(TextEncodings.SampleBytes), _encoding);
+
+        // In UTF-16, the bytes of a few Japanese or Chinese characters are also ASCII. Only the end of such a line shows its encoding.
+        bool seemsToBecomeUtf8 = marked is null && encoding == TextEncodings.Utf8 && _encoding != TextEncodings.Utf8;
+        if (seemsToBecomeUtf8 && FindByteOfBreak(from: 0) is >= 0 and var end && IsInBreak(end))
+        {
+            return false;
+        }
+
         if (encoding != _encoding)
         {
             (_encoding, _feed, _return) = (encoding, encoding.GetBytes("\n"), encoding.GetBytes("\r"));
@@ -108,33 +116,47 @@ internal sealed class TextFile
     /// <summary>Reads until the buffer has the whole line, and returns its bytes without the line break.</summary>
     private int MeasureLine()
     {
-        int unit = _feed.Length;
-        int searched = 0;
-        while (true)
+        for (int found = FindByteOfBreak(from: 0); found >= 0; found = FindByteOfBreak(from: found + 1))
         {
-            int found = Unread[searched..].IndexOfAny((byte)'\n', (byte)'\r');
-            if (found < 0)
+            if (IsInBreak(found))
             {
-                searched = Unread.Length;
-                if (!Fill())
-                {
-                    return searched;
-                }
-
-                continue;
+                return found - (found % _feed.Length);
             }
 
-            // In UTF-16 and UTF-32, the byte may be a part of another character.
-            searched += found;
-            int start = searched - (searched % unit);
-            ReadOnlySpan<byte> character = Peek(start + unit)[start..];
-            if (character.SequenceEqual(_feed) || character.SequenceEqual(_return))
+            // Otherwise all further lines in UTF-8 would become Chinese characters of this one, which may be a comment.
+            if (found >= TextEncodings.SampleBytes && TextEncodings.IsPlainUtf8(Unread[(found - TextEncodings.SampleBytes)..found]))
             {
-                return start;
+                throw new TextFileException(_number, $"this line begins in {EncodingName} and continues in UTF-8; save the file as UTF-8");
             }
-
-            searched++;
         }
+
+        return Unread.Length;
+    }
+
+    /// <summary>Reads until the next byte 0x0A or 0x0D, and returns its index among the unread bytes; -1 at the end of the file.</summary>
+    private int FindByteOfBreak(int from)
+    {
+        do
+        {
+            int found = Unread[from..].IndexOfAny((byte)'\n', (byte)'\r');
+            if (found >= 0)
+            {
+                return from + found;
+            }
+
+            from = Unread.Length;
+        }
+        while (Fill());
+
+        return -1;
+    }
+
+    /// <summary>Whether an unread byte belongs to a line break. In UTF-16 and UTF-32, 0x0A may be a part of another character.</summary>
+    private bool IsInBreak(int index)
+    {
+        int start = index - (index % _feed.Length);
+        ReadOnlySpan<byte> character = Peek(start + _feed.Length)[start..];
+        return character.SequenceEqual(_feed) || character.SequenceEqual(_return);
     }
 
     private string Decode(ReadOnlySpan<byte> bytes)

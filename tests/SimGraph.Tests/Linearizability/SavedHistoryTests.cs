@@ -38,6 +38,7 @@ public sealed class SavedHistoryTests
     [InlineData("{\u00A0\"process\":1,\"type\":\"ok\",\"f\":\"get\"}", "a no-break space (U+00A0)")]
     [InlineData("""  "f": "get",""", "one whole event")]
     [InlineData(StaleRead + StaleRead, "one whole event")]
+    [InlineData("#" + StaleRead, "a comment or a progress bar")]
     [InlineData("""{"Process":1,"Type":1,"F":"get"}""", "JsonStringEnumConverter")]
     public void A_damaged_event_is_named(string last, string cause) => AssertRefused(Check(Encoding.UTF8, [.. Start, last]), 6, cause);
 
@@ -46,6 +47,24 @@ public sealed class SavedHistoryTests
     {
         AssertRefused(Check(Encoding.Latin1, ["größe", .. Start, StaleRead]), 2, "the byte 0xE9");
         AssertRefused(Check(Encoding.Latin1, """{:process 0, :type :invoke, :f :put, :key "a", :value "é"}"""), 1, "the byte 0xE9");
+    }
+
+    [Theory]
+    [InlineData("# for example: ")]
+    [InlineData("  // ")]
+    public void An_event_in_a_comment_does_not_explain_a_stale_read(string comment)
+    {
+        CommandRun run = Check(Encoding.UTF8, [comment + JsonHistoryTests.Events("7 invoke put 'é'")[0], .. Start, StaleRead]);
+        Assert.Equal(2, run.ExitCode);
+        Assert.Contains("1 line skipped, because it is not an event: line 1", run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Containers_without_numbers_share_their_processes_but_may_be_out_of_order_too()
+    {
+        CommandRun run = Check(Encoding.UTF8, $"writer  | {Start[0]}", $"reader  | {Start[1]}");
+        Assert.Equal(0, run.ExitCode);
+        Assert.Contains("The events come from 2 containers", run.Out, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,6 +31,25 @@ public sealed class TextFileTests
         }
     }
 
+    [Theory]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    public void A_line_whose_bytes_are_also_ASCII_stays_in_its_encoding(string name)
+    {
+        string[] lines = ["a = 1", "あいうえおかきくけこ", "b = 東京"];
+        Assert.Equal(lines, Read(Encoding.GetEncoding(name).GetBytes(string.Join("\r\n", lines))));
+    }
+
+    [Theory]
+    [InlineData("FFFE2300")]
+    [InlineData("610062006300")]
+    public void A_line_in_UTF_16_cannot_swallow_lines_in_UTF_8(string hex)
+    {
+        byte[] bytes = [.. "a = 1\n"u8, .. Convert.FromHexString(hex), .. "\nan_important_name = 2\nc = 34\n"u8];
+        TextFileException error = Assert.Throws<TextFileException>(() => Read(bytes));
+        Assert.Equal((2, "this line begins in UTF-16 and continues in UTF-8; save the file as UTF-8"), (error.Line, error.Problem));
+    }
+
     [Fact]
     public void Any_bytes_of_a_line_can_be_written_back()
     {

@@ -17,10 +17,13 @@ internal static partial class EventSearch
         RegexOptions.IgnorePatternWhitespace | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Fragment { get; }
 
-    /// <summary>Returns the index at which the event of a line begins, after any other text; -1 if the line has none.</summary>
+    /// <summary>
+    /// Returns the index at which the event of a line begins, after any other text; -1 if the line has none. For a fragment of an event it
+    /// is 0, so that parsing the line fails.
+    /// </summary>
     public static int StartIn(string line)
     {
-        // Each invalid byte becomes one character here, so the indexes stay right.
+        // Each of the InvalidBytes is one character, and so is its replacement. So the count of characters is an index into the line.
         ReadOnlySpan<byte> bytes = Encoding.UTF8.GetBytes(line);
         int afterObjects = 0;
         for (int next = 0; bytes[next..].IndexOf((byte)'{') is >= 0 and var distance;)

@@ -51,18 +51,31 @@ internal sealed class JsonHistory
 
     private void Read(int number, LogLine line)
     {
-        int start = EventSearch.StartIn(line.Text);
+        ReadOnlySpan<char> text = line.Text.AsSpan().TrimStart();
+        bool isComment = text is ['#', ' ' or '\t', ..] or ['/', '/', ..];
+        int start = isComment ? -1 : EventSearch.StartIn(line.Text);
         if (start < 0)
         {
             Skipped = string.IsNullOrWhiteSpace(line.Text) ? Skipped : Skipped.And(number);
             return;
         }
 
+        // Both readings can hide a wrong answer: an added operation may explain it, and a dropped one may be it.
+        if (text is ['#', ..])
+        {
+            throw new HistoryFormatException(
+                number, "this event follows '#', which may be a comment or a progress bar; remove it, or begin a comment with '# '");
+        }
+
         JsonEvent read = JsonEvent.Parse(number, line.Text[start..]);
-        if (line.Container is { } container && read.Origin.Length == 0)
+        if (line.Container is { } container)
         {
             _containers.Add(container);
-            read = read with { Origin = $" on {container}" };
+        }
+
+        if (line.IsOfReplica && read.Origin.Length == 0)
+        {
+            read = read with { Origin = $" on {line.Container}" };
         }
 
         Add(number, read);
