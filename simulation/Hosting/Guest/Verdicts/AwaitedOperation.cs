@@ -16,7 +16,7 @@ internal sealed record AwaitedOperation(string Text, Machine? Peer = null)
     public static AwaitedOperation Of(AwaitChain chain, HostedProcess process, bool isInnermostOwn)
     {
         AwaitedOperation operation = OfSocket(chain.Awaited, process) ?? new AwaitedOperation(
-            chain.Find("WaitForShutdownAsync") is not null ? "its host to stop"
+            chain.Find(HostHooks.WaitForShutdown.Name) is not null ? "its host to stop"
             : NameOf(chain.Awaited) + (isInnermostOwn || ReferenceEquals(chain.Methods[^1], chain.Find("ProcessRequests")) ? string.Empty
                 : $" in {chain.Methods[^1].Name}"));
         object? request = chain.Methods.Select(static method => method.Variable("System.Net.Http.HttpRequestMessage"))

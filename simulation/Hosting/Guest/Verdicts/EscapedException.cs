@@ -59,8 +59,18 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         return $"{Exception.GetType().Name} in {place}";
     }
 
-    private static bool IsStartOfHost(StackFrame frame) => frame.GetMethod()?.DeclaringType is
-        { Namespace: "Microsoft.Extensions.Hosting.Internal" } type && type.Name.StartsWith("<StartAsync>", StringComparison.Ordinal);
+    private static bool IsStartOfHost(StackFrame frame)
+    {
+        LibraryHook start = HostHooks.Start;
+        if (frame.GetMethod() is not { DeclaringType: { } type } method || type.Namespace != start.Namespace)
+        {
+            return false;
+        }
+
+        // With runtime-async, the frame is the method itself instead of its state machine.
+        bool isStateMachine = type.Name.StartsWith($"<{start.Name}>", StringComparison.Ordinal);
+        return isStateMachine || (type.FullName == start.Type && method.Name == start.Name);
+    }
 
     // These frameworks do not reveal whether the client has cancelled the call, so the exceptions that a cancellation causes are tolerated.
     private static EscapedException OfCall(string source, Exception exception) => new(HostedChecks.HandlerException, source, exception)

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Verdicts;
@@ -107,6 +108,6 @@ internal sealed class ProcessActivity
     }
 
     private static bool IsWaitForShutdown(Type task) =>
-        task.GenericTypeArguments is [_, { Namespace: "Microsoft.Extensions.Hosting" } method]
-        && method.Name.StartsWith("<WaitForShutdownAsync>", StringComparison.Ordinal);
+        task.GenericTypeArguments is [_, var machine]
+        && machine.Namespace == HostHooks.WaitForShutdown.Namespace && HostHooks.WaitForShutdown.IsPartOf(machine.Name);
 }

@@ -40,7 +40,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
             own.Length > 0 && own[^1].Name.EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
             : Members.Read(connection, "RawTarget") is string target
                 ? (1, $"the request {$"{Members.Read(connection, "Method")}".ToUpperInvariant()} {target}")
-            : chain.BlocksThread && chain.Find("WaitForShutdownAsync") is null ? (2, "a task that blocks a thread")
+            : chain.BlocksThread && chain.Find(HostHooks.WaitForShutdown.Name) is null ? (2, "a task that blocks a thread")
             : own.Length == 0 ? (0, null)
             : (3, chain.Find("TryExecuteBackgroundServiceAsync") is null ? "a task" : "a background service");
         if (subject is null)

@@ -28,6 +28,11 @@ internal static class WebHooks
     public static readonly LibraryHook StartHost = Factory.Rewritten("ConfigureHostBuilder");
     public static readonly LibraryHook DeriveFactory = Factory.CalledWithArguments("WithWebHostBuilder") with { Parameters = (1, 1) };
     public static readonly LibraryHook FactoryServices = Factory.Called("get_Services");
+
+    /// <summary>Starts the thread that runs the <c>Main</c> of an application.</summary>
+    public static readonly LibraryHook MainStarter =
+        (Factory with { Loss = "whether work belongs to a test or to its host" }).In("Microsoft.Extensions.Hosting.HostFactoryResolver");
+
     public static readonly LibraryHook StopServer = Server.Rewritten("StopAsync");
     public static readonly LibraryHook CreateHandler = Server.Called("CreateHandler") with { Loss = Requests };
 

@@ -39,6 +39,15 @@ public sealed partial class HookedNamesTests
         Assert.Empty(exempt.Except(read));
     }
 
+    // These are compared with the names of threads and frames, which no call of reflection shows.
+    [Theory]
+    [InlineData(".NET Long Running Task")]
+    [InlineData("HostFactoryResolver")]
+    [InlineData("StartAsync>")]
+    [InlineData("WaitForShutdownAsync")]
+    public void The_guest_takes_the_names_of_threads_and_frames_from_the_hooks(string name) =>
+        Assert.DoesNotContain(SourcesIn("Hosting/Guest"), code => code.Contains(name, StringComparison.Ordinal));
+
     private static IEnumerable<string> SourcesIn(string folder) =>
         Directory.EnumerateFiles(RepositoryFiles.Find(["simulation", .. folder.Split('/')]), "*.cs", SearchOption.AllDirectories)
             .Where(static path => !path.Split(Path.DirectorySeparatorChar)[^4..].Intersect(Skipped).Any()).Select(File.ReadAllText);

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
@@ -133,7 +134,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     private (string Kind, string Text)? StateOf(object resource) => resource switch
     {
         HostedThread { HasEnded: true } => null,
-        HostedThread { Name: ".NET Long Running Task" } => ("task", "A long-running task has not ended"),
+        HostedThread task when CoreHooks.LongRunningThread.Names.Contains(task.Name) => ("task", "A long-running task has not ended"),
         HostedThread runtime when runtime.Name.StartsWith(".NET ", StringComparison.Ordinal) => null,
         HostedThread thread => ("thread", thread.Name == "thread" ? "A thread has not ended" : $"Thread '{thread.Name}' has not ended"),
         nint number => Array.Find(_open, open => open.Number == number).What is not { } what ? null

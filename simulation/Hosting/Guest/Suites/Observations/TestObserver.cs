@@ -2,6 +2,7 @@ using System.Diagnostics;
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Suites.Stops;
 using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 
@@ -166,7 +167,8 @@ internal sealed class TestObserver
 
     // A WebApplicationFactory runs Main on a new thread when it is first used. Like a singleton, that work does not belong to that test.
     private static bool IsStartingApplication() => Caller.Unsimulated(static () =>
-        OwnCode.CallerIn(new StackTrace())?.DeclaringType?.FullName?.Contains(".HostFactoryResolver", StringComparison.Ordinal) == true);
+        OwnCode.CallerIn(new StackTrace())?.DeclaringType?.FullName is { } caller
+        && caller.StartsWith(WebHooks.MainStarter.Type, StringComparison.Ordinal));
 
     private static bool UsesTime(ThreadCall call, int milliseconds) => call switch
     {

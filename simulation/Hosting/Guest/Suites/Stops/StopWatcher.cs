@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Guest.Processes;
 using SimGraph.Hosting.Guest.Threads;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 
@@ -98,7 +99,8 @@ internal sealed class StopWatcher
 
     public void OnThread(HostedThread thread)
     {
-        bool isOfRuntime = thread.Name.StartsWith(".NET ", StringComparison.Ordinal) && thread.Name != ".NET Long Running Task";
+        bool isOfRuntime = thread.Name.StartsWith(".NET ", StringComparison.Ordinal)
+            && !CoreHooks.LongRunningThread.Names.Contains(thread.Name);
         if (!isOfRuntime && Caller.Process is not null && _calls.Current is { } current)
         {
             _calls.Retain(current);
