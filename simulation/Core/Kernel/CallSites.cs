@@ -30,10 +30,30 @@ internal static class CallSites
         string name = method.Name;
         while (type.DeclaringType is { } outer && type.Name.StartsWith('<'))
         {
-            name = name.StartsWith('<') ? name : type.Name;
+            // Reflection escapes a comma in the name of a type.
+            name = name.StartsWith('<') ? name : type.Name.Replace("\\,", ",", StringComparison.Ordinal);
             type = outer;
         }
 
-        return $"{type.FullName}.{name.TrimStart('<').Split('>')[0]}";
+        return $"{type.FullName}.{UpToClosingBracket(name.TrimStart('<'))}";
+    }
+
+    // The name of an explicit implementation may have brackets of its own, as in <IHandler<Order>-HandleAsync>d__1.
+    private static string UpToClosingBracket(string name)
+    {
+        int depth = 0;
+        for (int i = 0; i < name.Length; i++)
+        {
+            if (name[i] == '<')
+            {
+                depth++;
+            }
+            else if (name[i] == '>' && --depth < 0)
+            {
+                return name[..i];
+            }
+        }
+
+        return name;
     }
 }

@@ -76,7 +76,7 @@ public sealed class AsyncStubsTests : IDisposable
         Exception thrown = Assert.Throws<TargetInvocationException>(
             () => type.GetMethod(method.Name)!.Invoke(RuntimeHelpers.GetUninitializedObject(type), [7])).InnerException!;
         Assert.Equal("MoveNext", thrown.TargetSite!.Name);
-        Assert.StartsWith("Worker.IPair", CallSites.NameOf(thrown.TargetSite), StringComparison.Ordinal);
+        Assert.Equal("Worker.IPair<A,B>-StopAsync", CallSites.NameOf(thrown.TargetSite));
         Assert.StartsWith("   at Worker.IPair<A,B>.StopAsync(Int32 value)", thrown.StackTrace, StringComparison.Ordinal);
     }
 
