@@ -52,7 +52,10 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     /// <summary>Returns the methods that await the running runtime-async method in its own task, innermost first.</summary>
     public static List<AsyncFrame> CallersOfResumed() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Callers));
 
-    /// <summary>Returns the type that contains the code of an async method. Call it while its task is constructed.</summary>
+    /// <summary>
+    /// Returns the type that contains the code of an async method. Call it while its task is constructed. If several methods share
+    /// the task, it belongs to the outermost one. Null if only helpers of the runtime are suspended.
+    /// </summary>
     public static Type? TypeOfNew(Task task) => IsRuntimeTask(task.GetType())
         ? Caller.Unsimulated(static () => Suspending().LastOrDefault()?.Type)
         : task.GetType().GenericTypeArguments[^1];

@@ -69,6 +69,7 @@ internal sealed class ProgramStacks : IDisposable
         private static bool Resumes(Type? type) =>
             AsyncFrame.IsRuntimeTask(type) || type?.Name.Contains("StateMachineBox", StringComparison.Ordinal) == true;
 
+        // The callers of a runtime-async method may be suspended in its own task. Those of a state machine are always in other tasks.
         private static IEnumerable<AsyncFrame> Waiting(HostedProcess process, MethodBase? resumed)
         {
             if (!AsyncFrame.IsRuntimeTask(resumed?.DeclaringType))

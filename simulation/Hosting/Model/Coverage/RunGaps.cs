@@ -48,7 +48,10 @@ internal static class RunGaps
     public static RunResult Forbid(RunResult run) =>
         AreForbidden(run.Counters) ? run with { Counters = Premises.Sum(run.Counters.Append(Forbidden)) } : run;
 
-    /// <summary>The premise that a gap of the kind <see cref="GapKind.Unsupported"/> breaks with any options; otherwise none.</summary>
+    /// <summary>
+    /// Returns an unmet premise if there is a gap of the kind <see cref="GapKind.Unsupported"/>. Such a gap makes a pass inconclusive even
+    /// without <c>--fail-on incomplete</c>.
+    /// </summary>
     public static KeyValuePair<string, long>[] PremisesOf(IEnumerable<KeyValuePair<string, long>> counters) =>
         In(counters).Any(static gap => gap.Kind == GapKind.Unsupported)
             ? [Premises.Of(isMet: false, "a check does not support the program on this runtime")]

@@ -40,6 +40,7 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
     {
         get
         {
+            // With runtime-async, MoveNext is static: see AsyncStubs.
             MethodBase method = code as MethodBase ?? ((Type)code).GetMethod("MoveNext", Members.OfInstance | BindingFlags.Static)!;
             string name = CallSites.NameOf(method).Split('.', '-')[^1];
             string full = name == "ctor" ? NameOf(Class) : $"{NameOf(Class)}.{name}";
