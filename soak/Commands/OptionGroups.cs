@@ -31,7 +31,7 @@ internal static class OptionGroups
         ("Build", "--configuration --framework --property --no-build --no-restore --settings"),
         ("Search method", "--method --strategy --depth --delays --decisions --fresh --warm --no-warm"),
         ("Sessions", "--state --on-new --bisect --planted --build"),
-        ("Several machines", "--shard --merge --postgres --campaign --lease"),
+        ("Several machines", "--shard --merge --postgres --campaign --lease --reconnect"),
     ];
 
     public static bool Has(Command command) => Usual.ContainsKey(command.Name);
