@@ -71,7 +71,7 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
         }
     }
 
-    /// <summary>A failure of this session that nobody has explained and announced; null if there is none.</summary>
+    /// <summary>A failure of this session that no worker has explained and announced; null if there is none.</summary>
     public SoakFailure? NextUndiagnosed() => state.Read().Failures.FirstOrDefault(static one => one.Occurred && one.Diagnosis is null);
 
     /// <summary>Explains, bisects and announces the failures that are not yet diagnosed. True if there were any.</summary>

@@ -97,7 +97,7 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
                 return KindOf(earlier) == KindOf(entry.File.WithoutResults(failure));
             }
 
-            // Nothing would be lost. But a refused command creates no folder, and no page that nobody has asked for.
+            // Nothing would be lost. But a refused command creates no folder, and no page that the user has not asked for.
             return entry.File.IsRequested && entry.Output.HasFolder;
         }
 

@@ -2,7 +2,7 @@
 //
 // It reads line by line, because a history can be large and come from a pipe. Each line may begin with a byte order mark or change the
 // encoding, as after `cat a b`. It never guesses a legacy code page, and never replaces a byte: only the format knows whether a byte
-// belongs to a comment or to a value, so InvalidBytes hands it on. LookAlikes names the characters behind a puzzling syntax error.
+// belongs to a comment or to a value, so InvalidBytes preserves it. LookAlikes names invisible characters that cause a syntax error.
 
 using System.Text;
 

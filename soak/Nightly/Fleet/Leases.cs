@@ -1,5 +1,5 @@
 // A lease keeps two workers from doing the same work. It does not make the work count once; the key of a turn does that. Only the clock
-// of the server is used, and its restart begins each lease anew, because no worker could renew one meanwhile.
+// of the server is used, and its restart renews each lease, because no worker could renew one meanwhile.
 
 using System.Data.Common;
 using SimGraph.Soak.Nightly.State;

@@ -129,7 +129,7 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
         bool isAdded = false;
         database.Transact(() =>
         {
-            // A server that was restored from a backup may have lost the session. Nobody could read a turn without one.
+            // A server that was restored from a backup may have lost the session. Other workers cannot read a turn without one.
             InsertSession();
             isAdded |= turns.Index().All(one => TryInsert(numberOf(one.Index), one.Item.Turn, one.Item.Result));
         });

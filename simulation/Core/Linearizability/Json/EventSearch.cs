@@ -88,8 +88,11 @@ internal static partial class EventSearch
             return hasProcess || hasFunction || type is "invoke" or "ok" or "fail";
         }
 
-        // Logs also have lines with a process and the type "info".
         length = (int)reader.BytesConsumed;
-        return type == "invoke" || (hasFunction && (hasProcess || type is not null)) || (hasProcess && type is "ok" or "fail");
+        bool namesOperation = hasFunction && (hasProcess || type is not null);
+
+        // The type "info" is no sign of a completion, because ordinary logs also have lines with it and a process.
+        bool isCompletion = hasProcess && type is "ok" or "fail";
+        return type == "invoke" || namesOperation || isCompletion;
     }
 }

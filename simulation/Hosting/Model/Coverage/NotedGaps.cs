@@ -14,7 +14,7 @@ internal static class NotedGaps
     /// <summary>Notes a gap of the current run. Equal gaps count once, so the text should not name a count or a time.</summary>
     public static void Add(CoverageGap gap) => Append(ref s_ofRun, gap);
 
-    /// <summary>Notes a gap of this run and of all later ones of the guest, such as one of an assembly, which is loaded only once.</summary>
+    /// <summary>Notes a gap of this run and all later runs of the guest, such as that of an assembly, which is loaded once.</summary>
     public static void AddLasting(CoverageGap gap) => Append(ref s_lasting, gap);
 
     /// <summary>Returns the gaps of the run that has ended.</summary>
