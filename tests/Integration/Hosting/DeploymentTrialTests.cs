@@ -33,8 +33,10 @@ public sealed class DeploymentTrialTests(PatchingFixture fixture)
                 .Order(StringComparer.Ordinal));
         var gaps = report.Search!.Coverage.ToDictionary(static route => route.Route, static route => route.Gaps);
         Assert.Empty(gaps["POST /lease"]);
-        Assert.Equal([RequestGaps.StartChangesData], gaps["POST /reset"]);
-        Assert.Equal([RequestGaps.StaticState("Depot.Stock.StaticGate")], gaps["POST /static"]);
+
+        // More than four other routes write the table of these two.
+        Assert.Equal([RequestGaps.StartChangesData, CheckLimits.Partners.Gap], gaps["POST /reset"]);
+        Assert.Equal([RequestGaps.StaticState("Depot.Stock.StaticGate"), CheckLimits.Partners.Gap], gaps["POST /static"]);
         TestFinding crash = swept.Single(static found => found.Routes is ["POST /job"]);
         Assert.Equal(crash.Result.Hash, assembly.Run(crash.Run, cancellation).Hash);
     }
