@@ -250,7 +250,7 @@ test('a finding shows its requests, the rows that differ, and its code', () => i
     await page.click('.routes a');
     await page.locator('.sequence').waitFor();
     assert.deepEqual(await textsOf(page, '.lane strong'), ['client', 'first request', 'second request', 'sqlite']);
-    assert.deepEqual(await textsOf(page, '.rows td'), ['Shows 1', 'FreeSeats', '-1', '-2']);
+    assert.deepEqual(await textsOf(page, '.rows td'), ['Shows 1', 'FreeSeats', '100 → 99', '100 → 98']);
     assert.match((await textsOf(page, '.drawing')).join('\n'), /^POST.*SELECT.*is delayed.*POST.*SELECT.*UPDATE.*200.*UPDATE.*200$/s);
     const marked = (await textsOf(page, '.marked')).join('\n');
     assert.match(marked, /FindAsync\(id\).*SaveChangesAsync.*app.MapPost/s);
