@@ -1,6 +1,6 @@
 // A path can name three things, and each needs its own way to write:
 //
-//   a regular file, or none yet    is replaced atomically, behind its symbolic links
+//   a regular file, or none yet    is replaced atomically, at the target of its symbolic links
 //   the summary of a GitHub step   is shared with the other commands of the step, so only the own part is replaced
 //   a pipe, device or descriptor   such as /dev/stdout, is appended to, and must never be renamed or truncated
 
@@ -48,7 +48,7 @@ internal sealed partial class OutputFile
     public static bool IsFailure(Exception exception) =>
         exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException;
 
-    /// <summary>Returns the full path behind all symbolic links, except those of descriptors. An invalid path stays as it is.</summary>
+    /// <summary>Returns the full path with symbolic links resolved, except those of descriptors. An invalid path is unchanged.</summary>
     public static string TargetOf(string path)
     {
         try

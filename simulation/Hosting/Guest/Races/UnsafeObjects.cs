@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Guest.Races;
 
 /// <summary>Recognizes the objects that are not thread-safe, also through views such as <c>Values</c> or a LINQ query.</summary>
 /// <param name="unsimulated">Runs reflection, whose caches a program must not notice.</param>
-/// <param name="noteGap">Is called for a collection behind too many views.</param>
+/// <param name="noteGap">Is called for a collection that is wrapped in too many views.</param>
 internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated, Action<CoverageGap> noteGap)
 {
     private readonly Dictionary<nint, (bool IsUnsafe, FieldInfo? Source)> _types = [];

@@ -47,6 +47,11 @@ internal static class CheckLimits
     public static CheckLimit OpenConnections =>
         new(256, "Leaks of connections are not seen while 256 are open.", "Close the connections that the test opens.");
 
+    public static CheckLimit PreparedStatements => new(
+        4_096,
+        "A connection has prepared more than 4,096 statements. The text of some is forgotten, so their calls get fewer trials.",
+        "Let the client prepare fewer statements in the tests.");
+
     public static CheckLimit ConfirmedRaces =>
         new(16, "A data race of its simultaneous copies is not reported, because 16 others were found first.", RepairRaces);
 

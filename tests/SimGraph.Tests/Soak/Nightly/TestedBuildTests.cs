@@ -81,7 +81,7 @@ public sealed class TestedBuildTests : IDisposable
         return SessionPrograms.BuildOf(new HostedScenario(plan) { Programs = new ProgramFiles(static _ => { }, built) }, []).Id;
     }
 
-    // As xunit's [Fact], whose parameters receive the file and the line of a test. The second attribute has a blob behind the path.
+    // As xunit's [Fact], whose parameters receive the file and the line of a test. The second attribute has a blob after the path.
     private string IdOfAttribute(string name, string source, int line)
     {
         using var module = ModuleDefinition.CreateModule("Shop.dll", ModuleKind.Dll);

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 
@@ -7,8 +8,6 @@ namespace SimGraph.Hosting.Model.Servers.MySql;
 /// <summary>Decodes the commands of a connection, each followed by its results. It may receive a command again, with its answer.</summary>
 internal sealed class MySqlDecoder
 {
-    private const int PreparedMax = 4096;
-
     private readonly Dictionary<long, MySqlStatement> _prepared = [];
 
     // With TLS, the answers that number the statements are unknown. A new number then belongs to one of these.
@@ -16,6 +15,9 @@ internal sealed class MySqlDecoder
 
     /// <summary>Those that both ends have, as far as they are known.</summary>
     public long Capabilities { get; set; } = uint.MaxValue;
+
+    /// <summary>Is called when prepared statements are forgotten.</summary>
+    public Action<CoverageGap> NoteGap { get; init; } = NotedGaps.Add;
 
     public (string User, string Database)? Login { get; private set; }
 
@@ -88,7 +90,11 @@ internal sealed class MySqlDecoder
                 return (statement.Sql, statement);
             case Prepare:
                 statement = new MySqlStatement(body.Rest);
-                _unnumbered.AddRange(_unnumbered.Count == PreparedMax || _unnumbered.Exists(IsSame) ? [] : [statement]);
+                if (!_unnumbered.Exists(IsSame) && CheckLimits.PreparedStatements.Allows(_unnumbered.Count + 1, NoteGap))
+                {
+                    _unnumbered.Add(statement);
+                }
+
                 return ($"prepare {statement.Sql}", statement);
             case Execute:
                 statement = Find(body.LittleEndian(4));
@@ -135,7 +141,7 @@ internal sealed class MySqlDecoder
 
     private void Remember(long number, MySqlStatement statement)
     {
-        if (_prepared.Count > PreparedMax)
+        if (!CheckLimits.PreparedStatements.Allows(_prepared.Count, NoteGap))
         {
             _prepared.Clear();
         }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 
 // A transient error must leave the server as the real one does. So the server is asked to execute a portal that does not exist, just before
@@ -12,7 +13,6 @@ internal sealed class PostgresConversation : Conversation
     private const string Deadlock = "C40P01\0Mdeadlock detected";
     private const string ConcurrentUpdate = "C40001\0Mcould not serialize access due to concurrent update";
     private const string Dependencies = "C40001\0Mcould not serialize access due to read/write dependencies among transactions";
-    private const int PreparedMax = 4096;
 
     private readonly Dictionary<string, PostgresRequests.Statement> _prepared = new(StringComparer.Ordinal);
     private readonly PostgresTexts _texts = new(Shorten);
@@ -23,6 +23,9 @@ internal sealed class PostgresConversation : Conversation
     private Statement? _copy;
 
     public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { HasRows = true };
+
+    /// <summary>Is called when prepared statements are forgotten.</summary>
+    public Action<CoverageGap> NoteGap { get; init; } = NotedGaps.Add;
 
     public override CallProtocol Protocol => Traits;
 
@@ -109,7 +112,7 @@ internal sealed class PostgresConversation : Conversation
             _transaction = _isInTransaction ? _transaction with { HasFailed = status == 'E' } : default;
         }
 
-        if (_prepared.Count > PreparedMax)
+        if (!CheckLimits.PreparedStatements.Allows(_prepared.Count, NoteGap))
         {
             _prepared.Clear();
         }
