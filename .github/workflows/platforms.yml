@@ -25,6 +25,9 @@ jobs:
       - name: Tests of the database
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project tests/Database/SimGraph.Database.Tests.csproj
+      - name: Tests of trials and rules
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build --project tests/Requests/SimGraph.Requests.Tests.csproj
       - name: FsCheck properties
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project properties/Stops/SimGraph.Stops.Tests.csproj

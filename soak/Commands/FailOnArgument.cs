@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Series;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Series;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Soak.Scenarios;

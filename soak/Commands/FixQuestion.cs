@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

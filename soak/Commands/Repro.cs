@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

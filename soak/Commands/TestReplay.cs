@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Judging.Rules;
+using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.TextFiles;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Judging.Rules;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 

@@ -1,9 +1,9 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Aspire;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Compose;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Systems.Aspire;
+using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;

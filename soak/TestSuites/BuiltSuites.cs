@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;

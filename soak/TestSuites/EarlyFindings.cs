@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Rendering;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak.Rendering;

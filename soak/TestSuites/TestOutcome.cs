@@ -1,6 +1,7 @@
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Rendering;

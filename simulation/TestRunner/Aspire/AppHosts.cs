@@ -3,7 +3,7 @@ using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using SimGraph.Hosting.Driver.Aspire.Inspection;
+using SimGraph.Hosting.Driver.Systems.Aspire.Inspection;
 
 namespace SimGraph.TestRunner.Aspire;
 

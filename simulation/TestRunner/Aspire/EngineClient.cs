@@ -1,7 +1,7 @@
 using System.Formats.Tar;
 using System.Text;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Driver.Aspire;
+using SimGraph.Hosting.Driver.Systems.Aspire;
 
 namespace SimGraph.TestRunner.Aspire;
 

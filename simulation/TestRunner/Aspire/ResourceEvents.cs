@@ -1,6 +1,6 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Driver.Aspire.Inspection;
+using SimGraph.Hosting.Driver.Systems.Aspire.Inspection;
 
 namespace SimGraph.TestRunner.Aspire;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Hosting;
-using SimGraph.Hosting.Driver.Aspire;
-using SimGraph.Hosting.Driver.Aspire.Inspection;
-using SimGraph.Hosting.Driver.Compose.Images;
+using SimGraph.Hosting.Driver.Systems.Aspire;
+using SimGraph.Hosting.Driver.Systems.Aspire.Inspection;
+using SimGraph.Hosting.Driver.Systems.Compose.Images;
 
 namespace SimGraph.TestRunner.Aspire;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;

@@ -1,7 +1,8 @@
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Judging;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 

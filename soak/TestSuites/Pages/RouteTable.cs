@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Soak.TestSuites.Pages;

@@ -1,6 +1,5 @@
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Judging;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Soak.TestSuites.Pages;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,8 +1,9 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Sweeps;
+using SimGraph.Hosting.Driver.Systems.Sweeps;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

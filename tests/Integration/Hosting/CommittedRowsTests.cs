@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Requests;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

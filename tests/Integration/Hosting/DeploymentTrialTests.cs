@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

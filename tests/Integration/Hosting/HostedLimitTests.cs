@@ -1,7 +1,9 @@
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

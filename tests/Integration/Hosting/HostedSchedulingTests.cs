@@ -1,7 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;

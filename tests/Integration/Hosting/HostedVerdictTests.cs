@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;

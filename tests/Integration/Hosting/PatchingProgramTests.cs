@@ -1,5 +1,5 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Patching;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Reflection.PortableExecutable;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Patching;
 using Xunit;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Judging;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

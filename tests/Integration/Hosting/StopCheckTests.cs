@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Simulation.Exploration;
 using Xunit;
 

@@ -1,8 +1,8 @@
 // Each argument is a folder with the assemblies of one version of some libraries. Fails if a hook cannot attach to one of them, or if a
 // hooked library is in none, so that a new hook cannot escape the check.
 
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Requests.Coverage;
 
 HashSet<LibraryHook> untried = [.. HookGaps.All];
 int failures = 0;

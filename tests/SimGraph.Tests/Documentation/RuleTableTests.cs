@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Judging.Rules;
+using SimGraph.Hosting.Requests.Rules;
 using Xunit;
 
 namespace SimGraph.Tests.Documentation;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
 using Xunit;

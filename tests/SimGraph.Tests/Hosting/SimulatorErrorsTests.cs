@@ -1,7 +1,7 @@
 using System.Linq.Expressions;
-using SimGraph.Hosting.Guest.Reuse;
-using SimGraph.Hosting.Guest.Rewriting;
 using SimGraph.Hosting.Guest.Running;
+using SimGraph.Hosting.Guest.Runtime.Reuse;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

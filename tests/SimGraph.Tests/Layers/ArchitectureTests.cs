@@ -1,4 +1,5 @@
 using System.Reflection;
+using Mono.Cecil;
 using Xunit;
 
 namespace SimGraph.Tests.Layers;
@@ -26,7 +27,9 @@ public sealed class ArchitectureTests
         "SimGraph.Simulation"]),
         ("SimGraph.Hosting.Linux", ["SimGraph.Runtime", "SimGraph.Simulation"]),
         ("SimGraph.Hosting.Native", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux"]),
-        ("SimGraph.Hosting", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native"]),
+        ("SimGraph.Hosting.Requests", ["SimGraph.Runtime", "SimGraph.Simulation"]),
+        ("SimGraph.Hosting",
+        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests"]),
     ];
 
     private static readonly Dictionary<string, string[]> HostingLayers = new()
@@ -99,6 +102,19 @@ public sealed class ArchitectureTests
     }
 
     [Fact]
+    public void The_logic_of_requests_uses_no_process_thread_socket_or_file()
+    {
+        using var module = ModuleDefinition.ReadModule(Assembly.Load("SimGraph.Hosting.Requests").Location);
+        string[] forbidden =
+            ["System.Diagnostics.Process", "System.Threading.Thread", "System.Threading.Tasks", "System.Net.Sockets", "System.IO.File"];
+
+        AssertNone(
+            from type in module.GetTypeReferences()
+            where forbidden.Any(prefix => type.FullName.StartsWith(prefix, StringComparison.Ordinal))
+            select type.FullName);
+    }
+
+    [Fact]
     public void The_command_does_not_use_the_guest() => AssertNone(
         from type in SourceType.AllIn("soak")
         from import in type.Imports
@@ -137,6 +153,7 @@ public sealed class ArchitectureTests
     [Theory]
     [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
     [InlineData("soak", "SimGraph.Soak")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(

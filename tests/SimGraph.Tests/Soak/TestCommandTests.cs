@@ -1,6 +1,6 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;

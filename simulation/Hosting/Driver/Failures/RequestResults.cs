@@ -1,7 +1,8 @@
-using SimGraph.Hosting.Model.Judging;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Driver.Failures;

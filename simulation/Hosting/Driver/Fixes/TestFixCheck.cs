@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 

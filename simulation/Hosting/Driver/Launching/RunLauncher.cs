@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Launching;

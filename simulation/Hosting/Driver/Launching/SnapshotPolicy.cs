@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Launching;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
-using SimGraph.Hosting.Driver.Sweeps;
+using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
@@ -20,7 +20,6 @@ using SimGraph.Simulation.Trace.Messages;
 
 // Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
 // only difference is that the world runs in a child process.
-
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 

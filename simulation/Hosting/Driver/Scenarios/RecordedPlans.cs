@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Aspire;
-using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Systems.Aspire;
+using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

@@ -43,7 +43,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
     /// <summary>Takes the events of a recorded run. Each printed line follows its event.</summary>
     public void Observe(TraceRecord happened) => _latest = happened.Kind == TraceKind.Output ? happened : _latest;
 
-    /// <summary>Takes a line as <see cref="Guest.Channel.ParentChannel"/> sends it.</summary>
+    /// <summary>Takes a line as <see cref="Guest.Runtime.Channel.ParentChannel"/> sends it.</summary>
     public void Add(string line)
     {
         if (line is not [ChannelMarks.MayBeEvent, ..] || line.Split(ChannelMarks.MayBeEvent, 3) is not [_, var boot, var printed]

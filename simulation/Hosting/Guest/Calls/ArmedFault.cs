@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Calls;

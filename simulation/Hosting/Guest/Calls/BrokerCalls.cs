@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace.Messages;
 

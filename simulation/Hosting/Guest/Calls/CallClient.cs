@@ -3,7 +3,7 @@
 
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 

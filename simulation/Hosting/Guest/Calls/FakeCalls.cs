@@ -1,9 +1,9 @@
 using System.Reflection;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Calls;
 

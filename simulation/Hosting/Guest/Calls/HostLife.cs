@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 
 namespace SimGraph.Hosting.Guest.Calls;
 

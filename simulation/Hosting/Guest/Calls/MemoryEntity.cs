@@ -1,5 +1,5 @@
 using System.Collections;
-using static SimGraph.Hosting.Guest.Processes.ProgramObjects;
+using static SimGraph.Hosting.Guest.Runtime.Processes.ProgramObjects;
 
 namespace SimGraph.Hosting.Guest.Calls;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Calls;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Guest.Calls;

@@ -1,6 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

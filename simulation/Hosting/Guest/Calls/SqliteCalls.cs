@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Sqlite;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Sqlite;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;

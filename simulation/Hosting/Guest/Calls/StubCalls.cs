@@ -1,6 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Calls;
 
 namespace SimGraph.Hosting.Guest.Calls;
 

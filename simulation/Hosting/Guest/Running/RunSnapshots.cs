@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Channel;
-using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Channel;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Native;

@@ -1,10 +1,10 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Guest.Checks;
-using SimGraph.Hosting.Guest.Libc;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.SystemCalls;
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Runtime.Checks;
+using SimGraph.Hosting.Guest.Runtime.Libc;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.SystemCalls;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
 

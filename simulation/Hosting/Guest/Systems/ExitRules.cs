@@ -1,7 +1,7 @@
 using System.Globalization;
-using SimGraph.Hosting.Guest.Processes;
-using SimGraph.Hosting.Guest.Verdicts;
-using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;

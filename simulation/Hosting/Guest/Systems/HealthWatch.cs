@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;

@@ -2,7 +2,7 @@
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
 using System.Text;
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;

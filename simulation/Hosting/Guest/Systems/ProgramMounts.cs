@@ -1,7 +1,7 @@
 // A container has the program's own folder at /app. Other programs and tests find files relative to their folder, such as ../../../data or
 // the solution, so their whole source tree appears there.
 
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native.Files;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native;
 using SimGraph.Simulation.Kernel;

@@ -1,7 +1,7 @@
 // A process ends in one of three ways. If it exits by itself, its restart policy applies. If a fault ends it, the fault decides when it
 // starts again, and the healing does so at the latest. If the supervisor or a script stops it, it stays off.
 
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;

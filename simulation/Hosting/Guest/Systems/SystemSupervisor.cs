@@ -1,8 +1,8 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Systems.Faults;
-using SimGraph.Hosting.Guest.Verdicts;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;

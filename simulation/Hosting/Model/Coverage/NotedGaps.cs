@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Requests.Coverage;
+
 namespace SimGraph.Hosting.Model.Coverage;
 
 /// <summary>

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Driver.Compose;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 

@@ -24,7 +24,7 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [KeptInShrinking]
     public string? Folder { get; init; }
 
-    /// <summary>The CPU time that one step may take. See <see cref="Guest.Verdicts.RunLimits"/>.</summary>
+    /// <summary>The CPU time that one step may take. See <see cref="Guest.Runtime.Verdicts.RunLimits"/>.</summary>
     [KeptInShrinking]
     [JsonPropertyName("RunLimit")] // The name in recordings.
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromMinutes(1);

@@ -2,7 +2,7 @@ using System.Collections;
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 
 namespace SimGraph.Hosting.Model.Programs;
 

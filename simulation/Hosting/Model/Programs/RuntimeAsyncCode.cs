@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 
 namespace SimGraph.Hosting.Model.Programs;
 

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Rows;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Hosting.Model.Servers.MongoDb;
 using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Hosting.Model.Servers.Nats;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers;

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Model.Suites;
 

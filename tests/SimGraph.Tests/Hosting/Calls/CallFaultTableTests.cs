@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using Xunit;

@@ -1,8 +1,8 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgresFrames;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Aspire;
-using SimGraph.Hosting.Driver.Aspire.Inspection;
-using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Systems.Aspire;
+using SimGraph.Hosting.Driver.Systems.Aspire.Inspection;
+using SimGraph.Hosting.Driver.Systems.Compose;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Compose;

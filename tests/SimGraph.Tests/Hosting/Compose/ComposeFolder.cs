@@ -1,5 +1,5 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Compose;
+using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Compose.Images;
+using SimGraph.Hosting.Driver.Systems.Compose.Images;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Compose;
-using SimGraph.Hosting.Driver.Compose.Documents;
-using SimGraph.Hosting.Driver.Compose.Syntax;
+using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Driver.Systems.Compose.Documents;
+using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
 using SimGraph.Hosting.Model.Description;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Guest.Rewriting;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Tests.Simulation;
 using Xunit;

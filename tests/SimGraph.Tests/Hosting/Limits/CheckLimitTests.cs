@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;
@@ -8,11 +8,12 @@ namespace SimGraph.Tests.Hosting.Limits;
 /// <summary>Keeps the list of <see cref="CheckLimits"/> complete, tested and true.</summary>
 public sealed partial class CheckLimitTests
 {
-    // The folders of simulation/Hosting whose code decides what is checked.
+    // The folders of simulation/ whose code decides what is checked.
     private static readonly string[] Folders =
     [
-        "Driver/Requests", "Driver/Suites", "Driver/Sweeps", "Guest/Calls", "Guest/Hosts", "Guest/Races", "Guest/Requests",
-        "Guest/Rewriting", "Guest/Rows", "Guest/Suites", "Guest/Verdicts", "Model/Calls", "Model/Effects", "Model/Judging", "Model/Rows",
+        "Hosting/Driver/Systems/Sweeps", "Hosting/Driver/Tests", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races",
+        "Hosting/Guest/Runtime/Rewriting", "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Tests/Hosts", "Hosting/Guest/Tests/Requests",
+        "Hosting/Guest/Tests/Rows", "Hosting/Guest/Tests/Suites", "Requests",
     ];
 
     private static IEnumerable<(string Name, CheckLimit Limit)> All =>
@@ -54,7 +55,7 @@ public sealed partial class CheckLimitTests
         string[] declared =
         [
             .. from folder in Folders
-               from file in Directory.GetFiles(RepositoryFiles.Find("simulation", "Hosting", folder), "*.cs", SearchOption.AllDirectories)
+               from file in Directory.GetFiles(RepositoryFiles.Find("simulation", folder), "*.cs", SearchOption.AllDirectories)
                from bound in Bound.Matches(File.ReadAllText(file))
                select $"{Path.GetFileNameWithoutExtension(file)}.{bound.Groups[1].Value}",
         ];

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;

@@ -1,12 +1,12 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Guest.Races;
-using SimGraph.Hosting.Guest.Requests;
-using SimGraph.Hosting.Guest.Rewriting;
-using SimGraph.Hosting.Guest.Verdicts;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Guest.Runtime.Races;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
+using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;

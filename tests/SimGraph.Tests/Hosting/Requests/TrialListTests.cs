@@ -1,6 +1,7 @@
-using SimGraph.Hosting.Guest.Requests;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Guest.Tests.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Suites.Observations;
-using SimGraph.Hosting.Guest.Verdicts.Causes;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Hosting.Guest.Tests.Suites.Observations;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;

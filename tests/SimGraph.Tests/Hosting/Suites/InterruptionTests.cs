@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;

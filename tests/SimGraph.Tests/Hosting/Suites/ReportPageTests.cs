@@ -1,7 +1,8 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;

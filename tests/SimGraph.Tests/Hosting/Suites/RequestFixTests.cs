@@ -1,9 +1,10 @@
 using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Judging.Rules;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;

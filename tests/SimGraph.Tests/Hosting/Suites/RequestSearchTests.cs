@@ -1,9 +1,10 @@
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Requests;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;

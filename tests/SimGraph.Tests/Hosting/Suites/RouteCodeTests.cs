@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Driver.Requests;
+using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Simulation.Trace;
 using Xunit;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Driver.Suites.Series;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Series;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;

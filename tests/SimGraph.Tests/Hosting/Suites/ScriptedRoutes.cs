@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Tests.Hosting.Suites.RequestSearchTests;
 

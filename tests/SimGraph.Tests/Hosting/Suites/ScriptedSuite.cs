@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;

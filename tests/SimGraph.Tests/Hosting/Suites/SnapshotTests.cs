@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Requests;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.TestSuites;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;

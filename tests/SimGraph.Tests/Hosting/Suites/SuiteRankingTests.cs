@@ -1,6 +1,6 @@
 using System.Net.Sockets;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Guest.Suites.Observations;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Guest.Tests.Suites.Observations;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;

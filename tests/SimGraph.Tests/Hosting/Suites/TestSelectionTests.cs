@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Driver.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Tests.Simulation;

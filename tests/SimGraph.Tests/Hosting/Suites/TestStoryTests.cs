@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Guest.Threads;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Reports;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Soak.TestSuites.Pages;
 using Xunit;
 

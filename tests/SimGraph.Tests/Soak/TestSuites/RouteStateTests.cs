@@ -1,6 +1,6 @@
 using System.Xml.Linq;
-using SimGraph.Hosting.Driver.Suites;
-using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using SimGraph.Hosting.Driver.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

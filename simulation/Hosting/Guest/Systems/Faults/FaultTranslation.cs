@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Guest.Processes;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;

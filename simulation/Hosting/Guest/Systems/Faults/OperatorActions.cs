@@ -1,6 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Guest.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;

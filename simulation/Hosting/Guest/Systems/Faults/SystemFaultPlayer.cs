@@ -2,9 +2,9 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Calls;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

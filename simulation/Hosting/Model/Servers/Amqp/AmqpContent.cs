@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.Amqp;

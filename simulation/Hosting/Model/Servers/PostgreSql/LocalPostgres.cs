@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

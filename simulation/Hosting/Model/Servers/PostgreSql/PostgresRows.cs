@@ -4,8 +4,8 @@
 
 using System.Globalization;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Calls;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Calls;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;

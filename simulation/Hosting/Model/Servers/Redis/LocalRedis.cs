@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Model.Rows;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;
 

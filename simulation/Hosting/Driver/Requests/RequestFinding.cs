@@ -1,7 +1,0 @@
-namespace SimGraph.Hosting.Driver.Requests;
-
-/// <summary>One cause, whichever requests have shown it.</summary>
-/// <param name="Shown">The run that has confirmed it.</param>
-/// <param name="Searches">The searches that have found it.</param>
-/// <param name="Causes">The signatures of all runs that it explains.</param>
-internal sealed record RequestFinding(TrialRun Shown, IReadOnlyList<TrialLog> Searches, IReadOnlyList<string> Causes);

@@ -1,0 +1,154 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Driver.Systems.Aspire;
+
+/// <summary>Finds and builds an Aspire AppHost, and runs it until it has built its application model: see decision 44.</summary>
+internal static partial class AppHost
+{
+    /// <summary>The override file beside an AppHost.</summary>
+    public const string SettingsName = "simgraph.yaml";
+
+    /// <summary>Names the file to which the startup hook writes the resources.</summary>
+    public const string ResultVariable = "SIMGRAPH_ASPIRE_MODEL";
+
+    /// <summary>Has the id of the process that waits for that file.</summary>
+    public const string DriverVariable = "SIMGRAPH_ASPIRE_DRIVER";
+
+    public const string HooksVariable = "DOTNET_STARTUP_HOOKS";
+    private const int TimeoutSeconds = 60;
+
+    private const string ProfileVariable = "DOTNET_LAUNCH_PROFILE";
+
+    /// <summary>Whether a file that describes a system is a program, and not a Compose file.</summary>
+    public static bool IsProgram(string path) => ProjectBuild.IsProject(path) || ProjectBuild.IsSourceFile(path);
+
+    /// <summary>Returns null if the folder has no AppHost.</summary>
+    public static string? FindIn(string folder)
+    {
+        string[] found = [];
+        CacheFiles.Try(() => found = [.. Directory.GetFiles(folder).Where(IsAppHost).Order(StringComparer.Ordinal)]);
+        return found.Length <= 1 ? found.FirstOrDefault() : throw new FormatException(
+            $"there are several AppHosts in {folder}; pass one of them: {string.Join(", ", found.Select(Path.GetFileName))}");
+    }
+
+    /// <summary>Returns a file, followed by its override file if it is an AppHost that has one.</summary>
+    public static string[] WithSettings(string file)
+    {
+        string settings = Path.Join(Path.GetDirectoryName(file), SettingsName);
+        return IsProgram(file) && File.Exists(settings) ? [file, settings] : [file];
+    }
+
+    /// <exception cref="FormatException">The file is no AppHost, or it does not build, fails or hangs.</exception>
+    public static AppModel Read(string project, Action<string>? progress, CancellationToken cancellation)
+    {
+        // The program runs outside the simulator, where any other than an AppHost would do its real work.
+        string name = SourceLine.Shorten(project);
+        if (!IsAppHost(project))
+        {
+            throw new FormatException(!File.Exists(project) ? $"there is no file {name}"
+                : $"{name} is not an Aspire AppHost; to run a single program, pass --machine NAME={name}");
+        }
+
+        progress?.Invoke($"Building {project}");
+        string assembly = ProjectBuild.Run(project, cancellation);
+        using var scratch = ScratchFolder.Create();
+        using var timeout = new WorkTimeout(TimeSpan.FromSeconds(TimeoutSeconds), process: null, cancellation);
+        try
+        {
+            return Run(project, assembly, scratch.FullName, timeout.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new FormatException(
+                $"the AppHost {name} has not completed its application model within {TimeoutSeconds} s; "
+                + "nothing is started while it is read, so its code must not wait for a resource");
+        }
+    }
+
+    /// <summary>Returns the variables that <c>dotnet run</c> sets for the named launch profile, or else for the first.</summary>
+    internal static Dictionary<string, string> VariablesOfProfile(string project, string? chosen)
+    {
+        string path = ProjectBuild.IsSourceFile(project) ? Path.ChangeExtension(project, ".run.json")
+            : Path.Join(Path.GetDirectoryName(project), "Properties", "launchSettings.json");
+        try
+        {
+            var lenient = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+            JsonNode? settings = File.Exists(path) ? JsonNode.Parse(File.ReadAllText(path), documentOptions: lenient) : null;
+            (string name, JsonNode? profile) = (settings?["profiles"]?.AsObject() ?? [])
+                .Where(static one => (string?)one.Value?["commandName"] == "Project").OrderBy(one => one.Key != chosen).FirstOrDefault();
+            return profile is null ? [] : new((profile["environmentVariables"]?.AsObject() ?? [])
+                .Select(static one => KeyValuePair.Create(one.Key, $"{one.Value}")))
+            {
+                [ProfileVariable] = name,
+            };
+        }
+        catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException or UnauthorizedAccessException)
+        {
+            throw new FormatException($"{SourceLine.Shorten(path)} cannot be read: {e.Message}", e);
+        }
+    }
+
+    private static bool IsAppHost(string path)
+    {
+        bool isMarked = false;
+        CacheFiles.Try(() => isMarked = IsProgram(path) && Marker.IsMatch(File.ReadAllText(path)));
+        return isMarked;
+    }
+
+    private static AppModel Run(string project, string assembly, string scratch, CancellationToken cancellation)
+    {
+        string result = Path.Join(scratch, "model.json");
+        var variables = new Dictionary<string, string>(VariablesOfProfile(project, Environment.GetEnvironmentVariable(ProfileVariable)))
+        {
+            [HooksVariable] = typeof(AppHost).Assembly.Location,
+            [ResultVariable] = result,
+            [DriverVariable] = $"{Environment.ProcessId}",
+
+            // Aspire keeps random passwords in the user secrets, which would give each machine other runs.
+            ["APPDATA"] = scratch,
+
+            // Without its orchestrator, an AppHost starts nothing even if it never notifies the hook.
+            ["DcpPublisher__CliPath"] = Path.Join(scratch, "no-orchestrator"),
+        };
+
+        // The hook needs at least the runtime of SimGraph, whatever the AppHost targets.
+        (int code, string output, string error) = ToolProcess.Run(
+            ToolProcess.Dotnet, ["exec", "--roll-forward", "LatestMajor", assembly], Path.GetDirectoryName(project)!, cancellation,
+            variables);
+        CoverageGap[] gaps = GapsOf(assembly);
+        if (code == 0 && File.Exists(result))
+        {
+            return new AppModel(JsonSerializer.Deserialize<AppResource[]>(File.ReadAllText(result))!, gaps);
+        }
+
+        string[] lines =
+        [
+            $"the AppHost {SourceLine.Shorten(project)} has ended with exit code {code} before its application model was read",
+            .. ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error),
+            .. gaps.Select(RunGaps.LineOf),
+        ];
+        throw new FormatException(string.Join("\n  ", lines));
+    }
+
+    private static CoverageGap[] GapsOf(string appHost)
+    {
+        string? PathOf(string name) =>
+            Path.Join(Path.GetDirectoryName(appHost), $"{name}.dll") is var path && File.Exists(path) ? path : null;
+        return [.. HookGaps.Of(AspireHooks.Library, HookScope.AppHosts, PathOf)];
+    }
+
+    [GeneratedRegex(
+        """(^#:sdk\s+|(Sdk|Name)\s*=\s*["'][^"']*)Aspire\.AppHost\.Sdk|<IsAspireHost>\s*true|Include="Aspire\.Hosting\.AppHost["]""",
+        RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex Marker { get; }
+}

@@ -1,0 +1,309 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>
+/// The way from the requests of tests to findings:
+/// <list type="number">
+/// <item><see cref="Select"/> the distinct requests.</item>
+/// <item><see cref="Screen"/> all trials of a request in one run, which is cheap but restores only the rows in between.</item>
+/// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
+/// <item><see cref="Explain"/> the confirmed trials of all requests by the fewest causes.</item>
+/// </list>
+/// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
+/// </summary>
+internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners, IReadOnlyList<string> acceptedTables)
+{
+    private const int ScreeningsMax = 16;
+    private const int AttemptsPerCause = 3;
+    private const int FirstTrialsMin = 3;
+
+    private readonly List<(string Cause, bool IsError)> _attempts = [];
+    private TestMethod[] _tests = [target.Test];
+
+    public TrialLog Log { get; } = new(target.Request.Route);
+
+    /// <summary>The trials of background work that its first screening has planned; null until that is known.</summary>
+    public IReadOnlyList<RequestTrial>? Background { get; private set; }
+
+    /// <summary>The survey of its first screening. It is known together with <see cref="Background"/>.</summary>
+    public HostSurvey? Survey { get; private set; }
+
+    /// <summary>0 while its next run is one of the most promising: the first screening, and the confirmations of its errors.</summary>
+    public int Depth { get; private set; }
+
+    /// <summary>See <see cref="RequestPlan.DefersHosts"/>.</summary>
+    public bool DefersHosts { get; set; }
+
+    private bool OmitsTrials { get; init; }
+
+    public static IEnumerable<RequestSearch> Select(RequestTargets targets, IReadOnlyList<string> acceptedTables) =>
+        targets.Distinct().Select(target => new RequestSearch(target, targets.PartnersOf(target), acceptedTables));
+
+    /// <summary>Returns a cheaper search of the same request, which is of use only until it knows the <see cref="Background"/>.</summary>
+    public RequestSearch WithoutTrials() => new(target, partners, acceptedTables) { OmitsTrials = true };
+
+    /// <summary>Screens again after each trial that has damaged the process, and confirms the suspects in between.</summary>
+    /// <param name="skipped">The trials that another search has.</param>
+    /// <param name="survey">The survey of that search.</param>
+    public IEnumerable<TrialRun> Screen(IReadOnlyList<RequestTrial> skipped, HostSurvey? survey = null)
+    {
+        RequestPlan? plan = FirstPlan() with { Skipped = skipped, Survey = survey };
+        for (int round = 1; plan is not null; round++)
+        {
+            Depth = DepthOf(round, isPromising: true);
+            var screening = new TrialRun(_tests, plan);
+            yield return screening;
+            if (round == 1 && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
+            {
+                _tests = [.. target.Predecessors, target.Test];
+                yield return screening = new TrialRun(_tests, plan);
+            }
+
+            // A handler may need what its test has put into the scope.
+            if (round == 1 && plan.IsHandler && ObstacleOf(screening.Result) is not null)
+            {
+                yield return screening = new TrialRun(_tests, plan = plan with { IsDirect = true });
+            }
+
+            Log.Add(screening.Result.Requests?.Gaps ?? []);
+            if (ObstacleOf(screening.Result) is { } obstacle)
+            {
+                Log.Add(obstacle);
+                break;
+            }
+
+            RequestReport report = screening.Result.Requests!;
+            Log.Add(UsesPartners(report) ? partners.Gaps : []);
+            Survey ??= report.Survey;
+            Background ??= SharedTrialsOf(report);
+            RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
+            Suspect[] suspects = [.. Judge(plan, report), .. unscreened.Select(trial => new Suspect(plan.Confirming(trial, report)))];
+            foreach ((int index, Suspect suspect) in suspects.Where(IsWorthARun).Index())
+            {
+                // A direct request has had no trial so far.
+                bool isPromising = suspect.Expected is { IsError: true } || (report.Trials is [] && index < FirstTrialsMin);
+                Depth = DepthOf(round, isPromising);
+                foreach (TrialRun run in Confirm(suspect))
+                {
+                    yield return run;
+                }
+            }
+
+            plan = unscreened.Length < report.Remaining.Count ? NextPlan(plan, report, unscreened) : null;
+        }
+
+        Background ??= [];
+        Log.IsFinished = true;
+    }
+
+    private static int DepthOf(int round, bool isPromising) => (2 * (round - 1)) + (isPromising ? 0 : 1);
+
+    // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
+    private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
+        .Any(static trial => trial.Kind == TrialKind.Overlap || trial.ChecksCache);
+
+    // Another request may send another kind of message through the same queue.
+    private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
+    [
+        .. report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
+            .Where(static one => one is { IsBackground: true, Kind: not TrialKind.Redelivery, StartsHost: false }),
+    ];
+
+    private static RequestPlan NextPlan(RequestPlan plan, RequestReport report, RequestTrial[] unscreened) => plan with
+    {
+        Skipped = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
+        Settling = report.Settling,
+        DefersHosts = false,
+        Earlier = plan.DefersHosts && report.Remaining[0] == RequestTrial.IdleRestart ? report.Trials : [],
+    };
+
+    private IEnumerable<TrialRun> Confirm(Suspect suspect)
+    {
+        var own = new TrialRun(_tests, suspect.Plan with { Waits = suspect.Expected is { NeedsTime: true } });
+        yield return own;
+        if (own is { Plan.Waits: false, Result.RequestVerdict: { NeedsTime: true } early } && !Log.IsConfirmed(early))
+        {
+            yield return own = new TrialRun(_tests, suspect.Plan with { Waits = true });
+        }
+
+        Log.Add(own.Result.Requests?.Gaps ?? []);
+        if (own.Result.Verdict == TestVerdict.CollectionRace)
+        {
+            Log.Count(suspect.Plan.Trial!, own.Result.Signature);
+            Log.Confirmed.Add(own);
+            yield break;
+        }
+
+        if (own.Result.Requests?.Trials is not [{ HasStruck: true } observed, ..])
+        {
+            Log.Add(own.Result.Requests?.Trials is [_, ..] ? RequestGaps.NotStruck : GapOf(own.Result));
+            yield break;
+        }
+
+        Log.Count(observed, own.Result.RequestVerdict, isDecided: !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked));
+        if (suspect.Expected is { } expected && new RequestJudge(own.Plan).Judge(observed with { Later = [] })?.Cause == expected.Cause)
+        {
+            // Screening was right, whatever the following hour has changed.
+            _attempts.Remove((expected.Cause, expected.IsError));
+        }
+
+        if (own.Result.RequestVerdict is not { } verdict || Log.IsConfirmed(verdict))
+        {
+            yield break;
+        }
+
+        // The wait for background work can fail an assertion too, so the test must pass after that wait without the fault.
+        if (verdict.Rule is IgnoredFailure)
+        {
+            var control = new TrialRun(_tests, suspect.Plan with { Trial = new(TrialKind.Once) });
+            yield return control;
+            if (!control.Result.HasPassed)
+            {
+                Log.Add(RequestGaps.TestFailsAfterWait(target.Test.Name));
+                yield break;
+            }
+        }
+
+        Log.Confirmed.Add(own);
+    }
+
+    /// <param name="searches">Those to report, in the order of <see cref="Select"/>, which decides the run that shows a cause.</param>
+    /// <param name="confirmed">The runs that may explain theirs.</param>
+    public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSearch> searches, IReadOnlyList<TrialRun> confirmed) =>
+        from search in searches
+        from run in search.Log.Confirmed
+        where !confirmed.Any(other => Implies(other, run) || Explains(other, run))
+        orderby !run.IsError, run.Result.RequestVerdict is { IsMinor: true }
+        group (Search: search, Run: run) by run.Result.Signature into cause
+        let first = cause.First().Run
+        group cause by (first.Result.RequestVerdict?.Site ?? cause.Key, first.IsError) into site
+        let all = site.SelectMany(static cause => cause)
+        let explained = confirmed.Where(run => all.Any(one => one.Run == run || Implies(one.Run, run) || Explains(one.Run, run)))
+        select new RequestFinding(
+            all.First().Run, [.. all.Select(static one => one.Search.Log).Distinct()],
+            [.. explained.Select(static run => run.Result.Signature).Distinct()]);
+
+    // A request that is wrong on one host is wrong on two.
+    private static bool Explains(TrialRun wider, TrialRun run) => (wider.IsError || !run.IsError)
+        && (wider.Result.Signature == run.Result.RequestVerdict?.WiderCause
+            || (run.Plan.Trial is { IsBackground: false, HasReplica: true } && wider.Plan.Route == run.Plan.Route
+                && wider is { Plan.Trial: { HasReplica: false } single, Result.RequestVerdict.IsMinor: false }
+                && single.Kind == run.Plan.Trial.Kind));
+
+    // A request that loses the update of its own copy also loses that of any other request.
+    private static bool Implies(TrialRun copies, TrialRun pair) =>
+        pair is { Plan.Trial.Partner: { } partner, Result.RequestVerdict: { } verdict }
+        && copies is { Plan.Trial: { Kind: TrialKind.Overlap, Partner: null }, Result.RequestVerdict: { } own }
+        && (copies.Plan.Route == pair.Plan.Route || copies.Plan.Route == pair.Plan.Partners[partner].Route)
+        && (own.IsError || !verdict.IsError)
+        && own.Name == verdict.Name
+        && verdict.Tables.All(own.Tables.Contains);
+
+    /// <summary>Returns the remaining trials that need runs of their own.</summary>
+    private static IEnumerable<RequestTrial> Unscreenable(TrialRun screening, int round)
+    {
+        // If faults damage the process again and again, screening saves nothing.
+        RequestReport report = screening.Result.Requests!;
+        if (screening.Plan.IsDirect || round == ScreeningsMax)
+        {
+            return report.Remaining;
+        }
+
+        bool wasUnderWay = report.Trials is [] || screening.Result.Verdict is not (TestVerdict.Passed or TestVerdict.Leak);
+        return report.Remaining.Take(wasUnderWay ? 1 : 0);
+    }
+
+    private RequestPlan FirstPlan() => new()
+    {
+        Target = target.Request.Number,
+        IsDirect = target.Request.IsDirect,
+        IsHandler = target.Request.IsHandler,
+        SeesHandlers = !target.Request.IsHttp,
+        Route = target.Request.Route,
+        AcceptedTables = acceptedTables,
+        OmitsTrials = OmitsTrials,
+        DefersHosts = DefersHosts,
+        Partners = [.. partners.Chosen.Select(static one => one.ToPartner())],
+    };
+
+    private CoverageGap? ObstacleOf(TestRunResult screening) => screening.Requests switch
+    {
+        { Obstacle: { } obstacle } => obstacle,
+        { References: [var first, ..] } and not { Trials: [], Remaining: [] } when target.IsRepeatedBy(first.First) => null,
+        { References: [var first, ..] }
+            when target.IsRepeatedBy(first.First) && (target.Request.Calls is [] || Log.Tried.Count > 0) => null,
+        { References: [var first, ..], Gaps: [var reason, ..] } when target.IsRepeatedBy(first.First) && screening.HasPassed => reason,
+        _ => GapOf(screening),
+    };
+
+    private CoverageGap GapOf(TestRunResult failed) =>
+        failed.Message is [] ? RequestGaps.OtherRequest(target.Test.Name) : RequestGaps.RunFailed(target.Test.Name, failed.Message);
+
+    /// <summary>Returns the suspects among the screened trials, the errors first.</summary>
+    private IEnumerable<Suspect> Judge(RequestPlan plan, RequestReport report)
+    {
+        var judge = new RequestJudge(plan with { References = report.References });
+        foreach (int? partner in report.References.Select(static one => one.Trial.Partner).Distinct())
+        {
+            Log.AddOmissions(judge.ExpectationOf(partner), report.IdleChanges);
+        }
+
+        List<Suspect> suspects = [];
+        foreach (TrialResult result in report.Trials)
+        {
+            RequestVerdict? verdict = judge.Judge(result);
+            RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = judge.NeedsRetry(result) };
+            if (result.HasStruck)
+            {
+                Log.Count(result, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
+            }
+
+            // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.
+            if (verdict is not null || !result.HasStruck || own.Retries || judge.IsIgnored(result))
+            {
+                bool mayBeWorse = (own.Retries && verdict?.IsError != true) || verdict?.Rule is FallbackValue;
+                suspects.Add(new Suspect(own, mayBeWorse ? null : verdict));
+            }
+        }
+
+        return suspects.OrderBy(static suspect => suspect.Expected?.IsError != true);
+    }
+
+    private bool IsWorthARun(Suspect suspect)
+    {
+        // Without the checks of screening, a factory that resets the database would be blamed.
+        if (suspect is { Expected: null } && suspect.Plan.Trial == RequestTrial.IdleRestart)
+        {
+            Log.Add(RequestGaps.NewHostFails);
+            return false;
+        }
+
+        if (suspect.Expected is not { } verdict)
+        {
+            return true;
+        }
+
+        if (Log.IsConfirmed(verdict))
+        {
+            return false;
+        }
+
+        _attempts.Add((verdict.Cause, verdict.IsError));
+        if (_attempts.Count(attempt => attempt == _attempts[^1]) > AttemptsPerCause)
+        {
+            Log.Add(RequestGaps.Unconfirmed);
+            return false;
+        }
+
+        return true;
+    }
+
+    /// <param name="Plan">The plan of its own run.</param>
+    /// <param name="Expected">The verdict of screening; null if only the own run can give one.</param>
+    private sealed record Suspect(RequestPlan Plan, RequestVerdict? Expected = null);
+}

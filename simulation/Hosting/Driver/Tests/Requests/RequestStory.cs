@@ -1,0 +1,158 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>The calls of a trial around its fault, with their source lines.</summary>
+internal sealed partial class RequestStory
+{
+    public const string FaultLabel = "FAULT", GapLabel = "…", AnswerLabel = "api → client";
+
+    private const int TextLengthMax = 140;
+    private const int AnswerLengthMax = 50;
+
+    private readonly List<(ObservedCall Call, string Label, string Text)> _lines = [];
+    private readonly RequestTrial _trial;
+    private readonly ObservedCall[] _calls;
+
+    public RequestStory(TrialResult result, int callsMax = 12)
+    {
+        _trial = result.Trial;
+        Places = new CallPlaces(result.First.Calls);
+        _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
+            ? _trial is { IsBackground: true, Call: not [] } : !(_trial.IsBackground && result.First.HasHostStopped))];
+
+        // The rounds of an idle worker say nothing new.
+        _calls = [.. _calls.Index().DistinctBy(static one => IsIdle(one.Item) ? $"{one.Item.Name} {one.Item.Answer}" : $"{one.Index}")
+            .Select(static one => one.Item)];
+        int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
+        int previous = -1;
+        foreach (int index in Enumerable.Range(0, _calls.Length)
+            .OrderBy(index => (Math.Abs(index - fault) > 1, !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
+            .Take(callsMax).Order())
+        {
+            AddGap(_calls[(previous + 1)..index]);
+            Add(_calls[previous = index]);
+        }
+
+        AddGap(_calls[(previous + 1)..]);
+        if (_trial.ReplacesHost && fault < 0)
+        {
+            var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
+            _lines.Add((answer, AnswerLabel, $"{result.First.Status}"));
+            _lines.Add((answer, FaultLabel, FaultAt(answer, CallFault.Of(_trial.Fault!.Value))));
+        }
+        else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind == TrialKind.Overlap || IsHeldForReplica))
+        {
+            MoveToArrival(_calls[fault]);
+        }
+        else if (_trial.Kind == TrialKind.Redelivery && fault >= 0)
+        {
+            MoveFaultToRedelivery(_calls[fault]);
+        }
+    }
+
+    public CallPlaces Places { get; }
+
+    public IReadOnlyList<(ObservedCall Call, string Label, string Text)> Entries => _lines;
+
+    private bool IsHeldForReplica => _trial is { Kind: TrialKind.Delay, HasReplica: true };
+
+    [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
+    private static partial Regex Columns { get; }
+
+    [GeneratedRegex("(?<=')[0-9a-f]{8}(-[0-9a-f]{4}){4}(?=[0-9a-f]{8}')", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex StartOfGuid { get; }
+
+    public IEnumerable<string> Lines() =>
+        _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
+
+    /// <summary>Links each line to the event that has sent its call.</summary>
+    public Story Over(IReadOnlyList<TraceRecord> events)
+    {
+        long EventOf(ObservedCall call) => (events.FirstOrDefault(one => one.Step == call.Step && one.Kind == TraceKind.Send)
+            ?? events.LastOrDefault(one => one.Step <= call.Step))?.Number ?? 0;
+        StoryLine[] lines = [.. _lines.Select(line => new StoryLine(EventOf(line.Call), line.Call.At, $"{line.Label} {line.Text}"))];
+        return new Story(lines, lines.ElementAtOrDefault(_lines.FindIndex(static line => line.Label == FaultLabel))?.Event ?? 0);
+    }
+
+    // The tables and the conditions of a query matter more than its columns. A GUID looks as it does in the key of a row.
+    public static string Shortened(string text, int lengthMax = TextLengthMax)
+    {
+        text = StartOfGuid.Replace(SafeText.Of(text), "…");
+        return StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
+    }
+
+    private static bool IsIdle(ObservedCall call) =>
+        call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
+
+    private void MoveToArrival(ObservedCall held)
+    {
+        int sent = _lines.FindLastIndex(line => ReferenceEquals(line.Call, held));
+        bool Overtakes(ObservedCall call) =>
+            IsHeldForReplica ? call.IsOfReplica : call.Owner != held.Owner && call.At < held.At + RequestTrial.HoldTime;
+        int overtaking = _lines.Skip(sent + 1).TakeWhile(line => Overtakes(line.Call)).Count();
+        _lines.Insert(sent + overtaking + 1, _lines[sent]);
+        _lines.RemoveAt(sent);
+    }
+
+    private void MoveFaultToRedelivery(ObservedCall first)
+    {
+        int fault = _lines.FindIndex(static line => line.Label == FaultLabel);
+        if (_lines.FindIndex(fault + 1, line => line.Call.Name == first.Name) is >= 0 and var again)
+        {
+            _lines.Insert(again, _lines[fault] with { Call = _lines[again].Call });
+            _lines.RemoveAt(fault);
+        }
+    }
+
+    private void AddGap(ObservedCall[] omitted)
+    {
+        if (omitted is [var first, ..])
+        {
+            _lines.Add((first, GapLabel, omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
+        }
+    }
+
+    private void Add(ObservedCall call)
+    {
+        string answer = call.Answer is [_, ..] text ? $" ⇒ {Shortened(text, AnswerLengthMax)}" : string.Empty;
+        CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
+        string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
+        string line = $"{Shortened(call.Text)}{outcome}    {Places.TextOf(call)}";
+        _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
+        if (fault is not null)
+        {
+            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind == TrialKind.Crash;
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call, fault)));
+        }
+    }
+
+    private string CallerOf(ObservedCall call) => call.Owner switch
+    {
+        _ when call.IsOfReplica => "replica",
+        CallOwners.Background => "background",
+        CallOwners.Other => "second",
+        _ => _trial.Kind == TrialKind.Overlap ? "first" : "api",
+    };
+
+    private string FaultAt(ObservedCall call, CallFault fault) => _trial.Kind switch
+    {
+        TrialKind.Cancellation => "the client cancels its request during the next call",
+        TrialKind.Restart when _trial.HasBacklog => "a second request is accepted, the host is stopped, and a new one starts",
+        TrialKind.Restart => "the host is stopped, and a new one starts",
+        TrialKind.Crash => "the host crashes, and a new one starts",
+        TrialKind.Timeout => $"the {(_trial.Part == CallPart.Answer ? "answer" : "next call")} arrives after the caller's timeout",
+        TrialKind.Delay when _trial.ChecksCache => "the answer is delayed, and the second request begins",
+        TrialKind.Delay when _trial.HasReplica => "a call is delayed, and a second replica starts",
+        TrialKind.Overlap when _trial.Part == CallPart.Commit => "the statement has not yet committed, and the second request begins",
+        TrialKind.Overlap => "a call of the first request is delayed, and the second request begins",
+        _ => fault.Story(call.Server),
+    };
+}

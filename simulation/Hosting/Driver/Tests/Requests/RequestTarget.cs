@@ -1,0 +1,65 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>A successful request of a passing test.</summary>
+internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Request)
+{
+    /// <summary>The tests that have run before it, on the same servers.</summary>
+    public IReadOnlyList<TestMethod> Predecessors { get; init; } = [];
+
+    /// <summary>Whether it may write. Its executions decide whether it does.</summary>
+    public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);
+
+    public HashSet<string> Tables { get; } = TablesOf(Request.Calls);
+
+    public HashSet<string> WrittenTables { get; } = new(Request.Calls.SelectMany(TableNames.WrittenBy), StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether it writes through a function, whose tables no statement names.</summary>
+    public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.HasRows);
+
+    /// <summary>Its distinct calls. One that a loop repeats counts twice, because a fault can strike between the two.</summary>
+    public (string Call, bool IsRepeated)[] Shape { get; } =
+        [.. Request.Calls.GroupBy(OutlineOf).SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0)))];
+
+    // Filters and lists of values vary with the input, but do not change what a fault can do. The assignments of an update do.
+    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\()[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Details { get; }
+
+    public RequestMessage ToPartner() => Request.Message! with
+    {
+        Route = Request.Route,
+        Origin = new([.. Predecessors.Append(Test).Select(static test => test.Name)], Request.Number),
+    };
+
+    /// <summary>Alone, a test may lack data, or send a further request first, so that the number means another request.</summary>
+    public bool IsRepeatedBy(RequestOutcome outcome) =>
+        outcome.Status == Request.Status
+        && (!Request.IsHandler || HasSameWrites(outcome.Calls))
+        && (Predecessors is [] || Tables.Count == 0
+            || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
+
+    private static string OutlineOf(ObservedCall call) =>
+        string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
+
+    private static HashSet<string> TablesOf(IEnumerable<ObservedCall> calls) =>
+        new(calls.SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))), StringComparer.OrdinalIgnoreCase);
+
+    private static IEnumerable<string> WritesOf(IEnumerable<ObservedCall> calls) =>
+        calls.SelectMany(TableNames.WrittenBy).GroupBy(static table => table)
+            .SelectMany(static same => same.Select(static (table, index) => $"{index} {table}"));
+
+    private static int NullsIn(IEnumerable<ObservedCall> calls) =>
+        calls.Where(static call => TableNames.WrittenBy(call).Any()).Sum(static call => call.Text.AsSpan().Count("NULL"));
+
+    // A new scope lacks what the test has put into its own: tracked entities, the user, or a transaction.
+    private bool HasSameWrites(IEnumerable<ObservedCall> calls)
+    {
+        ObservedCall[] copy = [.. calls.Where(static call => call.Owner == CallOwners.Request)];
+        return !WritesOf(Request.Calls).Except(WritesOf(copy)).Any() && NullsIn(copy) <= NullsIn(Request.Calls)
+            && copy.Count(static call => call.IsInTransaction) >= Request.Calls.Count(static call => call.IsInTransaction);
+    }
+}

@@ -1,0 +1,110 @@
+using System.Net;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>The requests of the first runs: the distinct ones, and the others that may disturb each.</summary>
+internal sealed class RequestTargets
+{
+    private readonly List<RequestTarget> _successful = [];
+    private readonly List<RequestReport> _listings = [];
+
+    public IEnumerable<ObservedRequest> All => _listings.SelectMany(static listing => listing.Requests);
+
+    public IReadOnlyList<RequestTarget> Successful => _successful;
+
+    private IEnumerable<RequestTarget> WithCalls => _successful.Where(static one => one.Request.Calls is not []);
+
+    /// <param name="test">A test.</param>
+    /// <param name="result">The result of its run without faults.</param>
+    /// <param name="predecessors">See <see cref="RequestTarget.Predecessors"/>.</param>
+    public void Add(TestMethod test, TestRunResult? result, IReadOnlyList<TestMethod> predecessors)
+    {
+        if (result?.Requests is not { } listing)
+        {
+            return;
+        }
+
+        listing = listing with { Requests = TestData.Without(listing.Requests) };
+        _listings.Add(listing);
+        _successful.AddRange(
+            from request in listing.Requests
+            where result.HasPassed && request.Test == test.Name && Statuses.IsSuccess(request.Status)
+            select new RequestTarget(test, request) { Predecessors = predecessors });
+    }
+
+    public IEnumerable<ObservedRequest> RequestsOf(TestMethod test) =>
+        WithCalls.Where(one => one.Test == test).Select(static one => one.Request);
+
+    /// <summary>Returns the writing requests first, and one request of every route before the second of any.</summary>
+    public IEnumerable<RequestTarget> Distinct() => _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
+        .GroupBy(static one => one.Request.Route)
+        .SelectMany(static route => WithNewCalls(route).Index())
+        .OrderBy(static one => (!one.Item.Writes, one.Index, one.Item.Request.IsDirect))
+        .Select(static one => one.Item);
+
+    /// <summary>The requests of the same test come first, because they have the keys of the same rows.</summary>
+    public PartnerChoice PartnersOf(RequestTarget target)
+    {
+        IEnumerable<RequestTarget> candidates =
+            from other in WithCalls
+            where target is { Writes: true, Request.IsHttp: true } or { Request.Message.Method: "GET" }
+            where other is { Writes: true, Request.Message: not null } && other.Request.Route != target.Request.Route
+            let sharesTable = other.WrittenTables.Overlaps(target.Tables)
+            where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
+            orderby other.Test != target.Test, !sharesTable, other.Test.Class != target.Test.Class
+            select other;
+        return new PartnerChoice([.. candidates]);
+    }
+
+    /// <summary>Returns all routes with what is known before their trials.</summary>
+    public IEnumerable<RouteCoverage> Coverage()
+    {
+        string[] declared = [.. _listings.SelectMany(static listing => listing.Routes).Distinct()];
+        ILookup<string, ObservedRequest> successful = _successful.ToLookup(static one => one.Request.Route, static one => one.Request);
+
+        // A path that matches no route is listed under its own text. A method counts only if it calls a server.
+        IEnumerable<string> reached =
+            from request in All
+            where (HttpStatusCode)request.Status is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
+                || declared.Contains(request.Route)
+            where request is not { IsHttp: false, Calls: [], Gaps: [] }
+            select request.Route;
+        HashSet<string> withAnyMethod = [.. reached.Select(static route => $"* {route.Split(' ', 2)[^1]}")];
+        return declared.Except(withAnyMethod).Select(static route => new RouteCoverage(route))
+            .Concat(reached.Distinct()
+                .Select(route => new RouteCoverage(route) { IsReached = true, Gaps = GapsOf([.. successful[route]]) }));
+    }
+
+    private static bool MayFillQueue(RequestTarget target) =>
+        target.Request is { Gaps: [], Message.Method: not ("GET" or "HEAD" or "OPTIONS") };
+
+    private static CoverageGap[] GapsOf(ObservedRequest[] successful)
+    {
+        CoverageGap[] gaps = [.. successful.SelectMany(static request => request.Gaps)];
+        if (gaps is not [] || successful.Any(static request => request.Calls is not []))
+        {
+            return gaps;
+        }
+
+        return [successful is [] ? RequestGaps.NoSuccess : RequestGaps.NoCalls];
+    }
+
+    private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
+    {
+        HashSet<(string, bool)> known = [];
+        bool isFirst = true;
+        foreach (RequestTarget target in route.OrderBy(static one => (one.Request.Message is null, -one.Shape.Length, one.Request.Number)))
+        {
+            if (isFirst || !known.IsSupersetOf(target.Shape))
+            {
+                isFirst = false;
+                known.UnionWith(target.Shape);
+                yield return target;
+            }
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using System.IO.Enumeration;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>A route or its path, in upper or lower case, in which <c>*</c> stands for any text. Parameters may have values.</summary>
+internal static class RoutePattern
+{
+    public static bool Matches(string pattern, string route) =>
+        FormsOf(route).Any(form => FillsIn(pattern, form) || FileSystemName.MatchesSimpleExpression(pattern, form));
+
+    /// <summary>Sorts routes by the pairs of letters that they share with a pattern, the most similar first.</summary>
+    public static IEnumerable<string> Nearest(string pattern, IEnumerable<string> routes) =>
+        routes.OrderByDescending(route => PairsOf(route).Intersect(PairsOf(pattern)).Count()).ThenBy(static route => route.Length);
+
+    private static bool FillsIn(string pattern, string route)
+    {
+        string[] given = pattern.Split('/'), declared = route.Split('/');
+        return given.Length == declared.Length && given.Zip(declared).All(static segment => segment.Second is ['{', .., '}']
+            || segment.First.Equals(segment.Second, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private static string[] FormsOf(string route) => [route, route.Split(' ', 2)[^1]];
+
+    private static IEnumerable<(char, char)> PairsOf(string text) => text.ToUpperInvariant().Zip(text.ToUpperInvariant().Skip(1));
+}

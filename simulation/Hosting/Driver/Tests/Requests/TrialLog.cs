@@ -1,0 +1,115 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>What the search of one request has tried, found and left out.</summary>
+internal sealed class TrialLog(string route)
+{
+    /// <summary>In place of a cause: the trial has neither passed nor failed.</summary>
+    public const string Undecided = "undecided";
+
+    // Longer than tokens and the hashes of passwords.
+    private const int OpaqueLengthMin = 200;
+
+    private readonly Dictionary<RequestTrial, string?> _causes = [];
+    private readonly List<CoverageGap> _gaps = [];
+    private readonly SortedSet<string> _generated = new(StringComparer.Ordinal);
+
+    public string Route => route;
+
+    public bool IsFinished { get; set; }
+
+    /// <summary>The trials whose fault has struck.</summary>
+    public IReadOnlyCollection<RequestTrial> Tried => _causes.Keys;
+
+    public List<TrialRun> Confirmed { get; } = [];
+
+    /// <summary>The tables that any execution has changed.</summary>
+    public SortedSet<string> Tables { get; } = new(StringComparer.Ordinal);
+
+    public RouteCoverage Coverage => new(route)
+    {
+        IsReached = true,
+        Trials = _causes.Count,
+        Outcomes =
+            [.. _causes.Select(static one => new TrialOutcome(TrialText.NameOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
+        Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && _causes.Count == 0 ? [RequestGaps.NoCalls] : _gaps,
+        Generated = [.. _generated],
+    };
+
+    public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
+
+    /// <summary>An error of another rule needs its own run, because a baseline may accept only one of the rules.</summary>
+    public bool IsConfirmed(RequestVerdict verdict) =>
+        Confirmed.Exists(known => known.Result.Signature == verdict.Cause
+        && (verdict.IsMinor || known.Result.RequestVerdict is not { IsMinor: true })
+            && (!(verdict.IsError || verdict.MayRise) || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
+
+    public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
+
+    public void Count(RequestTrial trial, string? cause) => _causes[trial] = cause;
+
+    public void Count(TrialResult result, RequestVerdict? verdict, bool isDecided = true)
+    {
+        RowChange[] rows = [.. Expectation.OutcomesOf(result).SelectMany(static outcome => outcome.Rows)];
+        bool hasUnknownRows = rows.Any(static row => row.Kind == RowChangeKind.Unknown);
+        Count(result.Trial, verdict?.Cause ?? (isDecided && !hasUnknownRows ? null : Undecided));
+        Tables.UnionWith(rows.Select(static row => row.Table));
+        bool isExplained = verdict is not null || _gaps.Exists(static gap => gap.Kind is GapKind.Unreadable or GapKind.NotCompared);
+        if (!isExplained && hasUnknownRows)
+        {
+            Add(RequestGaps.UnknownRows);
+        }
+    }
+
+    /// <summary>Notes all that the comparison with these references leaves out.</summary>
+    public void AddOmissions(Expectation expected, IReadOnlyList<IdleChange> idle)
+    {
+        ObservedCall[] writes = [.. expected.Alone.Calls.Where(static call => call is { Writes: true, Owner: CallOwners.Request })];
+        Tables.UnionWith(expected.Alone.Rows.Select(static row => row.Table).Concat(idle.Select(static change => change.Subject)));
+        _generated.UnionWith(expected.Reader.GeneratedIn(expected.Alone).Concat(idle.Select(static change => change.Name)));
+        AddLimits(expected.Alone);
+        if (!expected.Repeats)
+        {
+            Add(RequestGaps.NotRepeatable);
+            return;
+        }
+
+        Add(expected.Plan.IsDirect ? [RequestGaps.Direct] : []);
+        Add(expected.Reader.Unsteady.Select(RequestGaps.Varies));
+        Add(expected.Once.Parts.Where(HidesData).Select(static part => RequestGaps.Varies(part.Name)));
+        Add(from call in expected.Alone.Calls
+            where call is { Writes: true, Protocol: { HasRows: false, Role: ServerRole.Database or ServerRole.Cache } }
+            select RequestGaps.Contents(call.Protocol.Name));
+        Add(from change in idle
+            where writes.Any(call => TableNames.IsWritten(change.Subject, call))
+            where !expected.Plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, change.Subject))
+            select RequestGaps.ChangesWhenIdle(change.Name));
+    }
+
+    private void AddLimits(RequestOutcome usual)
+    {
+        IEnumerable<ObservedCall> faultable = usual.Calls.Where(static call => call is { Owner: CallOwners.Request, Faults: not [] });
+        if (faultable.CountBy(static call => call.Name).Any(static rounds => rounds.Value > CheckLimits.LoopRounds.Max))
+        {
+            Add(CheckLimits.LoopRounds.Gap);
+        }
+
+        if (usual.Answer.IsCut)
+        {
+            Add(CheckLimits.AnswerBytes.Gap);
+        }
+    }
+
+    // A number that a cache keeps between executions only looks generated, and so does an encrypted document.
+    private static bool HidesData(EffectPart part) =>
+        part is { IsUpdate: true, Cells: [{ Mask: >= Mask.Tokens, IsTimestamp: false, IsKey: false, Old: not null } cell] }
+        && (cell.Mask == Mask.Digits || cell.New?.Length - cell.Compared?.Length >= OpaqueLengthMin);
+}

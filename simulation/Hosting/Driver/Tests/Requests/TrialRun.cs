@@ -1,0 +1,20 @@
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Driver.Tests.Requests;
+
+/// <summary>A run that a <see cref="RequestSearch"/> asks for. The campaign adds the result before the search continues.</summary>
+internal sealed class TrialRun(IReadOnlyList<TestMethod> tests, RequestPlan plan)
+{
+    public RequestPlan Plan => plan;
+
+    public TestRun Run { get; } = new(tests, TestRun.QuietSeed) { Requests = plan };
+
+    public TestRunResult Result
+    {
+        get => field ?? throw new InvalidOperationException("The run has not ended.");
+        set;
+    }
+
+    public bool IsError => Result.RequestVerdict?.IsError ?? true;
+}

@@ -1,0 +1,183 @@
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
+
+namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
+
+/// <summary>The searches of all distinct requests of an assembly.</summary>
+internal sealed class RequestSearches
+{
+    private readonly RequestTargets _targets = new();
+    private readonly RequestSearch[] _ofAllShards;
+    private readonly RequestSearch[] _searches;
+    private readonly SuiteOptions _options;
+    private readonly SoloSeries[] _tests;
+    private readonly SimultaneousSeries _copies;
+    private readonly RouteHistory _history;
+    private readonly RouteSchedule _schedule;
+    private readonly string _path;
+    private int _confirmed;
+
+    public RequestSearches(string path, SoloSeries[] tests, SuiteOptions options)
+    {
+        (_path, _tests, _options) = (path, tests, options);
+        Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
+        _ofAllShards = [.. RequestSearch.Select(_targets, options.AcceptedTables).Where(search => options.IsSelected(search.Log.Route))];
+        _searches = Array.FindAll(_ofAllShards, search => options.Owns(search.Log.Route));
+        _copies = new SimultaneousSeries(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
+        _history = ReadHistory();
+        _schedule = new RouteSchedule(_ofAllShards, _copies, _history, options);
+    }
+
+    /// <summary>Whether no shard has a request to search.</summary>
+    public bool IsEmpty => _ofAllShards is [];
+
+    private IEnumerable<TrialLog> Logs => _searches.Select(static search => search.Log);
+
+    private IEnumerable<TrialRun> Confirmed => _ofAllShards.SelectMany(static search => search.Log.Confirmed);
+
+    public RunSeries? Next() => _schedule.Next();
+
+    /// <summary>Call it after each run. Returns whether that has confirmed a failure.</summary>
+    public bool Update()
+    {
+        int before = _confirmed;
+        _confirmed = Confirmed.Count() + _copies.FailedRuns;
+
+        // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
+        foreach (TrialRun run in Logs.SelectMany(static log => log.Confirmed))
+        {
+            if (run.Plan.Trial is { Kind: TrialKind.Overlap, Partner: { } partner })
+            {
+                _schedule.Add(run.Plan.Partners[partner].Route);
+            }
+        }
+
+        return _confirmed > before;
+    }
+
+    public RouteProgress Progress()
+    {
+        ILookup<string, TrialLog> routes = Logs.ToLookup(static log => log.Route);
+        IEnumerable<TrialLog>[] open = [.. routes.Where(static logs => logs.Any(static log => !log.IsFinished))];
+        int begun = open.Count(static logs => logs.Any(static log => log.Tried.Count > 0));
+        int busyJobs = Math.Clamp(open.Length + _copies.UnfinishedRoutes.Count(), 1, _options.Jobs);
+        return new RouteProgress(routes.Count, routes.Count - open.Length, begun, _schedule.WorkLeft() / busyJobs);
+    }
+
+    /// <summary>Stores the routes with which the next campaign begins.</summary>
+    /// <param name="failing">The findings that fail the command.</param>
+    public void Remember(IEnumerable<TestFinding> failing)
+    {
+        if (_history.Routes.Count == 0)
+        {
+            return;
+        }
+
+        IEnumerable<string> unfinished = Logs.Where(static log => !log.IsFinished).Select(static log => log.Route)
+            .Concat(_copies.UnfinishedRoutes.Where(route => _history.UrgencyOf(route) == RouteUrgency.Raced));
+        foreach (string route in _targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSearched))
+        {
+            _history.Set(route, RouteUrgency.Usual);
+        }
+
+        foreach (TestFinding finding in failing)
+        {
+            RouteUrgency urgency = finding.Run.IsSimultaneous ? RouteUrgency.Raced : RouteUrgency.Failed;
+            finding.Routes.ToList().ForEach(route => _history.Set(route, urgency));
+        }
+
+        _options.Memory!.Write(_path, _history);
+    }
+
+    /// <summary>Whether a test also needs a <see cref="FaultSeries"/>, which reaches the calls between the services of a system.</summary>
+    public bool LeavesOut(TestMethod test, HostedSystem system)
+    {
+        HostedService[] services = [.. system.Services.Where(service => service.Name != system.Workload)];
+        bool hasOnlyServers = services.All(static service => Preset.OfServer(service) is not null || service.Program.Root is not null);
+        bool isSearched = _targets.RequestsOf(test).Any(request => hasOnlyServers || request.IsHttp)
+            || _targets.All.Any(request => request.IsHttp && request.Test == test.Name);
+        return services is not [] && (!isSearched || system.RandomFaults is [_, ..]);
+    }
+
+    /// <summary>Returns one finding for each cause, whichever requests have shown it.</summary>
+    public IEnumerable<TestFinding> Findings(string assembly) =>
+        FindingsOfSearches(assembly).Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
+
+    private IEnumerable<TestFinding> FindingsOfSearches(string assembly) =>
+        from found in RequestSearch.Explain(_searches, [.. Confirmed])
+        select new TestFinding(found.Shown.IsError ? FindingRank.Error : FindingRank.Warning, assembly, found.Shown.Run, found.Shown.Result)
+        {
+            Failures = found.Searches.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
+            Runs = found.Searches.Sum(static log => log.Tried.Count),
+            Routes = [.. found.Searches.Select(static log => log.Route).Distinct()],
+            Causes = found.Causes,
+            OtherRules = [.. OtherRulesOf(found).Distinct()],
+        };
+
+    /// <summary>The tests that another search of a route needs for the same trials.</summary>
+    public IEnumerable<string> SendersOf(string route) => SendersOfSearches(route).Concat(_copies.SendersOf(route));
+
+    private IEnumerable<string> SendersOfSearches(string route) =>
+        from target in _targets.Distinct()
+        where target.Request.Route == route
+        from sent in _targets.PartnersOf(target).Chosen.Prepend(target)
+        select sent.Test.Name;
+
+    public RouteTotals Totals() => new()
+    {
+        Coverage = RouteCoverage.Merge(
+            _targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
+                .Concat(_copies.Omissions())),
+        Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
+        OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
+        SimultaneousRoutes = _copies.TriedRoutes,
+        UsedAcceptedTables = [.. _options.AcceptedTables.Where(IsChanged)],
+        Calls = Logs.SelectMany(static log => log.Tried, static (log, trial) => (log.Route, trial.Call, trial.Occurrence))
+            .Distinct().Count(),
+        Trials = Logs.Sum(static log => log.Tried.Count),
+        Runs = _schedule.Runs,
+        Elapsed = _schedule.Elapsed,
+    };
+
+    private static IEnumerable<string> OtherRulesOf(RequestFinding found) =>
+        from log in found.Searches
+        from run in log.Confirmed
+        where run.Result.Signature == found.Shown.Result.Signature && run.IsError == found.Shown.IsError
+        let rule = run.Result.RequestVerdict?.Rule.Name
+        where rule != found.Shown.Result.RequestVerdict?.Rule.Name
+        select rule;
+
+    // Such a race is a finding of that test already.
+    private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
+        .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
+
+    private RouteHistory ReadHistory()
+    {
+        if (_options.Memory is null || _targets.Successful is [])
+        {
+            return new RouteHistory([]);
+        }
+
+        RouteHistory history = _options.Memory.ReadRoutes(_path);
+        using var methods = OwnMethods.Beside(_path);
+        var code = new RouteCode(methods);
+        foreach (IGrouping<string, RequestTarget> route in _targets.Successful.GroupBy(static one => one.Request.Route))
+        {
+            history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)]));
+        }
+
+        return history;
+    }
+
+    private IEnumerable<string> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
+
+    private bool IsSearched(string route) => _options.IsSelected(route) && _options.Owns(route);
+
+    private bool IsChanged(string name) => Logs.SelectMany(static log => log.Tables).Any(table => TableNames.Matches(name, table));
+}

@@ -1,0 +1,157 @@
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
+
+namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
+
+/// <summary>Gives each route a run with simultaneous copies of one request, and each new race a steered run that confirms it.</summary>
+internal sealed class SimultaneousSeries : RunSeries
+{
+    private readonly RequestTarget[] _targets;
+    private readonly List<TestRun> _runs;
+    private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
+    private readonly List<string> _tried = [];
+    private readonly Dictionary<string, List<string>> _routesOfRaces = new(StringComparer.Ordinal);
+    private readonly HashSet<int> _begun = [];
+    private readonly List<RouteCoverage> _omissions = [];
+    private int? _preferred;
+
+    public SimultaneousSeries(IEnumerable<RequestTarget> requests)
+        : base(0)
+    {
+        // The first request of a test meets the emptiest caches.
+        _targets =
+        [
+            .. requests.Where(static one => CanOverlap(one.Request))
+                .OrderBy(static one => (-one.Shape.Length, one.Request.Number))
+                .DistinctBy(static one => one.Request.Route),
+        ];
+        _runs = [.. _targets.Select(RunOf)];
+        RunsMax = _runs.Count;
+    }
+
+    public IReadOnlyList<string> TriedRoutes => _tried;
+
+    public int FailedRuns => _failed.Count;
+
+    public int WaitingRuns => _runs.Count - _begun.Count;
+
+    public IEnumerable<string> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
+
+    protected override double Promise => 1;
+
+    /// <summary>Returns the routes whose copies have not run to their end, or whose races were not confirmed, each with its gap.</summary>
+    public IEnumerable<RouteCoverage> Omissions() =>
+        _omissions.Concat(UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }));
+
+    public IEnumerable<string> SendersOf(string route) =>
+        _targets.Where(target => target.Request.Route == route).Select(static target => target.Test.Name);
+
+    public IEnumerable<TestFinding> Findings(string assembly) =>
+        from failed in _failed
+        group failed by failed.Result.Signature into cause
+        let first = cause.First()
+        let rank = first.Result.Verdict == TestVerdict.DataRace ? FindingRank.Warning : FindingRank.Error
+        select new TestFinding(rank, assembly, first.Run, first.Result)
+        {
+            Failures = cause.Count(),
+            Runs = Runs,
+            Routes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
+        };
+
+    /// <summary>Makes the run of one of these routes the next. Returns false if none is waiting.</summary>
+    public bool Prefer(IEnumerable<string> routes)
+    {
+        IEnumerable<int?> waiting =
+            from route in routes
+            let number = Array.FindIndex(_targets, target => target.Request.Route == route)
+            where number >= 0 && !_begun.Contains(number)
+            select (int?)number;
+        _preferred = waiting.FirstOrDefault();
+        return _preferred is not null;
+    }
+
+    protected override long NextNumber()
+    {
+        int number = _preferred ?? Enumerable.Range(0, _runs.Count).First(one => !_begun.Contains(one));
+        _preferred = null;
+        _begun.Add(number);
+        return number;
+    }
+
+    protected override TestRun RunAt(long number) => _runs[(int)number];
+
+    protected override void Count(TestRun run, TestRunResult result)
+    {
+        if (result.IsFailure)
+        {
+            _failed.Add((run, result with { ReadFields = [], WrittenFields = [] }));
+        }
+
+        if (run.Steering is not null)
+        {
+            return;
+        }
+
+        RequestTarget target = _targets.First(one => one.Request.Route == RouteOf(run));
+        if (result.IsFailure)
+        {
+            _tried.Add(RouteOf(run));
+        }
+        else if (result.Requests?.Trials is [{ HasStruck: true } copies] && Statuses.IsSuccess(copies.First.Status))
+        {
+            _tried.Add(RouteOf(run));
+            SteerInto(result.World?.Races ?? [], run);
+        }
+        else if (run.Tests is [_] && target.Predecessors is not [])
+        {
+            _runs.Add(run with { Tests = [.. target.Predecessors, target.Test] });
+        }
+        else
+        {
+            Omit(run, RequestGaps.NoSimultaneousCopies);
+        }
+
+        RunsMax = _runs.Count;
+    }
+
+    // The route of a mediator names its message in parentheses. Any other service may be meant for a single worker.
+    private static bool CanOverlap(ObservedRequest request) =>
+        request.Message is not null || (request is { IsHandler: true, Calls: not [] } && request.Route.EndsWith(')'));
+
+    private static string RouteOf(TestRun run) => run.Requests!.Route;
+
+    private static TestRun RunOf(RequestTarget target) => new([target.Test], TestRun.QuietSeed)
+    {
+        Requests = new RequestPlan
+        {
+            Target = target.Request.Number,
+            IsHandler = target.Request.IsHandler,
+            SeesHandlers = target.Request.IsHandler,
+            Route = target.Request.Route,
+            Trial = new RequestTrial(TrialKind.Simultaneous),
+        },
+    };
+
+    private void Omit(TestRun run, CoverageGap gap) => _omissions.Add(new RouteCoverage(RouteOf(run)) { Gaps = [gap] });
+
+    private void SteerInto(IEnumerable<RaceWarning> races, TestRun run)
+    {
+        foreach (RaceWarning race in races.Where(static race => race.Kind != RaceKind.LazyInitialization))
+        {
+            if (_routesOfRaces.TryGetValue(race.Subject, out List<string>? routes))
+            {
+                routes.Add(RouteOf(run));
+            }
+            else if (CheckLimits.ConfirmedRaces.Allows(_routesOfRaces.Count + 1, gap => Omit(run, gap)))
+            {
+                _routesOfRaces[race.Subject] = [RouteOf(run)];
+                _runs.Add(run with { Steering = new(race.First.Place, race.Second.Place, Stalls: race.Kind == RaceKind.LockOrder) });
+            }
+        }
+    }
+}

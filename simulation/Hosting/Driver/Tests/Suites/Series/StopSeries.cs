@@ -1,0 +1,22 @@
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
+
+/// <summary>Repeats the quiet run of a test, and stops each of its objects at each wait of that object's work.</summary>
+internal sealed class StopSeries(SoloSeries origin) : RunSeries(origin.Quiet!.StopMoments.Count)
+{
+    protected override double Promise => 2;
+
+    protected override bool IsDecided => Failures.Any(static failure => failure.IsError);
+
+    protected override TestRun RunAt(long number) =>
+        new([origin.Test], TestRun.QuietSeed) { Stop = origin.Quiet!.StopMoments[(int)number] };
+
+    protected override void Count(TestRun run, TestRunResult result)
+    {
+        if (result.Stop is not null)
+        {
+            base.Count(run, result);
+        }
+    }
+}

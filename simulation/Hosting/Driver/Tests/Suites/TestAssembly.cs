@@ -1,0 +1,103 @@
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Failures;
+using SimGraph.Hosting.Driver.Images;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Driver.Tests.Suites;
+
+/// <summary>The hosted scenario of a built test assembly. It owns the warm processes.</summary>
+internal sealed class TestAssembly : ITestAssembly, IDisposable
+{
+    private readonly HostedScenario _scenario;
+    private readonly RunSettings _settings;
+
+    /// <param name="path">The test assembly, in the folder of its build.</param>
+    /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
+    /// <param name="cancellation">Cancels the preparation.</param>
+    /// <param name="settings">The run settings, if any.</param>
+    /// <param name="compose">The Compose files of the services that the tests use.</param>
+    /// <exception cref="FormatException">The assembly does not exist, its settings are malformed, or a service cannot run.</exception>
+    public TestAssembly(
+        string path, PrivateRuntime runtime, CancellationToken cancellation, RunSettings? settings = null,
+        params IReadOnlyList<string> compose)
+    {
+        Path = System.IO.Path.GetFullPath(path);
+        _settings = settings ?? new RunSettings(null, []);
+        HostedService tests = _settings.ApplyTo(TestPlan.ServiceOf(Path));
+        var images = new ImageFinder(Environment.GetEnvironmentVariable, Console.Error.WriteLine, cancellation);
+        HostedPlan plan = TestPlan.Of(compose.Count == 0 ? new([tests], tests.Name)
+            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, images: images));
+        foreach (string note in plan.System.Notes)
+        {
+            Console.Error.WriteLine(note);
+        }
+
+        // A new process costs as much as hundreds of runs of a test, so the campaign confirms only its findings in one.
+        _scenario = new HostedScenario(plan) { Runtime = runtime, Print = static _ => { }, Warm = WarmPool.Unchecked() };
+        _scenario.Prepare(cancellation);
+
+        // The drawn calendar begins when the certificates of the programs are valid.
+        Plan = plan with { Calendar = ((HostedPlan)_scenario.Plan(new() { Seed = 0, Profile = Profiles.Performance })).Calendar };
+    }
+
+    /// <summary>Opens the tests of a recording, with its services and settings.</summary>
+    public TestAssembly(HostedScenario recorded, CancellationToken cancellation)
+    {
+        Plan = (HostedPlan)TestPlan.CaseOf(recorded.Plans[0], new TestRun([], TestRun.QuietSeed)).Plan;
+        Path = TestPlan.AssemblyOf(Plan)!;
+        _settings = new RunSettings(null, []);
+        _scenario = new HostedScenario(Plan) { Programs = recorded.Programs, Print = static _ => { }, Warm = WarmPool.Unchecked() };
+        _scenario.Prepare(cancellation);
+    }
+
+    public string Path { get; }
+
+    public IPlannedScenario Scenario => _scenario;
+
+    public HostedPlan Plan { get; private set; }
+
+    /// <summary>A listing has only the tests that one of these filters selects, and the run settings too.</summary>
+    public IReadOnlyList<string> Filters { get; init; } = [];
+
+    /// <summary>Gives all runs the time zone and the culture of these options, as far as they have them.</summary>
+    public TestAssembly In(RunCalendar options)
+    {
+        RunCalendar own = Plan.Calendar;
+        Plan = Plan with { Calendar = own.In(options.TimeZone ?? own.TimeZone, options.Culture ?? own.Culture) };
+        return this;
+    }
+
+    /// <summary>Lets recordings say how the assembly was built, and which inputs it had.</summary>
+    public TestAssembly From(BuiltTests built)
+    {
+        Plan = Plan with { Source = RecordedBuild.SourceOf(built, Plan), Inputs = InputChecksums.Of(Plan.System) };
+        return this;
+    }
+
+    public TestRunResult Run(TestRun run, CancellationToken cancellation) =>
+        ResultOf(_scenario.Run(new ScenarioRequest { Seed = run.Seed, Abort = cancellation }, PlanOf(run)), cancellation);
+
+    public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation)
+    {
+        var request = new ScenarioRequest { Seed = run.Seed, BreakAtStep = breakAtStep ?? long.MaxValue, Abort = cancellation };
+        return ResultOf(_scenario.Run(request, PlanOf(run), warm: null, print ?? _scenario.Print), cancellation);
+    }
+
+    public void Dispose() => _scenario.Warm!.Dispose();
+
+    private TestRunResult ResultOf(ScenarioOutcome outcome, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        TestRunResult result = TestResults.Of(outcome.Result)!;
+        return result with { Found = TestFilter.Apply(_settings.Filters, TestFilter.Apply(Filters, result.Found)) };
+    }
+
+    private HostedPlan PlanOf(TestRun run) => (HostedPlan)TestPlan.CaseOf(Plan, run).Plan;
+}

@@ -1,0 +1,125 @@
+using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Driver.Tests.Suites;
+
+/// <summary>One way in which a test fails.</summary>
+/// <param name="Rank">How much it matters.</param>
+/// <param name="Assembly">The file name of the test assembly, without its extension.</param>
+/// <param name="Run">The first run that has shown it.</param>
+/// <param name="Result">The result of that run; after shrinking, the described result of the smallest run.</param>
+internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Run, TestRunResult Result)
+{
+    /// <summary>The run that <see cref="Result"/> describes; null if the finding has not been shrunk.</summary>
+    public TestRun? Smallest { get; init; }
+
+    /// <summary>A run like <see cref="Smallest"/> that passes; null if none was searched for or found.</summary>
+    public PassingTestRun? Passing { get; init; }
+
+    /// <summary>The recording of the run that <see cref="Result"/> describes, for an error or a warning.</summary>
+    public RunArtifact? Artifact { get; init; }
+
+    /// <summary>The path of <see cref="Artifact"/>; null if it was not written.</summary>
+    public string? Recording { get; init; }
+
+    public SourceFiles Sources { get; init; } = new([]);
+
+    public int Failures { get; init; }
+
+    public int Runs { get; init; }
+
+    /// <summary>The shortest stall that makes the test fail; null if it needs none.</summary>
+    public TimeSpan? Margin { get; init; }
+
+    /// <summary>The static field through which the tests of the run probably disturb each other; null if none is known.</summary>
+    public string? Field { get; init; }
+
+    /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
+    public IReadOnlyList<string> OtherTests { get; init; } = [];
+
+    /// <summary>The routes whose searches have shown it.</summary>
+    public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>The causes of the failed trials that it explains.</summary>
+    public IReadOnlyList<string> Causes { get; init; } = [];
+
+    /// <summary>The further rules that other requests have broken with the same signature and rank.</summary>
+    public IReadOnlyList<string> OtherRules { get; init; } = [];
+
+    /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
+    public IReadOnlyList<string> Prerequisites { get; init; } = [];
+
+    /// <summary>Whether the run fails in the same way in a new process; null if that was not tried.</summary>
+    public bool? Repeats { get; init; }
+
+    /// <summary>The command that repeats the run.</summary>
+    public string Command { get; init; } = string.Empty;
+
+    /// <summary>Whether the baseline lists it.</summary>
+    public bool IsAccepted { get; init; }
+
+    /// <summary>Whether the <see cref="FailPolicy"/> treats it like an error.</summary>
+    public bool IsForbidden { get; init; }
+
+    /// <summary>Whether the time has ended before it was shrunk.</summary>
+    public bool IsUnreviewed { get; init; }
+
+    /// <summary>For a test that always fails: the differences between the simulator and a real machine that it meets.</summary>
+    public IReadOnlyList<string> Differences { get; init; } = [];
+
+    /// <summary>Null until its campaign has ended.</summary>
+    public FindingContext? Context { get; init; }
+
+    /// <summary>Its key in <see cref="FindingContext.Others"/>.</summary>
+    public string Key => SafeText.Of($"{Rank} {Result.Signature}");
+
+    /// <summary>The name of the test that it is about.</summary>
+    public string Test => Result.Test ?? (Run.Tests is [.., { } last] ? last.Name : Finding.AnySubject);
+
+    /// <summary>Its signature, followed by those that count as the same finding.</summary>
+    public IReadOnlyList<string> Signatures =>
+        [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
+
+    /// <summary>Whether it is about a route, whichever test has sent the request.</summary>
+    public bool IsOfRequest => Result.Verdict == TestVerdict.Request || Run.IsSimultaneous;
+
+    public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
+
+    /// <summary>Whether the report only counts it.</summary>
+    public bool IsMinor => Result is { IsHarmless: true } or { RequestVerdict.IsMinor: true } && !IsForbidden;
+
+    /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
+    public (FindingRank, bool, bool, TimeSpan) Order =>
+        (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
+
+    /// <summary>Adds its <see cref="Context"/>.</summary>
+    /// <param name="all">The findings of its campaign.</param>
+    /// <param name="coverage">The routes of its campaign.</param>
+    /// <param name="sendersOf">Returns the <see cref="FindingContext.Senders"/> of a route.</param>
+    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<string, IEnumerable<string>> sendersOf)
+    {
+        var own = FindingContext.Of(Run);
+        string[] routes = [.. own.Routes.Union(Routes)];
+
+        // A defect of background work shows at whichever route is searched first.
+        bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test
+            : other.Routes.Intersect(routes).Any() || other.Run.Requests?.Trial is { IsBackground: true };
+
+        IEnumerable<TestFinding> others = all.Where(other => IsNeighbor(other) && other.Key != Key).DistinctBy(static other => other.Key);
+        IEnumerable<CoverageGap> gaps = coverage.Where(route => routes.Contains(route.Route)).SelectMany(static route => route.Gaps);
+        FindingContext context = own with
+        {
+            Routes = routes,
+            Senders = [.. routes.SelectMany(sendersOf).Distinct()],
+            Failures = Failures,
+            Runs = Runs,
+            Others = others.ToDictionary(static other => other.Key, static other => other.Failures),
+            Gaps = [.. gaps.Select(static gap => SafeText.Of(gap.Reason)).Distinct()],
+        };
+        return this with { Context = context };
+    }
+}

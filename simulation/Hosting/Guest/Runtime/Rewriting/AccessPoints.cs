@@ -1,0 +1,218 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
+
+namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
+
+/// <summary>Reports plain accesses to the race detector, each with its <see cref="AccessSite"/> unless it is declared harmless.</summary>
+/// <param name="module">The module to change.</param>
+/// <param name="hook">Creates the code.</param>
+/// <param name="resolve">Returns null for a field of a missing assembly.</param>
+internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Func<FieldReference, FieldDefinition?> resolve)
+{
+    private readonly AccessLabels _labels = new();
+    private readonly bool _isOfTests = module.AssemblyReferences.Any(static used => TestFrameworks.MarksTests(used.Name));
+    private CounterUpdates? _updates;
+    private int _characters;
+
+    /// <summary>Work items on one thread share its thread-local objects without synchronization, also those of packages.</summary>
+    public IEnumerable<Insertion> PlanThreadLocals(MethodDefinition method) => method.Body.Instructions
+        .Where(one => one.OpCode.Code is Code.Ldsfld or Code.Ldsflda or Code.Stsfld
+            ? resolve((FieldReference)one.Operand) is { FieldType.IsPrimitive: false } field && StaticsRewriter.IsThreadStatic(field)
+            : one is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference { DeclaringType.Name: "ThreadLocal`1" } })
+        .Select(one => new Insertion(one, hook.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.UseThreadLocal)));
+
+    /// <summary>Moq, NSubstitute and FakeItEasy all answer through this property.</summary>
+    public IEnumerable<Insertion> PlanMockAnswer(MethodDefinition method)
+    {
+        if (method.Name == TestHooks.MockAnswer.Name && method.DeclaringType.FullName == TestHooks.MockAnswer.Type)
+        {
+            yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_1), MemoryEvent.UseFake));
+        }
+    }
+
+    public IEnumerable<Insertion> Plan(MethodDefinition method)
+    {
+        if (UsagePoints.IsGenerated(method.DeclaringType) || IsOfRegex(method.DeclaringType)
+            || method.Name is ".cctor" or CollectorStubs.Finalizer)
+        {
+            yield break;
+        }
+
+        // The first method is planned before any is changed.
+        _updates ??= new CounterUpdates(module);
+        Point[] points = [.. method.Body.Instructions.SelectMany(PointsAt)];
+        Instruction[] named = HarmlessRaces.Covers(method) ? [] : Array.ConvertAll(points, static point => point.Named);
+        Dictionary<Instruction, string> labels = _labels.Of(method, named);
+        foreach (Point point in points)
+        {
+            string? site = named is [] ? null : SiteOf(point.Named, labels.GetValueOrDefault(point.Named), method);
+            yield return new Insertion(point.Access, Report(point, site));
+        }
+
+        if (_isOfTests && method is { IsVirtual: true, HasThis: true, DeclaringType.IsValueType: false }
+            && !IsStateMachine(method.DeclaringType))
+        {
+            yield return new Insertion(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_0), MemoryEvent.UseFake));
+        }
+
+        foreach (Instruction creation in method.Body.Instructions.Where(IsCreationByTest))
+        {
+            yield return new Insertion(creation, Before: [], hook.OfObject(MemoryEvent.CreateInTest));
+        }
+
+        foreach (Instruction load in method.Body.Instructions.Where(static one => one.OpCode.Code is Code.Ldfld or Code.Ldsfld))
+        {
+            if (resolve((FieldReference)load.Operand) is { } field && IsReference(field.FieldType) && HarmlessRaces.Covers(field))
+            {
+                yield return new Insertion(load, [], hook.OfObject(MemoryEvent.Exempt));
+            }
+        }
+    }
+
+    // Names a lambda or a state machine after its source method, so that the name survives unrelated edits.
+    public static string NameOf(IMemberDefinition member)
+    {
+        TypeDefinition type = member.DeclaringType;
+        string name = member is MethodDefinition && IsStateMachine(type) ? type.Name : member.Name;
+        while (type is { Name: ['<', ..], DeclaringType: { } outer })
+        {
+            type = outer;
+        }
+
+        return $"{type.FullName.Replace('/', '.')}.{(name.StartsWith('<') ? name.TrimStart('<', '>').Split('>')[0] : name)}";
+    }
+
+    // The framework passes the state of a generated regular expression between threads, in code without order points.
+    private static bool IsOfRegex(TypeDefinition type) =>
+        type.FullName.StartsWith("System.Text.RegularExpressions.Generated.", StringComparison.Ordinal);
+
+    private static bool IsStateMachine(TypeDefinition type) => type.Name.Contains(">d", StringComparison.Ordinal);
+
+    private static bool IsReference(TypeReference type) => !type.IsValueType && type.MetadataType
+        is MetadataType.Class or MetadataType.Object or MetadataType.Array or MetadataType.GenericInstance;
+
+    private static bool EntersLock(Instruction call) => call.Operand is MethodReference
+    {
+        Name: "Enter" or "EnterScope", DeclaringType: { Namespace: "System.Threading", Name: nameof(Monitor) or nameof(Lock) },
+    };
+
+    // The classes of the test itself, such as its fixture, also keep the singletons of the application.
+    private bool IsCreationByTest(Instruction creation) => _isOfTests
+        && creation is { OpCode.Code: Code.Newobj, Operand: MethodReference { DeclaringType: { Namespace: not "System" } type } }
+        && type.Scope != module && !StackTypes.IsStruct(type);
+
+    private IEnumerable<Point> PointsAt(Instruction access)
+    {
+        if (DeferredViews.IsCreatedBeforeLock(access))
+        {
+            yield break;
+        }
+
+        if (KindOf(access) is { } kind)
+        {
+            yield return new Point(access, kind, Named: access);
+        }
+
+        if (_updates!.At(access) is { } update)
+        {
+            yield return new Point(access, update.Kind, update.Named);
+        }
+
+        foreach ((int parameter, MemoryEvent use) in CallArguments.UsesOf(access))
+        {
+            yield return new Point(access, use, Named: access, parameter);
+        }
+    }
+
+    private string? SiteOf(Instruction access, string? label, MethodDefinition method)
+    {
+        FieldDefinition? field = access.Operand is FieldReference reference ? resolve(reference) : null;
+        if (field is not null && HarmlessRaces.Covers(field))
+        {
+            return null;
+        }
+
+        // The detector reports the gap when it meets such an access, so a cached assembly has it too.
+        if (_labels.IsFull || _characters >= CheckLimits.SiteCharacters.Max)
+        {
+            return AccessSite.Unnamed;
+        }
+
+        if (label is null)
+        {
+            return null;
+        }
+
+        string site = AccessSite.Of(label, NameOf(method), field is null ? null : NameOf(field), LazyInitialization.Is(access), _isOfTests);
+        _characters += site.Length;
+        return site;
+    }
+
+    private Instruction[] Report(Point point, string? site)
+    {
+        (Instruction access, MemoryEvent kind) = (point.Access, point.Kind);
+        TypeReference[] stored = StackTypes.StoredBy(access, module.TypeSystem) is { } value ? [value] : [];
+        return access switch
+        {
+            { Operand: FieldReference } => hook.OfField(access, kind, site),
+            { Operand: MethodReference called } when point.Parameter is { } parameter =>
+                hook.AtArgument(called, parameter, hook.OfObject(kind, site)),
+            { Operand: MethodReference called } => hook.AtFirstArgument(called, hook.OfObject(kind, site)),
+            { OpCode.Code: >= Code.Ldelem_I1 and <= Code.Stelem_Any } => hook.Below(stored, hook.OfElement(kind, site)),
+            _ => hook.Below(stored, hook.OfAddress(kind, site)),
+        };
+    }
+
+    private MemoryEvent? KindOf(Instruction access) => access.OpCode.Code switch
+    {
+        _ when CodeInsertion.StartOf(access) != access => null,
+        Code.Call or Code.Callvirt when EntersLock(access) => MemoryEvent.RequestLock,
+        Code.Call or Code.Callvirt => CollectionCall.UseOf((MethodReference)access.Operand, access.OpCode.Code == Code.Callvirt),
+        >= Code.Ldfld and <= Code.Stsfld => KindOf(access, (FieldReference)access.Operand),
+        Code.Ldelem_Ref or Code.Ldind_Ref => MemoryEvent.ReadReference,
+        Code.Ldobj => MemoryEvent.Read,
+        Code.Stelem_Ref or Code.Stind_Ref => MemoryEvent.WriteReference,
+        (>= Code.Ldelem_I1 and <= Code.Ldelem_R8) or Code.Ldelem_Any or (>= Code.Ldind_I1 and <= Code.Ldind_R8) => MemoryEvent.Read,
+        (>= Code.Stelem_I and <= Code.Stelem_R8) or Code.Stelem_Any or (>= Code.Stind_I1 and <= Code.Stind_R8) or Code.Stobj =>
+            MemoryEvent.Write,
+        _ => null,
+    };
+
+    private MemoryEvent? KindOf(Instruction access, FieldReference reference)
+    {
+        if (resolve(reference) is not { IsInitOnly: false, DeclaringType: var owner } field || IsStateMachine(owner)
+            || field.Name.StartsWith("<>", StringComparison.Ordinal)
+            || (field.IsStatic && (owner.Name.StartsWith('<') || StaticsRewriter.IsThreadStatic(field))))
+        {
+            return null;
+        }
+
+        bool isReference = IsReference(field.FieldType) || field.FieldType.IsGenericParameter;
+        return access switch
+        {
+            { OpCode.Code: Code.Ldfld or Code.Ldsfld } => isReference ? MemoryEvent.ReadReference : MemoryEvent.Read,
+            { OpCode.Code: Code.Stfld or Code.Stsfld } => isReference ? MemoryEvent.WriteReference : MemoryEvent.Write,
+            { Next.OpCode.Code: Code.Initobj } => MemoryEvent.Write,
+
+            // OrderPoints skips the structs of the namespace System, but a program changes the fields of a tuple in place.
+            _ when !owner.IsValueType && field.FieldType.Name.StartsWith(nameof(ValueTuple), StringComparison.Ordinal) =>
+                MemoryEvent.TakeAddress,
+
+            // A call on an immutable value, such as HasValue.
+            { Next.Operand: MethodReference { HasThis: true, HasParameters: false, DeclaringType.Namespace: "System" } } =>
+                MemoryEvent.Read,
+
+            // Such a value is passed by reference.
+            _ when !owner.IsValueType && field.FieldType is { Namespace: "System", IsValueType: true, IsPrimitive: false } =>
+                MemoryEvent.TakeAddress,
+            _ => null,
+        };
+    }
+
+    /// <summary>An event before an instruction, with the label of <c>Named</c>. For a call, it may concern an argument.</summary>
+    private sealed record Point(Instruction Access, MemoryEvent Kind, Instruction Named, int? Parameter = null);
+}

@@ -1,0 +1,169 @@
+// Threads of hosted programs are normally switched only where they block. A data race needs a switch between two accesses, so a switch
+// point calls the simulator before each access that another thread could observe. No switch happens in a static constructor or its callees:
+// the runtime holds an internal lock there, and the simulator could not see another thread block on it.
+
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
+
+/// <summary>
+/// Inserts calls at which the simulator may switch threads: before locks, interlocked operations, calls on collections, and accesses to
+/// fields and array elements.
+/// </summary>
+/// <param name="module">The module to change.</param>
+/// <param name="hook">The hook type of the runtime.</param>
+/// <param name="isPackage">Whether the module is not the program's own code. Its collections are then not checked for races.</param>
+internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool isPackage)
+{
+    // Longer methods of packages fill generated tables, and the cost of inserting code grows with the square of their length.
+    private const int PackageInstructionsMax = 10_000;
+
+    private static readonly HashSet<string> Synchronization = new(StringComparer.Ordinal)
+    {
+        "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
+    };
+
+    private readonly HashSet<IMetadataScope> _missing = [];
+    private readonly AccessLabels _labels = new();
+    private readonly PackageHook _package = new(module, hook);
+
+    // A switch in a test framework finds nothing that its user could correct. Its static constructors are still marked.
+    private readonly bool _isTestFramework = TestFrameworks.Contains(Path.GetFileNameWithoutExtension(module.Name));
+
+    /// <summary>Whether the assembly is a copy or another version of a framework assembly. These get no switch points.</summary>
+    public static bool IsFramework(string path, string[] frameworks) =>
+        Array.Exists(frameworks, folder => File.Exists(Path.Join(folder, Path.GetFileName(path))));
+
+    /// <summary>Also inserts the calls of the race detector, so that no switch separates one of them from its access.</summary>
+    public void Insert(MemoryHook memory)
+    {
+        var accesses = new AccessPoints(module, memory, Resolve);
+        var order = new OrderPoints(module, memory) { HasAccessPoints = !isPackage };
+        order.Insert(module.GetTypes(), method => Plan(method, accesses));
+        foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
+            .Where(static one => one is { HasBody: true }))
+        {
+            method.Body.SimplifyMacros();
+            ILProcessor il = method.Body.GetILProcessor();
+            foreach (Instruction end in method.Body.Instructions.Where(static one => one.OpCode == OpCodes.Ret).ToArray())
+            {
+                il.Precede(end, Call(il, ThreadCall.EndInitializer));
+            }
+
+            CodeInsertion.InsertFirst(method, _ => Call(il, ThreadCall.BeginInitializer));
+        }
+    }
+
+    private bool IsTable(MethodDefinition method) => isPackage && method.Body.Instructions.Count > PackageInstructionsMax;
+
+    private Insertion[] Plan(MethodDefinition method, AccessPoints accesses)
+    {
+        if (_isTestFramework || IsTable(method))
+        {
+            return [];
+        }
+
+        return isPackage ? [.. accesses.PlanMockAnswer(method), .. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
+            : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method)];
+    }
+
+    private IEnumerable<Insertion> PlanInPackage(MethodBody body)
+    {
+        HashSet<Instruction> accesses = [.. FindAccesses(body)];
+        HashSet<Instruction> targets = [.. body.Instructions.SelectMany(TargetsOf)];
+        bool isFirstOfBlock = true;
+        foreach (Instruction instruction in body.Instructions)
+        {
+            isFirstOfBlock |= targets.Contains(instruction);
+            if (!accesses.Contains(instruction))
+            {
+                continue;
+            }
+
+            if (IsSynchronization(instruction))
+            {
+                yield return new(instruction, Call(body.GetILProcessor(), ThreadCall.SwitchInPackage));
+            }
+            else
+            {
+                yield return new(instruction, _package.NextPoint(isFirstOfBlock));
+                isFirstOfBlock = false;
+            }
+        }
+    }
+
+    public static Instruction[] TargetsOf(Instruction jump) => jump.Operand switch
+    {
+        Instruction target => [target],
+        Instruction[] cases => cases,
+        _ => [],
+    };
+
+    private static bool IsSynchronization(Instruction access) => access.Previous?.OpCode.Code == Code.Volatile
+        || (access.Operand is MethodReference called && Synchronization.Contains(called.DeclaringType.FullName));
+
+    private IEnumerable<Insertion> PlanInProgram(MethodDefinition method)
+    {
+        ILProcessor il = method.Body.GetILProcessor();
+        Instruction[] accesses = FindAccesses(method.Body);
+        Dictionary<Instruction, string> labels = _labels.Of(method, accesses);
+        foreach (Instruction access in accesses)
+        {
+            Instruction[]? checkedPoint = CollectionCall.Show(il, hook, access);
+            Instruction label = labels.TryGetValue(access, out string? text) ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
+            yield return new(access, checkedPoint ?? il.Notify(hook, ThreadCall.Switch, label));
+        }
+    }
+
+    // For "array[i]++" and for a field of a struct in a field, the compiler takes an address once, and then reads and writes through it.
+    private Instruction[] FindAccesses(MethodBody body)
+    {
+        bool hasSharedAddress =
+            body.Instructions.Any(one => one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && IsShared(one));
+        return [.. body.Instructions.Where(one => IsShared(one) || (hasSharedAddress && StoresIndirectly(one)))];
+    }
+
+    private static bool StoresIndirectly(Instruction instruction) =>
+        instruction.OpCode.Code is (>= Code.Stind_Ref and <= Code.Stind_R8) or Code.Stind_I or Code.Stobj;
+
+    private bool IsShared(Instruction instruction) => instruction.OpCode.Code switch
+    {
+        Code.Call or Code.Callvirt => instruction.Operand is MethodReference called
+            && (Synchronization.Contains(called.DeclaringType.FullName) || CollectionCall.Is(called)),
+        >= Code.Ldelema and <= Code.Stelem_Any => true,
+        >= Code.Ldfld and <= Code.Stsfld => IsShared((FieldReference)instruction.Operand),
+        _ => false,
+    };
+
+    // A readonly field cannot change, but the object that it refers to can, in framework code that has no switch points.
+    private bool IsShared(FieldReference reference) => Resolve(reference) is { DeclaringType: var owner } field
+        && (field.IsStatic ? !IsCompilerCache(owner) : !owner.IsValueType && !IsStateOfMethod(owner))
+        && (!field.IsInitOnly || field.FieldType is { IsValueType: false, MetadataType: not MetadataType.String });
+
+    private FieldDefinition? Resolve(FieldReference field)
+    {
+        IMetadataScope scope = field.DeclaringType.Scope;
+        try
+        {
+            return _missing.Contains(scope) ? null : field.Resolve();
+        }
+        catch (AssemblyResolutionException)
+        {
+            // An optional dependency that is missing: the instruction cannot run.
+            _missing.Add(scope);
+            return null;
+        }
+    }
+
+    // Cached delegates survive in a warm process, so the code that fills them must have no switch points.
+    private static bool IsCompilerCache(TypeDefinition type) => type.Name.StartsWith('<');
+
+    // The local variables of an asynchronous method or iterator: no other thread sees them.
+    private static bool IsStateOfMethod(TypeDefinition type) => type.Name.Contains(">d__", StringComparison.Ordinal);
+
+    private Instruction[] Call(ILProcessor il, ThreadCall call) => il.Notify(hook, call, il.Create(OpCodes.Ldnull));
+}

@@ -1,0 +1,161 @@
+// The compiler turns an async method into a state machine, or leaves it to the runtime. In the second case, one task holds a list of
+// continuations, one for each suspended method. Their types have no metadata, so they are read through their layout. A method of the
+// user's own code is alone in its task either way, and is the MoveNext of a nested type: see AsyncStubs.
+
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Runtime.Threads;
+
+/// <summary>One call of an async method that has been suspended.</summary>
+/// <param name="Method">The method, or the <c>MoveNext</c> of its state machine.</param>
+/// <param name="State">The state machine or the continuation.</param>
+/// <param name="Address">The machine code of the await; 0 for a state machine.</param>
+internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint Address = 0)
+{
+    public const string StateField = "<>1__state";
+    private const string Helpers = "System.Runtime.CompilerServices.AsyncHelpers";
+    private const BindingFlags Private = BindingFlags.Static | BindingFlags.NonPublic;
+
+    private static readonly MethodInfo? MethodAt = typeof(StackFrame).GetMethod("GetMethodFromNativeIP", Private);
+
+    /// <summary>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</summary>
+    public string Name => CallSites.NameOf(Method).Replace('-', '.');
+
+    public Type Type => Method.DeclaringType!;
+
+    /// <summary>An iterator that its consumer has abandoned is suspended with a negative state.</summary>
+    public bool IsAwaiting => Address != 0 || Members.Read(State, StateField) is >= 0;
+
+    public static bool IsRuntimeTask(Type? type) => type?.Name == "RuntimeAsyncTask`1";
+
+    /// <summary>Whether an exception that leaves this frame of a stack is stored in the task of an async method.</summary>
+    public static bool FailsTask(MethodBase method) =>
+        method.Name == "MoveNext" || method.MethodImplementationFlags.HasFlag(RuntimeAsyncCode.Flag)
+        || IsRuntimeTask(method.DeclaringType);
+
+    /// <summary>Returns the methods in a task, a pooled box or an async iterator, innermost first; none for other objects.</summary>
+    public static List<AsyncFrame> In(object? holder)
+    {
+        if (MachineOf(holder) is { } machine)
+        {
+            return machine.GetType().GetMethod("MoveNext", Members.OfInstance) is { } moveNext ? [new(moveNext, machine)] : [];
+        }
+
+        return From(FirstOf(holder));
+    }
+
+    /// <summary>Returns the methods that await the running runtime-async method in its own task, innermost first.</summary>
+    public static List<AsyncFrame> CallersOfResumed() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Callers));
+
+    /// <summary>
+    /// Returns the type that contains the code of an async method. Call it while its task is constructed. If several methods share
+    /// the task, it belongs to the outermost one. Null if only helpers of the runtime are suspended.
+    /// </summary>
+    public static Type? TypeOfNew(Task task) => IsRuntimeTask(task.GetType())
+        ? Caller.Unsimulated(static () => Suspending().LastOrDefault()?.Type)
+        : task.GetType().GenericTypeArguments[^1];
+
+    /// <summary>
+    /// Returns the current stack with source lines. If the work that is being constructed is the task of a runtime-async method, that
+    /// method has already left the real stack, and is added.
+    /// </summary>
+    public static StackTrace StackOfNew(object? work) => Caller.Unsimulated(() =>
+    {
+        IEnumerable<AsyncFrame> suspended = IsRuntimeTask(work?.GetType()) ? Suspending() : [];
+        StackFrame[] running = new StackTrace(fNeedFileInfo: true).GetFrames();
+        return new StackTrace(suspended.Select(static frame => frame.Locate()).OfType<StackFrame>().Concat(running));
+    });
+
+    /// <summary>Returns what the innermost method in a holder waits for; null if that is unknown.</summary>
+    public static object? AwaitedIn(object? holder)
+    {
+        // In a state machine, only the awaiter of the current await is set.
+        object? machine = MachineOf(holder);
+        object? awaited = FirstOf(holder) is { Address: 0 } first ? Members.Read(first, "Task") ?? Members.Read(first, "Source")
+            : machine?.GetType().GetFields(Members.OfInstance)
+                .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
+                .Select(field => FirstReferenceIn(field.GetValue(machine))).FirstOrDefault(static found => found is not null);
+
+        // Task.WaitAsync and ValueTask.AsTask.
+        while (awaited is Task && (Members.Read(awaited, "_task") ?? Members.Read(awaited, "_source")) is { } wrapped)
+        {
+            awaited = wrapped;
+        }
+
+        return awaited;
+    }
+
+    /// <summary>Returns the value of a variable or parameter that has the type with this full name, or null.</summary>
+    public object? Variable(string type) =>
+        (Address != 0 ? References() : State.GetType().GetFields(Members.OfInstance).Select(one => one.GetValue(State)))
+        .FirstOrDefault(value => Members.Is(value, type));
+
+    /// <summary>Finds the source line of <see cref="Address"/>, as the runtime does for the stack trace of an exception.</summary>
+    public StackFrame? Locate()
+    {
+        var carrier = new InvalidOperationException();
+        typeof(object).Assembly.GetType(Helpers)!.GetMethod("AddContinuationToExInternal", Private, [typeof(void*), typeof(Exception)])!
+            .Invoke(null, [Address, carrier]);
+        return new StackTrace(carrier, fNeedFileInfo: true).GetFrame(0);
+    }
+
+    private static List<AsyncFrame> Suspending() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Suspending));
+
+    private static List<AsyncFrame> From(Continuation? innermost)
+    {
+        List<AsyncFrame> frames = [];
+        for (Continuation? next = innermost; next is not null; next = next.Next)
+        {
+            if (next.Address != 0 && MethodAt!.Invoke(null, [next.Address]) is MethodBase { DeclaringType.FullName: not Helpers } method)
+            {
+                frames.Add(new AsyncFrame(method, next, next.Address));
+            }
+        }
+
+        return frames;
+    }
+
+    private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? Members.Read(holder, "StateMachine");
+
+    private static Continuation? FirstOf(object? holder) =>
+        IsRuntimeTask(holder?.GetType()) ? Unsafe.As<Continuation>(Members.Read(holder, "m_stateObject")) : null;
+
+    private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
+        : type.IsPrimitive ? null
+        : type.GetFields(Members.OfInstance).Select(field => FirstReferenceIn(field.GetValue(value)))
+            .FirstOrDefault(static found => found is not null);
+
+    // The collector's map precedes the method table: the number of runs of references, then the offset of each, and its length minus the
+    // size of the object.
+    private List<object?> References()
+    {
+        Continuation continuation = Unsafe.As<Continuation>(State);
+        ref byte start = ref Unsafe.As<Continuation?, byte>(ref Unsafe.Subtract(ref continuation.Next, 1));
+        nint* table = (nint*)Unsafe.As<byte, nint>(ref start);
+        List<object?> references = [];
+        for (int run = 1; run <= table[-1]; run++)
+        {
+            nint offset = table[-2 * run], end = offset + table[(-2 * run) - 1] + ((int*)table)[1];
+            for (; offset < end; offset += sizeof(nint))
+            {
+                references.Add(Unsafe.As<byte, object?>(ref Unsafe.Add(ref start, offset)));
+            }
+        }
+
+        references.RemoveAll(one => one == continuation.Next);
+        return references;
+    }
+
+    /// <summary>The first fields of the runtime's class. Its <c>ResumeInfo</c> points to a function and to the address.</summary>
+    private sealed class Continuation(nint* resumeInfo)
+    {
+        public Continuation? Next;
+
+        public nint Address => resumeInfo is null ? 0 : resumeInfo[1];
+    }
+}

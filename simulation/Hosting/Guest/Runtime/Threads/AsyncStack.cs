@@ -1,0 +1,46 @@
+// A waiting task has no stack. Its logical callers are found by following the chain of continuations, through private fields of
+// System.Private.CoreLib that exist in all supported runtime versions.
+
+using System.Collections;
+using System.Reflection;
+
+namespace SimGraph.Hosting.Guest.Runtime.Threads;
+
+/// <summary>The asynchronous methods that wait for a task.</summary>
+internal static class AsyncStack
+{
+    private const int FramesMax = 12;
+    private const int LinksMax = 48;
+    private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
+    private static readonly FieldInfo Continuation = typeof(Task).GetField("m_continuationObject", Private)!;
+
+    /// <summary>Returns the method names, innermost first.</summary>
+    public static IEnumerable<string> Of(Task task) =>
+        ContinuationsOf(task).OfType<Task>().SelectMany(AsyncFrame.In).Select(static frame => frame.Name).Take(FramesMax);
+
+    /// <summary>Returns the tasks and other objects that the completion of a task leads to, in that order.</summary>
+    public static IEnumerable<object> ContinuationsOf(Task task)
+    {
+        object? next = Continuation.GetValue(task);
+        for (int links = 0; next is not null && links < LinksMax; links++)
+        {
+            yield return next;
+            next = next switch
+            {
+                Task waiting => Continuation.GetValue(waiting),
+                Delegate action => action.Target,
+                IList several => several.Cast<object?>().FirstOrDefault(static one => one is not null),
+
+                // The continuation is wrapped for a synchronization context, a scheduler or a method that the runtime suspends.
+                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task") ?? FieldOf(next, "RuntimeAsyncTask"),
+            };
+        }
+    }
+
+    public static bool IsInWhenAny(Task task) =>
+        Continuation.GetValue(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
+
+    private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
+
+    private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
+}

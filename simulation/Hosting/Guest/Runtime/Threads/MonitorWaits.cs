@@ -1,0 +1,110 @@
+using System.Runtime.CompilerServices;
+
+namespace SimGraph.Hosting.Guest.Runtime.Threads;
+
+/// <summary>Waits for the locks and pulses of <see cref="Monitor"/>. The locks are real.</summary>
+internal static class MonitorWaits
+{
+    private static readonly ConditionalWeakTable<object, List<PulseWait>> Waits = [];
+
+    /// <summary>Forgets the waits of an earlier run.</summary>
+    public static void Clear() => Waits.Clear();
+
+    public static bool Enter(ThreadControl control, object subject, int milliseconds)
+    {
+        var limit = new WaitLimit(milliseconds);
+        while (!BackgroundLoads.Shared.TryAcquire(() => Monitor.TryEnter(subject)))
+        {
+            if (!AwaitLock(
+                () => Monitor.IsEntered(subject),
+                () => control.WaitInterruptibly(() => IsFree(subject), limit.Left, $"the lock of a {subject.GetType()}"),
+                milliseconds == Timeout.Infinite ? subject : null))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    public static bool WaitForPulse(ThreadControl control, object subject, int milliseconds)
+    {
+        var wait = new PulseWait();
+        List<PulseWait> waits = Waits.GetOrCreateValue(subject);
+        waits.Add(wait);
+        int depth = 0;
+        while (Monitor.IsEntered(subject))
+        {
+            Monitor.Exit(subject);
+            depth++;
+        }
+
+        try
+        {
+            return control.WaitInterruptibly(() => wait.IsPulsed, milliseconds, $"a pulse of a {subject.GetType()}");
+        }
+        finally
+        {
+            waits.Remove(wait);
+            while (depth-- > 0)
+            {
+                // Not interruptible: the caller expects to hold the lock afterwards.
+                while (!Monitor.TryEnter(subject))
+                {
+                    AwaitLock(
+                        () => Monitor.IsEntered(subject),
+                        () => control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}"));
+                }
+            }
+        }
+    }
+
+    public static void Pulse(object subject, bool all)
+    {
+        if (Waits.TryGetValue(subject, out List<PulseWait>? waits))
+        {
+            foreach (PulseWait wait in waits.Where(static wait => !wait.IsPulsed).Take(all ? waits.Count : 1))
+            {
+                wait.IsPulsed = true;
+            }
+        }
+    }
+
+    /// <summary>Performs a wait during which a report can find the holder of the lock.</summary>
+    /// <param name="isHeldByCaller">Returns whether the calling thread holds the lock.</param>
+    /// <param name="wait">Blocks.</param>
+    /// <param name="untimed">The lock, if the thread enters it without a timeout.</param>
+    public static bool AwaitLock(Func<bool> isHeldByCaller, Func<bool> wait, object? untimed = null)
+    {
+        HostedThread self = ThreadControl.Self!;
+        self.HoldsAwaitedLock = isHeldByCaller;
+        self.AwaitedLock = untimed is null ? null : self.Process!.Detector?.Order.FindLockName(untimed);
+        LockCycles.Check(self);
+        try
+        {
+            return wait();
+        }
+        finally
+        {
+            self.HoldsAwaitedLock = null;
+            self.AwaitedLock = null;
+        }
+    }
+
+    private static bool IsFree(object subject)
+    {
+        // This may run on an idle worker whose last work item has kept the lock.
+        if (Monitor.IsEntered(subject) || !Monitor.TryEnter(subject))
+        {
+            return false;
+        }
+
+        Monitor.Exit(subject);
+        return true;
+    }
+
+    private sealed class PulseWait
+    {
+        public bool IsPulsed { get; set; }
+    }
+}

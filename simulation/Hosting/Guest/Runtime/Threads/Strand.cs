@@ -1,0 +1,29 @@
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Hosting.Guest.Runtime.Threads;
+
+/// <summary>
+/// A thread or a work item in a run of tests. Its identity comes from the strand that has created it, and not from the order in which
+/// strands run. So a point keeps its number when an earlier interruption is removed.
+/// </summary>
+internal sealed class Strand(ulong id)
+{
+    private ulong _children;
+    private ulong _points;
+    private ulong _readings;
+
+    public bool IsCreatedInTest { get; init; }
+
+    /// <summary>Whether it has reached an access of a test, which the threads of test frameworks never do.</summary>
+    public bool HasAccessed { get; set; }
+
+    /// <summary>The number of the point that it has reached last.</summary>
+    public long Point => (long)(StableHash.Combine(~id + _readings, _points) >> 1);
+
+    public void Advance() => (_points, _readings) = (_points + 1, 0);
+
+    /// <summary>Reaches a point before a use of the clock. Seeds never choose these, and they do not renumber the other points.</summary>
+    public void AdvanceToClock() => _readings++;
+
+    public ulong NextChildId() => StableHash.Combine(id, ++_children);
+}

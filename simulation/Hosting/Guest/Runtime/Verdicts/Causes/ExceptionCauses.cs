@@ -1,0 +1,135 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+
+/// <summary>Decides which fault explains an exception. It is used between steps, where the program does not notice.</summary>
+/// <param name="origins">The live list of the process's exceptions, oldest first.</param>
+/// <param name="isOwn">Whether a type belongs to the user's own code.</param>
+internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Func<Type, bool> isOwn)
+{
+    // The number of times that an exception may be replaced by another without being kept as its inner exception.
+    private const int ReplacementsMax = 3;
+
+    public IReadOnlyList<ExceptionOrigin> Origins => origins;
+
+    /// <summary>Returns null if no fault explains the exception.</summary>
+    public FaultMark? Of(Exception exception) => Of(exception, ReplacementsMax);
+
+    /// <summary>Returns the cause of the last error before an exit without an exception.</summary>
+    /// <param name="since">The earliest time that counts.</param>
+    /// <param name="otherwise">The result if no exception decides.</param>
+    public FaultMark? OfLatest(TimeSpan since, FaultMark? otherwise)
+    {
+        foreach (ExceptionOrigin origin in origins.Reverse().TakeWhile(origin => origin.At >= since))
+        {
+            // Libraries throw and catch exceptions of their own, and a shutdown cancels work.
+            FaultMark? cause = origin.Exception is OperationCanceledException && !origin.Trail.HasFailed ? null : Of(origin.Exception);
+            if (cause is not null || (IsMistake(origin.Exception) && TypesIn(origin.Exception).Any(isOwn)))
+            {
+                return cause;
+            }
+        }
+
+        return otherwise;
+    }
+
+    private static IEnumerable<Type> TypesIn(Exception exception) =>
+        new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()?.DeclaringType).OfType<Type>();
+
+    private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
+
+    private static string? LibraryOf(Type type) => type.Namespace?.Split('.') switch
+    {
+        null or ["System", ..] => null,
+        ["Microsoft", var product, ..] => product,
+        var parts => parts[0],
+    };
+
+    private static bool ReportsTimeout(Exception exception) => exception is TimeoutException or OperationCanceledException
+        || exception.Message.Contains("timeout", StringComparison.OrdinalIgnoreCase)
+        || exception.Message.Contains("timed out", StringComparison.OrdinalIgnoreCase);
+
+    // The clients of HTTP and gRPC have this property. The statuses of HTTP below 500 blame the request.
+    private static bool ReportsServerError(Exception exception) => Members.Read(exception, "StatusCode") is (Enum or int) and var status
+        && Convert.ToInt64(status, CultureInfo.InvariantCulture) is < 100 or 408 or >= 500;
+
+    private static bool ReportsTransport(Exception exception) => Members.Is(exception, "System.Net.Sockets.SocketException")
+        || Members.Is(exception, "System.Net.WebSockets.WebSocketException") || exception is IOException;
+
+    private ExceptionOrigin? OriginOf(Exception exception) => origins.LastOrDefault(origin => origin.Exception == exception);
+
+    private bool IsMistake(Exception exception) => ProgrammingErrors.Flatten(exception).Any(one => one switch
+    {
+        // File.Exists hides a failed stat, so the file then seems to be missing.
+        _ when ProgrammingErrors.IsAnswerOfFileSystem(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
+        _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
+        _ => ProgrammingErrors.IsMisuse(one) || ProgrammingErrors.IsRejectedStatement(one),
+    });
+
+    private FaultMark? Of(Exception exception, int replacements)
+    {
+        if (IsMistake(exception))
+        {
+            return null;
+        }
+
+        if (exception is AggregateException several)
+        {
+            List<FaultMark?> causes = [.. several.InnerExceptions.Select(inner => Of(inner, replacements))];
+            return causes.Contains(null) ? null : causes.FirstOrDefault();
+        }
+
+        FaultMark? wrapped = exception.InnerException is { } wrappedException ? Of(wrappedException, replacements) : null;
+        if (wrapped is not null || OriginOf(exception) is not { } origin)
+        {
+            return wrapped;
+        }
+
+        TimeSpan oldest = origin.At - FaultMark.Lifetime;
+        return origin.Trail.Fault?.Since(oldest) ?? OfReport(origin) ?? OfClient(origin)
+            ?? (replacements > 0 && origin.Trail.Handled is { } handled && OriginOf(handled)?.At >= oldest
+                ? Of(handled, replacements - 1) : null);
+    }
+
+    // The work has not met the fault itself, but reports what a server, a token or another thread has met.
+    private FaultMark? OfReport(ExceptionOrigin origin)
+    {
+        Exception exception = origin.Exception;
+        bool isOfLibrary = TypesIn(exception).FirstOrDefault() is not { } thrower || !isOwn(thrower);
+        return origin.Trail switch
+        {
+            { HasFailed: true, HasSlept: false } => null,
+            _ when ReportsTimeout(exception) => origin.Delay,
+            _ when ReportsServerError(exception) => origin.Answer,
+            _ when ReportsTransport(exception) => isOfLibrary ? origin.Error : origin.Answer,
+            { HasSlept: true } when isOfLibrary && LibraryOf(exception.GetType()) is not null => origin.Delay,
+            _ => null,
+        };
+    }
+
+    // A client or a circuit breaker knows of an outage from other work, and fails a call with an exception of its own.
+    private FaultMark? OfClient(ExceptionOrigin origin)
+    {
+        Type type = origin.Exception.GetType();
+        var witnesses = origin.Witnesses.Where(witness => origin.At - witness.Fault.At <= FaultMark.Lifetime);
+        if (isOwn(type))
+        {
+            // Top-level statements put unrelated handlers into one class.
+            return TypesIn(origin.Exception).Select(Outermost).FirstOrDefault() is { FullName: not "Program" } thrower
+                ? witnesses.LastOrDefault(witness => witness.IsLasting && Outermost(witness.Method) == thrower).Fault : null;
+        }
+
+        if (LibraryOf(type) is not { } library)
+        {
+            return null;
+        }
+
+        FaultMark?[] faults = [.. origin.Clients.Where(one => LibraryOf(one.Client) == library).Select(static one => one.Fault)];
+        return faults is not [] ? Array.Find(faults, static fault => fault is not null)
+            : witnesses.LastOrDefault(witness => LibraryOf(witness.Method) == library && !isOwn(witness.Method)
+                && witness.Fault.Peer != origin.Trail.Answer?.Server).Fault;
+    }
+}

@@ -1,0 +1,276 @@
+using System.Globalization;
+using SimGraph.Hosting.Guest.Runtime.Channel;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Native;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
+
+/// <summary>Judges the steps and the exits of the programs in one run, and explains a run that does not end.</summary>
+internal sealed class RunVerdicts
+{
+    private const int ToleratedKindsMax = 100;
+
+    private readonly World _world;
+    private readonly HostedPlan _plan;
+    private readonly IReadOnlyList<HostedProcess> _processes;
+    private readonly NativeMachines _natives;
+    private readonly ThreadControl _threads;
+
+    // The machines whose programs are expected to end: the workload and the check.
+    private readonly string[] _workload;
+    private readonly FaultLog _faults;
+    private readonly RunCauses _causes;
+    private readonly HangWatch _hangs;
+    private readonly RunWatchdog.Run _limits;
+    private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
+
+    /// <param name="world">The world, before it runs.</param>
+    /// <param name="request">The run.</param>
+    /// <param name="processes">The live list of the run's processes.</param>
+    /// <param name="natives">The native programs of the run.</param>
+    /// <param name="threads">Notifies this object of each step.</param>
+    /// <param name="parent">Receives the report of a step that does not end.</param>
+    /// <param name="causes">What the faults have touched.</param>
+    public RunVerdicts(
+        World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, NativeMachines natives, ThreadControl threads,
+        ParentChannel parent, RunCauses causes)
+    {
+        (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
+        _workload = [.. _plan.System.Services.Where(service => SystemPlan.IsTest(_plan.System, service)).SelectMany(SystemPlan.MachinesOf)];
+        world.Trace.Observer = _faults = new FaultLog(world, _causes = causes, CheckProgress);
+        _hangs = new HangWatch(world, processes, natives, _workload);
+        _limits = RunWatchdog.Watch(
+            world, threads, natives.Activity, parent,
+            request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout,
+            isShort: _plan.Test is { Tests.Count: 1 });
+        threads.Stepped = OnStep;
+        natives.Activity.Stepped = CheckProgress;
+    }
+
+    /// <summary>Whether there has been a fault that can make an operation fail.</summary>
+    public bool HasFaults => _faults.HasFaults;
+
+    /// <summary>
+    /// Whether machine faults should pause, because the workload has been waiting without a timeout. A hang is then judged in a healthy
+    /// world, and without paying for endless restarts.
+    /// </summary>
+    public bool IsWorkloadStalled()
+    {
+        CheckProgress();
+        return _hangs.IsStalled;
+    }
+
+    /// <param name="process">A process that has exited by itself.</param>
+    /// <param name="exit">How it has exited.</param>
+    public void OnExit(MachineProgram process, HostedExit exit)
+    {
+        string name = process.Machine.Name;
+        bool wasToldToStop = process.Machine.Process!.StopRequest.IsCancellationRequested;
+        int stoppedCode = process is NativeProgram native ? 128 + native.Command.StopSignal : TerminationSignal.ExitCode;
+        if (exit.Failure is { } failure && !(wasToldToStop && IsCancellation(failure)) && IsOn(HostedChecks.Unhandled))
+        {
+            string text = StackText.Of(failure);
+            string check = $"{HostedChecks.Unhandled}.{failure.GetType().Name}";
+            _world.Fail(Violation.OfProgram(ViolationClass.Unhandled, check, name, $"failed: {text}")
+                .WithException(failure.GetType().ToString(), text));
+        }
+        else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == stoppedCode)
+            && IsOn(HostedChecks.ExitCode))
+        {
+            string statement = string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}");
+            _world.Fail(Violation.OfProgram(ViolationClass.Safety, HostedChecks.ExitCode, name, statement) with { ExitCode = exit.Code });
+        }
+        else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.IsServer)
+        {
+            _world.Fail(ServerExit(process, exit.Code));
+        }
+    }
+
+    public void CheckLeaks(HostedProcess process, HostedExit exit)
+    {
+        string name = process.Machine.Name;
+        ILookup<bool, Leftover> byError = exit.Leftovers.Where(leak => IsOn(HostedChecks.Leak) && !_plan.AllowedLeaks.Any(leak.Matches))
+            .ToLookup(leak => leak.IsOwnWork || !_plan.NotesIdleLeaks);
+        foreach (Leftover idle in byError[false])
+        {
+            Count(HostedChecks.LeftoverPrefix, $"{idle.Type}{(idle.Place is { } place ? $" of {place}" : null)} on {name}");
+        }
+
+        if (byError[true].ToList() is [_, ..] leaks)
+        {
+            string list = string.Join('\n', leaks.Select(static leak => leak.Text));
+            Violation violation = Violation.OfProgram(ViolationClass.Leak, HostedChecks.Leak, name, "has returned, and leaves");
+            _world.Fail(violation.With(SectionKind.Evidence, list) with { Frames = ExceptionText.FramesIn(list) });
+        }
+    }
+
+    /// <summary>Counts an exception or an exit that is not a violation.</summary>
+    public void Tolerate(string kind) => Count(HostedChecks.ToleratedPrefix, kind);
+
+    /// <summary>Returns the fault that explains an exception of a process, or null.</summary>
+    public FaultMark? CauseOf(HostedProcess process, Exception exception)
+    {
+        // A second process on the same disk takes locks and changes files, although no call fails because of a fault.
+        bool isDiskShared = _world.Machines.Any(other => other != process.Machine && other.IsOn && other.Disk == process.Machine.Disk);
+        return process.Exceptions.Of(exception) ?? (isDiskShared && !ProgrammingErrors.AreIn(exception)
+            && exception.GetBaseException() is IOException
+            ? _causes.FindLast(fault => fault.Kind == "start-twice" && fault.Machine.Disk == process.Machine.Disk) : null);
+    }
+
+    /// <summary>Adds the faults that have reached the failing program, and what the programs wait for if they did not end.</summary>
+    public RunResult Explain(RunResult result)
+    {
+        if (_world.Machines.FirstOrDefault(machine => machine.Name == result.Violation?.Machine) is { } failed)
+        {
+            long[] events = [.. _causes.Of(failed).Errors.Where(error => _world.Now - error.At <= FaultMark.Lifetime)
+                .Select(static error => error.Event).Order()];
+            result = result with { Violation = result.Violation! with { FaultEvents = events } };
+        }
+
+        if (result.Violation is not ({ Class: ViolationClass.Liveness } or { Name: "leak.stop-too-slow" }))
+        {
+            return result;
+        }
+
+        // The kernel's own tasks mean nothing to the author of a hosted program.
+        Violation violation = result.Violation.Without(SectionKind.Tasks);
+        HostedProcess? deadlocked = _processes.FirstOrDefault(static process => process.Races.Deadlocked is not []);
+        IEnumerable<ViolationSection> waits = _processes.Where(static process => process.IsAlive)
+            .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
+            .Where(program => deadlocked is null || program == deadlocked)
+            .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
+        return result with
+        {
+            Violation = violation with { Sections = [.. violation.Sections, .. waits] },
+
+            // Where the limit strikes depends on the real machine, so the hash would never repeat.
+            Hash = violation.Name == UnfinishedRun.EndlessRun ? 0 : result.Hash,
+        };
+    }
+
+    private static bool IsCancellation(Exception exception) =>
+        exception is OperationCanceledException || (exception is AggregateException several && several.InnerExceptions.All(IsCancellation));
+
+    private static string HowToIgnore(string check) => $"`--ignore {check}` allows that";
+
+    private static Violation ServerExit(MachineProgram server, int code)
+    {
+        string name = server.Machine.Name;
+        string statement = string.Create(
+            CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {code} without being told to stop");
+        Violation violation = new Violation(ViolationClass.Safety, HostedChecks.ServerExit, statement) { Machine = name, ExitCode = code }
+            .With(SectionKind.Hint, HowToIgnore(HostedChecks.ServerExit));
+        if (server is not HostedProcess { Activity.HostFailure: { } escaped })
+        {
+            return violation;
+        }
+
+        string text = StackText.Of(escaped.Exception);
+        return violation.With(SectionKind.Note, $"Before that, {escaped.Source} threw {text}")
+            .WithException(escaped.Exception.GetType().ToString(), text);
+    }
+
+    private IEnumerable<string> WaitsOf(MachineProgram program) => program is HostedProcess process
+        ? new WaitReport(process, _threads, _faults).Waits() : NativeWaitReport.Waits((NativeProgram)program);
+
+    private void Count(string prefix, string kind)
+    {
+        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
+        _world.Count(prefix + (isListed ? kind : "others"));
+    }
+
+    private bool IsOn(string check) => !_plan.IgnoredChecks.Contains(check);
+
+    private bool IsServiceCheckOn(string check) => _plan.ChecksServices && IsOn(check);
+
+    private void OnStep(HostedProcess process)
+    {
+        ProcessActivity activity = process.Activity;
+        activity.EndStep();
+        if (activity.Rethrown.Count + activity.Escaped.Count > 0)
+        {
+            JudgeExceptions(process);
+        }
+
+        if (_plan.ChecksLeaks)
+        {
+            activity.Pools.Track(process);
+        }
+
+        CheckProgress();
+    }
+
+    // Faults call this too, because they can keep a run going in which no program takes a step.
+    private void CheckProgress()
+    {
+        if (_threads.Current is null && IsServiceCheckOn(HostedChecks.Hang))
+        {
+            _hangs.Sample();
+        }
+
+        if (_hangs.IsHung)
+        {
+            string statement = $"has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, and has no timer";
+            _world.Fail(Violation.OfProgram(ViolationClass.Liveness, HostedChecks.Hang, _hangs.Subject, statement)
+                .With(SectionKind.Hint, HowToIgnore(HostedChecks.Hang)));
+        }
+        else if (_limits.Overrun is { } overrun)
+        {
+            _world.Fail(new Violation(ViolationClass.Liveness, UnfinishedRun.EndlessRun, overrun)
+                .WithSubject("the run").With(SectionKind.Hint, RunLimits.Hint));
+        }
+    }
+
+    private void JudgeExceptions(HostedProcess process)
+    {
+        ProcessActivity activity = process.Activity;
+
+        // Tests provoke such exceptions on purpose in the servers that they host themselves.
+        if (_plan.ChecksServices && process.Tests is null)
+        {
+            activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
+            activity.Escaped.ForEach(escaped => Judge(process, escaped));
+        }
+
+        activity.Rethrown.Clear();
+        activity.Escaped.Clear();
+    }
+
+    private void Judge(HostedProcess process, EscapedException escaped)
+    {
+        if (escaped.Check == HostedChecks.ServerExit)
+        {
+            process.Activity.HostFailure = escaped;
+            return;
+        }
+
+        string? reason = escaped.IsCausedByClient ? "caused by the client"
+            : CauseOf(process, escaped.Exception) is { } cause ? $"caused by {cause}"
+            : IsOn(escaped.Check) ? null : "ignored";
+        if (reason is null)
+        {
+            string text = StackText.Of(escaped.Exception);
+            string statement = $"on {process.Machine.Name}, {escaped.Source} threw an exception that no fault explains";
+            _world.Fail(new Violation(ViolationClass.Unhandled, escaped.Check, statement) { Machine = process.Machine.Name }
+                .With(SectionKind.Hint, HowToIgnore(escaped.Check)).With(SectionKind.Evidence, text)
+                .WithException(escaped.Exception.GetType().ToString(), text));
+            return;
+        }
+
+        if (escaped.Check == HostedChecks.BackgroundException)
+        {
+            process.Activity.HostFailure = escaped;
+        }
+
+        Tolerate($"{escaped.Summarize()} on {process.Machine.Name}, {reason}");
+    }
+}

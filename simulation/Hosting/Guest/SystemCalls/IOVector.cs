@@ -1,8 +1,0 @@
-namespace SimGraph.Hosting.Guest.SystemCalls;
-
-/// <summary>An <c>iovec</c>: one buffer of a message.</summary>
-internal unsafe struct IOVector
-{
-    public byte* Base;
-    public nuint Count;
-}

@@ -1,0 +1,180 @@
+using System.Reflection;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Sqlite;
+using SimGraph.Hosting.Guest.Tests.Hosts;
+using SimGraph.Hosting.Guest.Tests.Suites.Stops;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>The hosts that serve the copies of a request. Its methods block the calling thread.</summary>
+internal sealed class Deployment(RequestRun run, ApplicationHost original)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+
+    private static readonly TimeSpan ClockTick = TimeSpan.FromMilliseconds(1100);
+    private static readonly TimeSpan ShutdownTimeoutMin = TimeSpan.FromSeconds(4);
+
+    // The statements that are under way end, and the servers notice the reset connections.
+    private static readonly TimeSpan Downtime = TimeSpan.FromMilliseconds(200);
+
+    public ApplicationHost Original => original;
+
+    public ApplicationHost Current { get => field ?? original; private set; }
+
+    public ApplicationHost? Replica { get; private set; }
+
+    public int Starts { get; private set; }
+
+    /// <summary>Whether a new host has not started as a new process would.</summary>
+    public bool HasFailed { get; private set; }
+
+    /// <summary>Returns the application's background services that have, or have not, ended.</summary>
+    public string[] Workers(bool haveEnded)
+    {
+        (Type Class, bool HasEnded)[] all = Current.Parts?.Workers() ?? [];
+        return Caller.Unsimulated(() => all.Where(one => one.HasEnded == haveEnded && run.Code.IsOfApplication(one.Class))
+            .Select(static one => StartedWork.NameOf(one.Class)).ToArray());
+    }
+
+    /// <summary>Returns the name of a clock that does not advance during a wait; null if there is none.</summary>
+    public string? FindFrozenClock()
+    {
+        (string Name, string Time)[] before = Read();
+        run.Sleep(ClockTick);
+        return Array.Find(Read(), clock => before.Contains(clock)).Name;
+
+        (string Name, string Time)[] Read() => Current.Parts is { Stopping.IsCancellationRequested: false } parts ? parts.Clocks() : [];
+    }
+
+    /// <summary>Stops the current host as SIGTERM does.</summary>
+    /// <param name="request">The request that may be under way.</param>
+    /// <param name="release">Lets the held call continue, if the stop waits that long.</param>
+    public UnfinishedStop? Stop(Task request, Action release)
+    {
+        Func<bool> hasStopped = BeginStop(Current, request);
+        if (!run.Wait(hasStopped, RequestTrial.HoldTime))
+        {
+            release();
+        }
+
+        bool isPrompt = run.Wait(hasStopped, ShutdownTimeoutMin);
+        bool hangs = !run.Wait(hasStopped, Patience);
+        run.Hosts.End(Current);
+        string? worker = isPrompt ? null : Workers(haveEnded: false).FirstOrDefault();
+        return hangs || worker is not null ? new UnfinishedStop(worker, HasTimedOut: true) : null;
+    }
+
+    /// <summary>Ends the current host at once, and starts another.</summary>
+    public void Replace()
+    {
+        Remove(Current);
+        SqliteLibraries sqlite = run.Session.Process.Assemblies.Sqlite;
+        if (sqlite.Connections.Exists(connection => (int)sqlite.Call("sqlite3_get_autocommit", connection.Handle) == 0))
+        {
+            Fail(RequestGaps.NewHost("would meet an open transaction of SQLite"));
+            return;
+        }
+
+        Current = Start(isReplica: false) ?? Current;
+    }
+
+    public void AddReplica() => Replica ??= Start(isReplica: true);
+
+    public void RemoveReplica()
+    {
+        if (Replica is { } replica)
+        {
+            Replica = null;
+            run.Wait(BeginStop(replica, Task.CompletedTask), Patience);
+            Remove(replica);
+        }
+    }
+
+    private Func<bool> BeginStop(ApplicationHost host, Task request)
+    {
+        host.Draining = request;
+        Task? stop = null;
+        Task begun = RunInAsync(host, () => stop = host.Parts!.Value.Stop(host.Main is not null));
+        return () => begun.IsCompleted && (host.Main?.HasEnded ?? stop?.IsCompleted ?? true);
+    }
+
+    private void Remove(ApplicationHost host)
+    {
+        run.Hosts.End(host);
+        run.Sleep(Downtime);
+        foreach (WatchedConnection connection in run.Calls.Connections.ToArray())
+        {
+            connection.OnEndOf(host.Life);
+        }
+
+        run.Sleep(Downtime);
+    }
+
+    // A derived factory repeats the whole configuration of the test.
+    private ApplicationHost? Start(bool isReplica)
+    {
+        Starts++;
+        ApplicationHost host = run.Hosts.Add(isReplica);
+        Action<object> unchanged = static _ => { };
+        MethodInfo? derive = Caller.Unsimulated(() => original.Factory?.GetType().GetMethods()
+            .LastOrDefault(static method => method.Name == WebHooks.DeriveFactory.Name));
+        run.Calls.Sending += NoteReset;
+        Task start = RunInAsync(host, () =>
+            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name));
+        run.Wait(() => start.IsCompleted, Patience);
+        run.Calls.Sending -= NoteReset;
+        if (start.Exception?.InnerException?.GetBaseException() is { } cause)
+        {
+            Fail(Caller.Unsimulated(() => RequestGaps.NewHost($"throws {cause.GetType().Name} ({cause.Message.Split('\n')[0]})")));
+        }
+        else if (!start.IsCompleted || host.Parts is not { Stopping.IsCancellationRequested: false })
+        {
+            Fail(RequestGaps.NewHostFails);
+        }
+
+        return HasFailed ? null : host;
+    }
+
+    // A table that is empty without pending work, as an outbox is, does not show its reset in the rows.
+    private void NoteReset(ObservedCall call)
+    {
+        if (Caller.Unsimulated(() => call.Protocol.HasRows && call.Statements.Any(SqlText.Deletes))
+            && run.Calls.Origins.MethodsOfCaller() is var stack
+            && Caller.Unsimulated(() => stack.Any(method => !run.Code.IsOfApplication(method.DeclaringType!))))
+        {
+            Fail(RequestGaps.StartChangesData);
+        }
+    }
+
+    private void Fail(CoverageGap gap) => (run.HostGap, HasFailed) = (HasFailed ? run.HostGap : gap, true);
+
+    // The thread ends with its action or with the process. It inherits nothing from the trial.
+    private Task RunInAsync(ApplicationHost host, Action action)
+    {
+        var ended = new TaskCompletionSource();
+        new Thread(Run, RequestRun.StackBytes) { Name = "deployment", IsBackground = true }.UnsafeStart();
+        return ended.Task;
+
+        void Run()
+        {
+            run.Calls.Host.Value = host.Life;
+            try
+            {
+                action();
+                ended.SetResult();
+            }
+#pragma warning disable CA1031 // The application may throw anything.
+            catch (Exception exception)
+#pragma warning restore CA1031
+            {
+                ended.SetException(exception);
+            }
+        }
+    }
+}

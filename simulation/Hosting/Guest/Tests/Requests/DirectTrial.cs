@@ -1,0 +1,47 @@
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>The single execution of a request that cannot be copied. It begins when it is created.</summary>
+internal sealed class DirectTrial
+{
+    private readonly RequestRun _run;
+    private readonly RequestTrial _trial;
+    private readonly ArmedFault? _fault;
+    private readonly long _step;
+
+    public DirectTrial(RequestRun run)
+    {
+        run.Session.Branch();
+        (_run, _trial) = (run, run.Plan.Trial ?? new RequestTrial(TrialKind.Once));
+        run.Rows.Mark();
+        run.Calls.Begin();
+        _fault = run.Arm(_trial);
+        _step = run.World.Scheduler.Steps;
+    }
+
+    /// <summary>Reports the outcome, and ends the run. It does not return.</summary>
+    public void End(bool hasFailed, RequestError? error)
+    {
+        _run.Calls.Disarm();
+        new BackgroundWork(_run).AwaitQuiet();
+        RequestOutcome outcome = _run.Observe(hasFailed ? RequestOutcome.Threw : RequestOutcome.Returned, _step);
+        var result = new TrialResult(_trial, outcome with { Errors = error is null ? [] : [error] })
+        {
+            HasStruck = _fault is { HasStruck: true },
+        };
+        if (_run.Plan.Trial is null)
+        {
+            _run.References.Add(result);
+            _run.Remaining.AddRange(TrialList.Failures(outcome, CallOwners.Request).Where(trial => !_run.Plan.Skipped.Contains(trial)));
+        }
+        else
+        {
+            _run.Trials.Add(result);
+        }
+
+        _run.Session.Abandon();
+    }
+}

@@ -1,0 +1,105 @@
+using System.Text;
+using SimGraph.Hosting.Guest.Tests.Hosts;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
+internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+
+    // A pool may still have a broken connection, and a circuit breaker may be open.
+    private static readonly TimeSpan[] RetryPauses = [TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(61)];
+
+    /// <summary>
+    /// Starts a copy of the request or of its partner, and calls the action in the execution context of its handler. Without a host, it
+    /// uses that of the test.
+    /// </summary>
+    public delegate Task<WebAnswer> Sender(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation);
+
+    public BackgroundWork Background { get; } = new(run);
+
+    public Deployment Hosts { get; } = new(run, run.Hosts.Find(hostStopping) ?? run.Hosts.Add());
+
+    public WebAnswer? LatestAnswer { get; private set; }
+
+    public bool HasHostStopped => (Hosts.Current.Parts?.Stopping ?? hostStopping).IsCancellationRequested;
+
+    public static AnswerContent ContentOf(WebAnswer? answer)
+    {
+        byte[] body = answer?.Body ?? [];
+        int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
+        string? text = kept == 0 ? null : Encoding.UTF8.GetString(body, 0, kept);
+        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length };
+    }
+
+    public RequestOutcome Retry(RequestTrial trial, int owner) => Complete(trial, owner, RetryPauses);
+
+    /// <summary>Executes a request without a fault. After a server error, it pauses and repeats the request.</summary>
+    public RequestOutcome Complete(RequestTrial trial, int owner, params ReadOnlySpan<TimeSpan> pauses)
+    {
+        run.Errors.Clear();
+        (long step, int earlierCalls) = (run.World.Scheduler.Steps, run.Calls.Count);
+        int status = StatusOf(SendAsync(trial, owner, CancellationToken.None));
+        if (status < RequestOutcome.Threw || pauses.IsEmpty)
+        {
+            return Observe(trial, status, otherStatus: null, step, earlierCalls);
+        }
+
+        run.Sleep(pauses[0]);
+        return Complete(trial, owner, pauses[1..]);
+    }
+
+    public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
+    {
+        RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
+        ApplicationHost host = owner == CallOwners.Other && trial.HasReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
+        return send(host == Hosts.Original ? null : host.Parts, partner, Enter, cancellation);
+
+        void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
+    }
+
+    public int StatusOf(Task<WebAnswer> request)
+    {
+#pragma warning disable VSTHRD002 // The task has completed.
+        LatestAnswer = run.Wait(() => request.IsCompleted, Patience) ? request.Result : null;
+#pragma warning restore VSTHRD002
+        return LatestAnswer?.Status ?? RequestOutcome.Hung;
+    }
+
+    /// <summary>Returns the status of a copy whose host has ended.</summary>
+    public int Drop()
+    {
+        LatestAnswer = null;
+        return RequestOutcome.Dropped;
+    }
+
+    public RequestOutcome Observe(RequestTrial trial, int status, int? otherStatus, long step, int earlierCalls)
+    {
+        long answerStep = run.World.Scheduler.Steps;
+        Background.Await(trial);
+        bool hasStopped = HasHostStopped;
+        RequestOutcome outcome = run.Observe(status, step);
+        RequestError?[] errors =
+        [
+            hasStopped ? run.Errors.OfHost() : null,
+            status >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Request) : null,
+            (otherStatus ?? status) >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Other) : null,
+        ];
+        return outcome with
+        {
+            Answer = ContentOf(LatestAnswer),
+            IsAnonymous = LatestAnswer is { IsAnonymous: true },
+            MayHaveNotified = run.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
+                && run.Errors.Of(CallOwners.Request) is not null,
+            AnswerStep = answerStep,
+            OtherStatus = otherStatus,
+            HasHostStopped = hasStopped,
+            Errors = [.. errors.OfType<RequestError>()],
+            Calls = [.. outcome.Calls.Skip(earlierCalls)],
+        };
+    }
+}

@@ -1,0 +1,240 @@
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Tests.Hosts;
+using SimGraph.Hosting.Guest.Tests.Rows;
+using SimGraph.Hosting.Guest.Tests.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>The state that the parts of a run with a <see cref="RequestPlan"/> share, from which it builds the report.</summary>
+internal sealed class RequestRun
+{
+    public const int StackBytes = 4 * 1024 * 1024;
+
+    private readonly List<(int Owner, ObservedRequest Request)> _listed = [];
+    private readonly FakeCalls _fakes;
+    private (bool IsKnown, string? Name) _skipped;
+    private int _nextOwner = CallOwners.FirstListed;
+    private TestMethod? _test;
+    private (ArmedFault? Fault, long Step) _armed;
+    private (int Web, int Direct, int Handler) _counts;
+
+    private RequestRun(TestSession session, CallInjector faults, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
+    {
+        Session = session;
+        Calls = new CallWatch(session.Process, faults);
+        Rows = new CommittedRows(session.Process, Calls, variablesOf);
+        SharedContexts = new SharedContexts(Calls);
+        _fakes = new FakeCalls(Calls);
+        Code = new ApplicationCode(session.Process);
+        Hosts = new ApplicationHosts(Calls, Code.IsOfApplication);
+        Statics = new StaticState(Calls, Code.IsOfApplication);
+        Resources = new HeldResources(Calls);
+        Errors = new RequestErrors(session.Process, Calls.Owner);
+        session.Began += test => (_test, _counts) = (test, test == _test ? _counts : default);
+    }
+
+    public TestSession Session { get; }
+
+    public RequestPlan Plan => Session.Run.Requests!;
+
+    public CallWatch Calls { get; }
+
+    public CommittedRows Rows { get; }
+
+    public SharedContexts SharedContexts { get; }
+
+    /// <summary>See <see cref="RequestOutcome.SkipsPipeline"/>.</summary>
+    public bool SkipsPipeline { get; set; }
+
+    public ApplicationCode Code { get; }
+
+    public ApplicationHosts Hosts { get; }
+
+    public StaticState Statics { get; }
+
+    public HeldResources Resources { get; }
+
+    /// <summary>Why trials with a new host or of a cache are missing.</summary>
+    public CoverageGap? HostGap { get; set; }
+
+    /// <summary>Replaces the gaps of rows and calls while a new host may destroy the database.</summary>
+    public IReadOnlyList<CoverageGap>? FrozenGaps { get; set; }
+
+    public RequestErrors Errors { get; }
+
+    public World World => Session.Process.Machine.World;
+
+    public List<string> Routes { get; } = [];
+
+    public List<TrialResult> References { get; } = [];
+
+    public List<TrialResult> Trials { get; } = [];
+
+    public List<RequestTrial> Remaining { get; } = [];
+
+    public HostSurvey? Survey { get; set; }
+
+    public IReadOnlyList<IdleChange> IdleChanges { get; set; } = [];
+
+    public CoverageGap? Obstacle { get; set; }
+
+    public TimeSpan Settling { get => field == TimeSpan.Zero ? Plan.Settling : field; set; }
+
+    public bool HasTestContinued { get; set; }
+
+    /// <summary>Call before the process of the tests starts.</summary>
+    public static void Attach(
+        TestSession session, RequestPlan plan, CallInjector faults, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
+    {
+        var run = new RequestRun(session, faults, variablesOf);
+        run.Hosts.Watch();
+        session.Starting += new WebRequests(run).Watch;
+        if (plan is { Target: null } or { IsDirect: true, IsHandler: false })
+        {
+            new DirectRequests(run).Watch();
+        }
+
+        HandlerRequests? handlers = plan is { Target: null } or { SeesHandlers: true } ? new HandlerRequests(run) : null;
+        session.Process.Observer!.Intercept = (call, subject) => call switch
+        {
+            ThreadCall.SaveContext => run.SharedContexts.OnSave(subject!),
+            ThreadCall.BeginHost or ThreadCall.EndHost or ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
+            ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.Resources.OnOpening(subject!),
+            ThreadCall.CallFake => run._fakes.Note(subject!),
+            ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => run.Calls.Memory.OnCall(call, subject),
+            _ => handlers?.OnCall(call, subject) == true,
+        };
+
+        session.Contribute(run.AddUnfinishedTrial);
+        session.Contribute(result => result with { Requests = run.Report() });
+    }
+
+    public int NewOwner() => _nextOwner++;
+
+    /// <summary>Numbers a request of the current test.</summary>
+    public ObservedRequest Begin(string route, bool isDirect) =>
+        new(isDirect ? _counts.Direct++ : _counts.Web++, route) { Test = _test!.Name, IsDirect = isDirect };
+
+    public ObservedRequest BeginHandler(string route) => new(_counts.Handler++, route) { Test = _test!.Name, IsHandler = true };
+
+    public bool IsTarget(ObservedRequest request) => request.Number == Plan.Target && request.Test == Session.Run.Tests[^1].Name
+        && request.IsHandler == Plan.IsHandler && (request.IsHandler || request.IsDirect == Plan.IsDirect);
+
+    public void List(int owner, ObservedRequest request) => _listed.Add((owner, request));
+
+    /// <summary>Blocks the calling thread. That time does not count as a hang of the test.</summary>
+    public bool Wait(Func<bool> until, TimeSpan limit)
+    {
+        Session.Process.Observer!.Hangs.Restart();
+        if (!until())
+        {
+            Caller.Threads.Suspend(limit, until);
+        }
+
+        Session.Process.Observer.Hangs.Restart();
+        return until();
+    }
+
+    public void Sleep(TimeSpan time) => Wait(static () => false, time);
+
+    /// <summary>Prepares the fault of a trial. Returns null for a reference.</summary>
+    public ArmedFault? Arm(RequestTrial trial)
+    {
+        int owner = trial switch
+        {
+            { IsBackground: true } => CallOwners.Background,
+            { ChecksCache: true, Kind: TrialKind.Failure } => CallOwners.Other,
+            _ => CallOwners.Request,
+        };
+        SharedContexts.Trial++;
+        _armed.Step = World.Scheduler.Steps;
+
+        // The trials are listed from such an execution.
+        Calls.ProbesWrites = trial.Kind == TrialKind.Once && Plan.Trial is null;
+        TimeSpan? duration = trial is { Kind: TrialKind.Failure, Fault: { } failure } ? CallFault.Of(failure).Duration : null;
+        _armed.Fault = trial.Fault is { } fault ? Calls.Arm(owner, trial.Call, trial.Occurrence, fault, duration) : null;
+        _armed.Fault?.Struck = trial.Part == CallPart.Request ? null : call => call.MoveFault(trial.Part);
+        return _armed.Fault;
+    }
+
+    /// <summary>Reads the state since the beginning of a trial.</summary>
+    public RequestOutcome Observe(int status, long step)
+    {
+        IReadOnlyList<ObservedCall> calls = Calls.Calls;
+        var outcome = new RequestOutcome(status)
+        {
+            Step = step,
+            MissingGuard = _fakes.Guard is { } fake ? $"the real {fake} is a lock or a transaction" : SkippedGuard(),
+            Fake = _fakes.Latest,
+            SkipsPipeline = SkipsPipeline,
+            Calls = calls,
+            Effects = [.. Caller.Unsimulated(() => CallWatch.EffectsOf([.. calls]))],
+            Rows = Rows.Changes(),
+            ClockTicks = Session.Process.Machine.Clock.WallTime.UtcTicks,
+        };
+        return Caller.Unsimulated(() => IdleChange.Remove(IdleChanges, outcome));
+    }
+
+    // Only the references need it.
+    private string? SkippedGuard()
+    {
+        if (!_skipped.IsKnown && Plan.Trial is null && (Plan.IsHandler || Plan.IsDirect))
+        {
+            _skipped = (true, Caller.Unsimulated(() => SkippedTransactions.Find(Session.Process.Command.Program, SkipsPipeline)));
+        }
+
+        return _skipped.Name is { } name ? $"the transaction of {name}, which the test skips, prevents it" : null;
+    }
+
+    // The trial of the plan has hung the test or crashed the process.
+    private TestRunResult AddUnfinishedTrial(TestRunResult result)
+    {
+        if (Plan.Trial is { StartsHost: false } trial && Trials is [] && _armed.Fault is { HasStruck: true }
+            && result is { Verdict: TestVerdict.Hung } or { Verdict: TestVerdict.Failed, ExceptionType: not null })
+        {
+            RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)
+                : new(RequestOutcome.Threw)
+                    { HasHostStopped = true, Errors = [RequestErrors.Of([type], result.Signature, result.Message)] };
+            Trials.Add(new TrialResult(trial, outcome with { Calls = Calls.Calls, Step = _armed.Step }) { HasStruck = true });
+        }
+
+        return result;
+    }
+
+    // A request with a gap and without calls gets no trials.
+    private ObservedRequest Completed(ObservedRequest request, ObservedCall[] calls, int owner) => request switch
+    {
+        { Gaps: not [] } => request,
+        { IsDirect: true } when DirectRequests.MayBeLoop(calls) => request with { Gaps = [RequestGaps.Loop] },
+        _ => request with { Calls = calls, Gaps = [.. Calls.GapsOf(owner)] },
+    };
+
+    private RequestReport Report()
+    {
+        ILookup<int, ObservedCall> calls = Calls.Calls.ToLookup(static call => call.Owner);
+        return new RequestReport
+        {
+            Routes = [.. Routes.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+            Requests =
+                [.. _listed.OrderBy(static one => one.Owner).Select(one => Completed(one.Request, [.. calls[one.Owner]], one.Owner))],
+            References = References,
+            Trials = Trials,
+            Remaining = Remaining,
+            Obstacle = Obstacle,
+            Settling = Settling,
+            Survey = Survey,
+            HasTestContinued = HasTestContinued,
+            Gaps = [.. HostGap is { } gap ? [gap] : Array.Empty<CoverageGap>(), .. FrozenGaps ?? [.. Rows.Gaps, .. Calls.Gaps]],
+            IdleChanges = IdleChanges,
+        };
+    }
+}

@@ -1,0 +1,107 @@
+using System.Reflection;
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>Receives the HTTP requests of the tests from the adapter. It lists them, and holds the target during its trials.</summary>
+internal sealed class WebRequests(RequestRun run)
+{
+    private bool _isHolding;
+
+    public void Watch(Assembly runner)
+    {
+        if (run.Session.Process.Assemblies.FindDependency(new AssemblyName { Name = "Microsoft.AspNetCore.TestHost" }) is null)
+        {
+            return;
+        }
+
+        var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
+            .CreateDelegate<Action<Func<WebArrival, Task>, Action<string>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
+        watch(HandleAsync, run.Plan.Target is null ? run.Routes.Add : null, run.Hosts.OnPipeline, new StubCalls(run.Calls).Begin);
+    }
+
+    // The driver keeps the listed requests of all tests in memory. RequestTargets reports the gap if it needs an omitted body.
+    private static ObservedRequest WithMessage(ObservedRequest request, WebMessage? arrived)
+    {
+        if (arrived is not { } message)
+        {
+            return request with { Gaps = [RequestGaps.Stream] };
+        }
+
+        bool omitsBody = message.Body.Length > CheckLimits.PartnerBodyBytes.Max;
+        string body = omitsBody ? string.Empty : Convert.ToBase64String(message.Body);
+        return request with
+        {
+            Message = new RequestMessage(message.Method, message.Url, message.Headers, body) { Route = request.Route },
+            OmitsBody = omitsBody,
+        };
+    }
+
+    private Task HandleAsync(WebArrival arrival)
+    {
+        int owner = run.Calls.Owner.Value = run.NewOwner();
+        run.Calls.Host.Value = run.Hosts.Find(arrival.HostStopping)?.Life;
+        if (_isHolding || !run.Session.IsInTest)
+        {
+            return arrival.Continue(static (_, _) => { });
+        }
+
+        ObservedRequest request = run.Begin(string.Empty, isDirect: false);
+        if (run.IsTarget(request) && arrival.Message is not null)
+        {
+            return HoldAsync(arrival);
+        }
+
+        return arrival.Continue((route, status) =>
+            run.List(owner, WithMessage(request with { Route = route, Status = status }, arrival.Message)));
+    }
+
+    // The thread ends with its trials or with the process. It has no execution context, so the copies inherit nothing from the original.
+    private Task HoldAsync(WebArrival arrival)
+    {
+        _isHolding = true;
+
+        // A test with a time limit ends during the trials, and its shared fixtures must outlive them.
+        run.Session.Ended += _ => run.Session.Process.WaitUntil(() => !_isHolding, "the trials of its request");
+        var relayed = new TaskCompletionSource<Task>();
+        new Thread(Try, RequestRun.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
+        return relayed.Task.Unwrap();
+
+        void Try()
+        {
+            run.Calls.Owner.Value = CallWatch.Unobserved;
+            if (ExecutePlan(arrival) is { } answer)
+            {
+                (_isHolding, run.HasTestContinued, run.Calls.DefaultOwner) = (false, true, 0);
+                run.Rows.Close();
+                relayed.SetResult(answer.Relay());
+            }
+            else
+            {
+                run.Session.Abandon();
+            }
+        }
+    }
+
+    /// <summary>Returns the answer with which the test continues, if any.</summary>
+    private WebAnswer? ExecutePlan(WebArrival arrival)
+    {
+        var copies = new RequestCopies(run, SendAsync, arrival.HostStopping);
+        TrialResult? result = new CopyTrials(run, copies).ExecutePlan();
+        bool isAsTestExpects = !run.Plan.Waits
+            && result is { Second: null, Trial.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
+            && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested && run.Session.IsInTest;
+        return isAsTestExpects ? copies.LatestAnswer : null;
+
+        Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation) =>
+            (host?.Send ?? arrival.Send)(MessageOf(partner, arrival.Message!.Value), enter, cancellation);
+    }
+
+    private WebMessage MessageOf(RequestMessage? partner, WebMessage original) => partner is null ? original
+        : (partner.Method, partner.UrlWithKeysOf(run.Plan.Route, original.Url), [.. partner.Headers],
+            Convert.FromBase64String(partner.Body));
+}

@@ -1,0 +1,159 @@
+using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Sqlite;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Tests.Rows;
+
+/// <summary>Compares and restores the rows of all databases that a test process uses. Its methods block a thread of that process.</summary>
+internal sealed class CommittedRows
+{
+    private const string LockRemedy = "End each transaction before the next request, also after an error.";
+    private const string AccessRemedy = "Give the test a database that its administrator can read and write directly.";
+
+    private readonly List<IMarkedDatabase> _databases = [];
+    private readonly RowGaps _gaps = new();
+    private readonly SqliteLibraries _sqlite;
+    private readonly CallWatch _calls;
+    private readonly UsedDatabases _used;
+    private readonly RowBudget _budget;
+    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables;
+
+    public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
+    {
+        _calls = calls;
+        _used = new UsedDatabases(process, calls, variablesOf, _gaps);
+        _budget = new RowBudget(_gaps);
+        _sqlite = process.Assemblies.Sqlite;
+        _sqlite.Completed = _used.OnSqliteStatement;
+    }
+
+    public IReadOnlyList<CoverageGap> Gaps => _gaps.All;
+
+    /// <summary>Grows if the process opens another database.</summary>
+    public int Databases => _databases.Count + _calls.Memory.Stores.Count;
+
+    /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
+    public void Mark()
+    {
+        _sqlite.Writes.Restart(_sqlite);
+        _calls.OpeningDatabase = () => _used.MarkNew(Add);
+        _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
+        _used.MarkNew(Add);
+    }
+
+    /// <summary>Returns the changes since <see cref="Mark"/>. If they are unknown, one of the <see cref="Gaps"/> says why.</summary>
+    public IReadOnlyList<RowChange> Changes()
+    {
+        foreach (string server in _used.UnmarkedServers())
+        {
+            _lacksDatabase = true;
+            _gaps.Add(
+                GapKind.Unreadable,
+                $"The rows on {server} could not be compared: the database of the application's session was not found.",
+                "Connect directly to a database of the application, and not to a template or a proxy.");
+        }
+
+        List<RowChange> changes = [];
+        if (_lacksDatabase || !_databases.TrueForAll(database => TryRead(database, changes)) || !_budget.TryKeep(changes))
+        {
+            return [new RowChange(string.Empty, string.Empty) { Kind = RowChangeKind.Unknown }];
+        }
+
+        _hasCompared = true;
+        return changes;
+    }
+
+    /// <summary>Undoes the changes since <see cref="Mark"/>. Returns false if that fails, for example because of a leaked lock.</summary>
+    public bool Restore() => Restore(out _);
+
+    /// <summary>
+    /// From now on, restoring drops the tables that a request has created, instead of emptying them. This suits a request that fails
+    /// if they exist. Returns whether it has dropped any.
+    /// </summary>
+    public bool DropCreatedTables()
+    {
+        _dropsCreatedTables = true;
+        _dropsCreatedTables = Restore(out bool hasDropped) && hasDropped;
+        return _dropsCreatedTables;
+    }
+
+    /// <summary>Closes the connections, which would prevent the test from dropping its database.</summary>
+    public void Close()
+    {
+        _calls.OpeningDatabase = null;
+        _calls.Sending = null;
+        _databases.ForEach(static database => database.Close());
+        _databases.Clear();
+    }
+
+    /// <summary>Returns false if the database does not exist.</summary>
+    private bool Add(IMarkedDatabase database)
+    {
+        try
+        {
+            if (!database.Mark())
+            {
+                database.Close();
+                return false;
+            }
+
+            _databases.Add(database);
+        }
+        catch (DatabaseException failure)
+        {
+            Report(GapKind.Unreadable, database, "compared", failure);
+            _lacksDatabase = true;
+            database.Close();
+        }
+
+        return true;
+    }
+
+    private bool TryRead(IMarkedDatabase database, List<RowChange> changes)
+    {
+        try
+        {
+            changes.AddRange(database.ReadChanges());
+            return true;
+        }
+        catch (DatabaseException failure)
+        {
+            Report(_hasCompared || failure.IsLocked ? GapKind.NotCompared : GapKind.Unreadable, database, "compared", failure);
+            return false;
+        }
+    }
+
+    private bool Restore(out bool hasDropped)
+    {
+        hasDropped = false;
+        foreach (IMarkedDatabase database in _databases.ToArray())
+        {
+            try
+            {
+                database.Restore();
+                hasDropped |= _dropsCreatedTables && database.DropCreatedTables();
+            }
+            catch (DatabaseException failure) when (failure.IsLocked && _hasRestored)
+            {
+                // One trial has leaked a lock. The remaining trials get a new run.
+                return false;
+            }
+            catch (DatabaseException failure)
+            {
+                Report(GapKind.NotTried, database, "restored", failure);
+                return false;
+            }
+        }
+
+        _hasRestored = true;
+        return true;
+    }
+
+    private void Report(GapKind kind, IMarkedDatabase database, string purpose, DatabaseException failure) => _gaps.Add(
+        kind,
+        $"The rows of the database {database.Name} could not be {purpose}: {failure.Message}.",
+        failure.Remedy ?? (failure.IsLocked ? LockRemedy : AccessRemedy));
+}

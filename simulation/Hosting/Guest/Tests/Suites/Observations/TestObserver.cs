@@ -1,0 +1,286 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Guest.Tests.Suites.Stops;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+
+// The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
+
+namespace SimGraph.Hosting.Guest.Tests.Suites.Observations;
+
+/// <summary>Watches what the tests of a run use and leak, and adds that to the result.</summary>
+internal sealed class TestObserver
+{
+    private const int GraceMilliseconds = 1000;
+    private const int ResumeMilliseconds = 100;
+
+    private readonly TestSession _session;
+    private readonly StaticFields _fields = new();
+    private readonly FailedTasks _failures;
+    private readonly TestLeaks _leaks;
+    private readonly Func<bool> _hasFaults;
+
+    // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
+    private readonly AsyncLocal<object?> _singleton = new();
+    private readonly List<HostedThread> _applications = [];
+    private StaticFields? _fieldsAfterEnd;
+    private (TestRunResult? Leak, bool IsKnown) _afterGrace;
+    private TestUsage _usage;
+    private bool _hasBegun;
+
+    public TestObserver(TestSession session, ThreadControl threads, Func<bool> hasFaults)
+    {
+        (_session, _hasFaults) = (session, hasFaults);
+        Outside = new OutsideCalls(port => session.Process.Shared.PublishedPorts(session.Process.Machine, port) is not null);
+        session.Starting += _ => AppDomain.CurrentDomain.FirstChanceException += (_, raised) => Outside.OnThrown(raised.Exception);
+        var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
+        _failures = new FailedTasks(own);
+        _leaks = new TestLeaks(session, threads, own, _singleton);
+        if (session.Run is { Tests: [_], Requests: null or { Target: null } })
+        {
+            session.Process.Stops = new StopWatcher(session.Process, own, _singleton);
+        }
+
+        Hangs = new TestHangs(session.Process);
+        Stops?.Judge.Waiting += Hangs.Restart;
+        session.Began += _ =>
+        {
+            _hasBegun = true;
+            Hangs.Restart();
+        };
+        session.Finished += () =>
+        {
+            if (_hasBegun)
+            {
+                Hangs.Restart();
+                _fieldsAfterEnd = new StaticFields();
+                threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
+                _leaks.NoteReadyMethods();
+                threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");
+                _leaks.Collect();
+                AwaitStoppedWork();
+            }
+        };
+        session.Process.Descriptors.Added += number => OnCreated(number);
+        session.Contribute(Complete);
+    }
+
+    /// <summary>Raised for the calls before <see cref="ThreadCall.NameMethod"/>, except plain switch points.</summary>
+    public event Action<ThreadCall, object?>? Called;
+
+    /// <summary>Answers the calls from <see cref="ThreadCall.AskService"/> on. It may block and throw.</summary>
+    public Func<ThreadCall, object?, bool>? Intercept { get; set; }
+
+    /// <summary>Receives every call before anything else does. It may block.</summary>
+    public Action<ThreadCall>? Gate { get; set; }
+
+    /// <summary>Receives the thread on which a factory runs the entry point of an application.</summary>
+    public Action<HostedThread>? StartingApplication { get; set; }
+
+    public TestHangs Hangs { get; }
+
+    public OutsideCalls Outside { get; }
+
+    private StopWatcher? Stops => _session.Process.Stops;
+
+    private bool IsWorkOfTest => _session.IsInTest && IsOutsideSingleton;
+
+    private bool IsOutsideSingleton => ThreadControl.Self is { Initializers: 0 } && _singleton.Value is null;
+
+    /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
+    public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        Gate?.Invoke(call);
+        if (_applications.Contains(self) && _singleton.Value is null)
+        {
+            _singleton.Value = _applications;
+            Stops?.OnMain();
+        }
+
+        Stops?.OnCall(self, call, subject, milliseconds);
+
+        // Nearly all calls are switch points.
+        if (call is ThreadCall.SwitchInPackage or ThreadCall.Switch or >= ThreadCall.NameMethod)
+        {
+            return;
+        }
+
+        if (self.Initializers == 0)
+        {
+            _fields.OnCall(call, subject);
+            _fieldsAfterEnd?.OnCall(call, subject);
+        }
+
+        InformSchedule(self, call, subject, milliseconds);
+        Called?.Invoke(call, subject);
+        switch (call)
+        {
+            case ThreadCall.UseClock:
+                _usage |= TestUsage.Clock;
+                break;
+            case ThreadCall.UseRandomness:
+                _usage |= TestUsage.Randomness;
+                break;
+            case ThreadCall.UseHashOrder:
+                _usage |= TestUsage.HashOrder;
+                break;
+            case ThreadCall.BeginInitializer when self.Initializers == 0:
+                _singleton.Value ??= self;
+                break;
+            case ThreadCall.EndInitializer when self.Initializers == 1 && _singleton.Value == self:
+                _singleton.Value = null;
+                break;
+            case ThreadCall.InspectTask when subject is Task { IsFaulted: true } inspected:
+                _failures.OnInspected(inspected);
+                break;
+            case ThreadCall.FailTask when _hasBegun && _singleton.Value is null:
+                _failures.OnFailed((Task)subject!, _session.Current!.Name);
+                break;
+
+            // The constructor makes this call before the task has a status.
+            case ThreadCall.Resume when subject is Task { Status: TaskStatus.Created } method:
+                OnAsyncMethod(method);
+                break;
+            case ThreadCall.ChangeTimer:
+                _leaks.OnTimer(subject!, IsWorkOfTest);
+                break;
+        }
+    }
+
+    /// <param name="resource">A <see cref="HostedThread"/> that has been started, or the number of a new descriptor.</param>
+    public void OnCreated(object resource)
+    {
+        if (IsOutsideSingleton && resource is HostedThread thread && IsStartingApplication())
+        {
+            _applications.RemoveAll(static application => application.HasEnded);
+            _applications.Add(thread);
+            StartingApplication?.Invoke(thread);
+        }
+        else if (IsWorkOfTest)
+        {
+            _leaks.OnCreated(resource);
+        }
+    }
+
+    // A WebApplicationFactory runs Main on a new thread when it is first used. Like a singleton, that work does not belong to that test.
+    private static bool IsStartingApplication() => Caller.Unsimulated(static () =>
+        OwnCode.CallerIn(new StackTrace())?.DeclaringType?.FullName is { } caller
+        && caller.StartsWith(WebHooks.MainStarter.Type, StringComparison.Ordinal));
+
+    private static bool UsesTime(ThreadCall call, int milliseconds) => call switch
+    {
+        ThreadCall.UseClock or ThreadCall.ChangeTimer => true,
+        ThreadCall.Sleep or ThreadCall.Join or ThreadCall.EnterLock or ThreadCall.WaitForPulse
+            or ThreadCall.WaitOne or ThreadCall.WaitAny or ThreadCall.WaitAll => milliseconds > 0,
+        _ => false,
+    };
+
+    private static string? ActionOf(ThreadCall call, object? subject) => call switch
+    {
+        ThreadCall.UseClock => ThreadTimeline.ReadsClock,
+        ThreadCall.UseRandomness => "takes a random value",
+        ThreadCall.UseHashOrder => "uses hash codes",
+        ThreadCall.ChangeTimer => CoreLibrary.StateOfTimer(subject!) switch
+        {
+            CancellationTokenSource => "schedules the cancellation of a token (CancelAfter)",
+            Task => "begins a delay or a timeout",
+            _ => "sets a timer",
+        },
+        ThreadCall.Pulse or ThreadCall.PulseAll => "signals the threads that are waiting",
+        _ => null,
+    };
+
+    private void InformSchedule(HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        TestSchedule schedule = _session.Process.Races.Schedule!;
+        if (call == ThreadCall.UseClock)
+        {
+            schedule.ReachClock(self);
+        }
+
+        if (self.Initializers == 0 && UsesTime(call, milliseconds))
+        {
+            schedule.OnUseOfTime();
+        }
+
+        if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
+        {
+            schedule.Note(self, action);
+        }
+    }
+
+    private void OnAsyncMethod(Task method)
+    {
+        if (IsWorkOfTest)
+        {
+            _leaks.OnAsyncMethod(method);
+        }
+        else if (!_hasBegun)
+        {
+            _failures.OnFixtureTask(method);
+        }
+    }
+
+    // A violation has been judged already, and may quote an error of another service.
+    private TestRunResult ExcuseInjectedError(TestRunResult result) =>
+        result.Signature == _session.Process.Machine.World.Violation?.Name ? result
+        : InjectedErrors.Judge(result, _session.Process.Exceptions);
+
+    // The leaks of the test are those after its grace period, however long the work of a stopped object is awaited.
+    private void AwaitStoppedWork()
+    {
+        if (!_session.HasFailed && Stops is { Judge.IsOpen: true })
+        {
+            _afterGrace = (Caller.Unsimulated(FindLeak), true);
+            Stops.Judge.AwaitWork();
+        }
+    }
+
+    private TestRunResult? FindLeak() => _leaks.Judge(new TestRunResult(), _fieldsAfterEnd?.Written() ?? []);
+
+    private TestRunResult JudgeLeaks(TestRunResult passed)
+    {
+        TestRunResult? leak = _afterGrace.IsKnown ? _afterGrace.Leak : FindLeak();
+        if (Stops?.Judge.Judge(passed) is { } late)
+        {
+            return late with { Stop = late.Stop! with { OtherSignatures = leak is null ? [] : [leak.Signature] } };
+        }
+
+        return leak is null ? passed : passed with
+        {
+            Verdict = leak.Verdict,
+            Test = leak.Test,
+            IsHarmless = leak.IsHarmless,
+            Signature = leak.Signature,
+            Message = leak.Message,
+        };
+    }
+
+    private TestRunResult Complete(TestRunResult result)
+    {
+        if (_session.Run.Stop is not null)
+        {
+            TestRunResult excused = result with { Verdict = TestVerdict.Excused, ExceptionType = null };
+            return Stops?.Judge.Judge(excused) ?? excused;
+        }
+
+        // The trials of a request leave failed and unfinished work.
+        if (result.Verdict == TestVerdict.Passed && _hasBegun && _session.Run.Requests?.Target is null)
+        {
+            result = _failures.Judge(result) ?? JudgeLeaks(result);
+        }
+
+        return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with
+        {
+            HasFaults = _hasFaults(),
+            StopMoments = _session.Run.Seed == TestRun.QuietSeed ? Stops?.Moments() ?? [] : [],
+            BoundPorts = _session.Run.Seed == TestRun.QuietSeed ? Outside.BoundPorts() : [],
+            Differences = Outside.Resources.Differences(),
+            Usage = result.Usage | _usage,
+            ReadFields = _fields.Read(),
+            WrittenFields = _fields.Written(),
+        };
+    }
+}

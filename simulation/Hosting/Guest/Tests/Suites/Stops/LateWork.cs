@@ -1,0 +1,169 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
+
+/// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
+internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger ledger)
+{
+    // Work that a stop has woken, or that was about to start, has noticed the stop by then.
+    private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(2);
+
+    // Work that has noticed the stop, and acts much later, has continued nevertheless.
+    private static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
+
+    private readonly AsyncLocal<(WorkOwner? Owner, TimeSpan Since)> _unwinds = new();
+    private readonly StopText _text = new(process, own);
+
+    // A value of an AsyncLocal does not reach the method that awaits the current one.
+    private long _unwindingStep = -1;
+    private int _examinations;
+
+    private World World => process.Machine.World;
+
+    public void OnCall(OwnerCall current, ThreadCall call, object? subject)
+    {
+        if (call is ThreadCall.ChangeState or ThreadCall.ResetState)
+        {
+            NoteFlag(current, (string)subject!);
+        }
+
+        if (current.Origin is not { } origin)
+        {
+            return;
+        }
+
+        // These actions may also be part of noticing the stop.
+        if ((StopOf(origin) ?? StopOf(origin.HostCall)) is { } stop && World.Now - stop.Ended > Reaction
+            && ActionOf(call, subject) is { } action)
+        {
+            OnEffect(origin, action);
+        }
+
+        if (call == ThreadCall.CallBack)
+        {
+            origin.HasRaisedEvent |= subject is not null;
+            OnEffect(origin, "invokes a callback");
+        }
+        else if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
+            || (call is ThreadCall.ReadFlag or ThreadCall.ResetState && IsFlag(origin, (string)subject!)))
+        {
+            origin.Owner?.HasUnwound = true;
+            if (origin.Owner?.Stops.Count > 0 || origin.HostCall?.Owner?.Stops.Count > 0)
+            {
+                (_unwinds.Value, _unwindingStep) = ((origin.Owner, World.Now), World.Scheduler.Steps);
+            }
+        }
+    }
+
+    /// <summary>Notes an action that other objects can see.</summary>
+    public void OnEffect(OwnerCall origin, string action)
+    {
+        bool unwinds = _unwinds.Value.Owner == origin.Owner && World.Now - _unwinds.Value.Since < Unwinding;
+        if (!unwinds && _unwindingStep != World.Scheduler.Steps)
+        {
+            Examine(origin, action, needsOwnFrame: true);
+        }
+    }
+
+    /// <summary>A last flush is too late as well. An asynchronous write runs on a thread without the user's frames.</summary>
+    public void OnFileWrite(OwnerCall origin) => Examine(origin, "writes to a file", needsOwnFrame: false);
+
+    public void OnResume(StartedWork work)
+    {
+        if (work.Call.Origin is { HasRaisedEvent: false, IsOfHost: false } origin && StopOf(origin) is { } stop
+            && World.Now - stop.Ended > Reaction && Caller.Unsimulated(() => IsCallback(work)))
+        {
+            stop.Activity = (work, "continues as a callback", World.Now, Caller.Unsimulated(() => _text.AwaitOf(work)));
+        }
+    }
+
+    private static bool IsFlag(OwnerCall origin, string field) =>
+        origin.Owner?.Flags.Contains(field) == true || origin.HostCall?.Owner?.Flags.Contains(field) == true;
+
+    private static void NoteFlag(OwnerCall? call, string field)
+    {
+        for (; call is { IsPending: true }; call = call.Caller)
+        {
+            if (call.Owner is { Stops: [.., var stop], Flags: var flags } && stop.Includes(call) && !flags.Contains(field))
+            {
+                flags.Add(field);
+            }
+        }
+    }
+
+    private static string? ActionOf(ThreadCall call, object? subject) => call switch
+    {
+        ThreadCall.ChangeState => $"changes `{(string)subject!}`",
+        ThreadCall.WriteCollection => "changes a collection",
+        ThreadCall.ChangeTimer when CoreLibrary.StateOfTimer(subject!) is Task => "begins another delay",
+        ThreadCall.CreateException when subject is ObjectDisposedException => "uses a disposed object",
+        _ => null,
+    };
+
+    // Main itself continues after its host has stopped.
+    private static ObservedStop? StopOf(OwnerCall? origin) => origin is null or { IsMain: true }
+        ? null
+        : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
+
+    private bool IsCallback(StartedWork work) => process.Tests is { } tests && work.IsCodeOf(tests.Assembly!.GetType(tests.Current!.Class));
+
+    private void Examine(OwnerCall origin, string action, bool needsOwnFrame)
+    {
+        if (!origin.IsOfHost && StopOf(origin) is { } nearest)
+        {
+            Examine(nearest, origin, action, needsOwnFrame);
+        }
+
+        if (StopOf(origin.HostCall) is { } ofHost)
+        {
+            Examine(ofHost, origin, action, needsOwnFrame);
+        }
+    }
+
+    private void Examine(ObservedStop stop, OwnerCall origin, string action, bool needsOwnFrame)
+    {
+        if (!CheckLimits.LateActions.Allows(++_examinations, NotedGaps.Add))
+        {
+            return;
+        }
+
+        StackTrace stack = Caller.Unsimulated(() => new StackTrace(_text.HasLines));
+        if (Caller.Unsimulated(FindWork) is { } work)
+        {
+            stop.Activity = (work, action, World.Now, Caller.Unsimulated(() => _text.PlaceIn(stack) ?? _text.AwaitOf(work)));
+        }
+
+        StartedWork? FindWork()
+        {
+            // The worker of a shared object keeps the context of whichever caller has started it.
+            StartedWork[] alive = stop.Owner.IsHost
+                ? Array.FindAll(ledger.LeftBy(origin), one => one.Call.Origin == origin)
+                : ledger.AliveAfter(stop);
+            bool isShared = alive.Any(one => !stop.Owner.HasCodeOf(one) && !IsCallback(one) && !one.IsAwaitedByAny(alive)
+                && !alive.Any(inner => stop.Owner.HasCodeOf(inner) && one.IsFunction() && inner.IsAwaitedByAny([one])));
+            bool hasOwnFrame = stack.GetFrames().Any(frame => own.Contains(frame.GetMethod()));
+            bool isAwaited = alive.Any(one => one.IsAwaitedOutside(alive, own));
+            stop.IsWorkAwaited |= isAwaited;
+            if (isShared || isAwaited || (needsOwnFrame && !hasOwnFrame))
+            {
+                return null;
+            }
+
+            StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
+            bool isInOwner = stack.GetFrames().Any(frame => stop.Owner.HasCodeOf(frame.GetMethod()?.DeclaringType));
+            if (stop.Owner.IsHost)
+            {
+                outermost ??= Array.Find(stop.Left, one => one.IsTimer && one.Call.Origin == origin && stop.Owner.HasCodeOf(one));
+                return outermost?.HostCall is null ? null : outermost;
+            }
+
+            return outermost ?? (isInOwner ? stop.Owner.LatestWork : null);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+
+namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
+
+/// <summary>One call of a stop method, and what the work of its object has done afterwards.</summary>
+internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan began)
+{
+    // A test that gives a stop less time checks how it is cancelled.
+    private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4.5);
+    private static readonly TimeSpan TimerSlack = TimeSpan.FromMilliseconds(5);
+
+    private readonly int _waits = owner.Waits;
+    private readonly bool _followsUnwinding = owner is { HasUnwound: true, IsHost: false };
+
+    // The counterpart of a start may leave the constructor's work to the disposal.
+    private readonly bool _hasNoStart = owner.Starts is [".ctor"] && !Caller.Unsimulated(() =>
+        owner.Type.GetMethods(Members.OfInstance).Any(static one => one.Name.Contains("Start", StringComparison.Ordinal)));
+
+    private bool _isCutShort;
+
+    public WorkOwner Owner => owner;
+
+    public OwnerCall Call => call;
+
+    public TimeSpan Began => began;
+
+    /// <summary>A second call that the simulator has made while this one was pending.</summary>
+    public OwnerCall? Second { get; set; }
+
+    /// <summary>Null unless the run is described.</summary>
+    public StackTrace? Stack { get; init; }
+
+    public CancellationToken Limit { get; set; }
+
+    public TimeSpan? TimeLimit { get; set; }
+
+    /// <summary>The later calls that count as part of it, such as the second stop and the disposal of a host.</summary>
+    public List<OwnerCall> Followers { get; } = [];
+
+    public bool IsPending => call.IsPending || Followers.Exists(static follower => follower.IsPending);
+
+    public TimeSpan? Ended { get; private set; }
+
+    public bool HasTimedOut { get; private set; }
+
+    /// <summary>False until it has returned, if it has failed, and after a new start.</summary>
+    public bool IsInForce { get; set; }
+
+    /// <summary>The work that was alive when it began.</summary>
+    public StartedWork[] Found { get; set; } = [];
+
+    /// <summary>The objects that its owner has created and keeps in its fields.</summary>
+    public WorkOwner[] Children { get; init; } = [];
+
+    /// <summary>The later stop that has ended the work which this one has left, if any.</summary>
+    public ObservedStop? Successor => owner.Stops.Find(later =>
+        later is { IsInForce: true, Left: [] } && later.Call.Number > call.Number && Array.Exists(later.Found, Left.Contains));
+
+    /// <summary>The work that was alive when it returned.</summary>
+    public StartedWork[] Left { get; set; } = [];
+
+    /// <summary>The first sign that the work continues its job.</summary>
+    public (StartedWork Work, string Action, TimeSpan At, string? Place)? Activity { get; set; }
+
+    /// <summary>Whether its caller awaits the remaining work separately.</summary>
+    public bool IsWorkAwaited { get; set; }
+
+    /// <summary>Whether it can no longer lead to a finding. Read it unsimulated.</summary>
+    public bool HasEndedCleanly =>
+        this is { Ended: not null, Activity: null, HasTimedOut: false, Owner.IsHost: false } && !Left.Any(static work => work.IsAlive);
+
+    public bool IsAwaited => call.Result is not null;
+
+    /// <summary>An object with both a stop and a disposal may keep some work between them.</summary>
+    public bool IsFinal => !owner.IsDisposable || IsDisposal(call) || Followers.Exists(IsDisposal);
+
+    public string Name => $"{StartedWork.NameOf(owner.Type)}.{call.Method}";
+
+    public string FullName => $"{owner.Type.Namespace}.{Name}".TrimStart('.');
+
+    public void End(TimeSpan now)
+    {
+        if (Ended is null)
+        {
+            _isCutShort = Limit.IsCancellationRequested || (TimeLimit >= TimeSpan.Zero && now - began >= TimeLimit - TimerSlack);
+            HasTimedOut = Limit.IsCancellationRequested && now - began >= TimeoutMin;
+
+            // A long time limit is a grace period, after which the work must end, unless the stop reports the outcome.
+            _isCutShort &= now - began < TimeoutMin || call.Result is null or Task<bool>;
+        }
+
+        Ended = Activity is null ? now : Ended;
+        bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver;
+        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || (hasSucceeded && !_isCutShort));
+    }
+
+    public bool Includes(OwnerCall other) => other == call || Followers.Contains(other);
+
+    /// <summary>Whether it must end the work of a call.</summary>
+    public bool Covers(OwnerCall? origin) => origin?.Owner == owner
+        ? origin.Number <= call.Number && (IsFinal || _hasNoStart || origin.Method != ".ctor")
+        : IsFinal && origin is { Owner.WasStopped: false } && origin.Caller?.Owner == owner && Children.Contains(origin.Owner);
+
+    public IEnumerable<StopMoment> Moments()
+    {
+        // The test has ended the work in another way, on which the object may rely.
+        if (!IsInForce || IsWorkAwaited || Successor is not null || (Found is [] && _followsUnwinding))
+        {
+            yield break;
+        }
+
+        var asInTest = new StopMoment(owner.Number, call.Method, Wait: null) { TimeLimit = TimeLimit };
+        if (Left is not [] && !owner.IsHost && Followers is [])
+        {
+            yield return asInTest;
+        }
+
+        // A service may rely on the notifications and the order of its host.
+        int? host = call.Caller?.Owner is { IsHost: true, Stops: [var ofHost] } && ofHost.Includes(call.Caller)
+            ? ofHost.Owner.Number : null;
+        for (int wait = 1; wait <= _waits && CheckLimits.WaitsOfOwner.Allows(wait, NotedGaps.Add); wait++)
+        {
+            yield return asInTest with { Wait = wait, Host = host };
+        }
+
+        // A disposal must tolerate further calls, and a host may be stopped both by its lifetime and by its user.
+        bool mayOverlap = call.Method == nameof(IAsyncDisposable.DisposeAsync) || owner.Type.GetInterface("IHostedService") is not null;
+        if (IsAwaited && Ended > began && mayOverlap && Followers is [])
+        {
+            yield return asInTest with { IsDoubled = true };
+        }
+    }
+
+    private static bool IsDisposal(OwnerCall call) => call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
+}

@@ -1,0 +1,83 @@
+using System.Diagnostics;
+using System.Reflection;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
+
+/// <summary>A task, a thread or a timer of the user's code.</summary>
+/// <param name="handle">The <see cref="Task"/>, the <see cref="HostedThread"/> or the runtime's timer.</param>
+/// <param name="code">The type of an async method, the method of a task, or the method that has created a thread or a timer.</param>
+/// <param name="call">The call in which it has started.</param>
+internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call)
+{
+    private bool? _isOfSingleton;
+
+    public object Handle => handle;
+
+    public MemberInfo Code => code;
+
+    public OwnerCall Call => call;
+
+    public TimeSpan At { get; init; }
+
+    /// <summary>Null unless the run is described.</summary>
+    public StackTrace? Stack { get; init; }
+
+    public bool IsTimer => handle is not (Task or HostedThread);
+
+    /// <summary>Uses reflection, so a thread of the program must read it unsimulated.</summary>
+    public bool IsAlive => handle switch
+    {
+        Task task => !task.IsCompleted && AsyncFrame.In(task) is not [{ State: IAsyncDisposable, IsAwaiting: false }],
+        HostedThread thread => !thread.HasEnded,
+        _ => Members.Read(handle, "_dueTime") is not uint.MaxValue,
+    };
+
+    public string Name
+    {
+        get
+        {
+            // With runtime-async, MoveNext is static: see AsyncStubs.
+            MethodBase method = code as MethodBase ?? ((Type)code).GetMethod("MoveNext", Members.OfInstance | BindingFlags.Static)!;
+            string name = CallSites.NameOf(method).Split('.', '-')[^1];
+            string full = name == "ctor" ? NameOf(Class) : $"{NameOf(Class)}.{name}";
+            bool isLambda = code.Name.Contains(">b__", StringComparison.Ordinal) || name == "ctor";
+            return IsTimer ? $"a timer of {full}" : handle is HostedThread ? $"a thread of {full}" : isLambda ? $"a task of {full}" : full;
+        }
+    }
+
+    /// <summary>Whether its class keeps an instance for the whole process.</summary>
+    public bool IsOfSingleton => _isOfSingleton ??= Caller.Unsimulated(() =>
+        Class.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == Class));
+
+    /// <summary>The call of a host that must end it. Null if the stop of a nearer owner was responsible.</summary>
+    public OwnerCall? HostCall => call.Origin is var origin && origin?.Owner is { WasStopped: true } owner && owner.HasCodeOf(this)
+        ? null
+        : origin?.HostCall;
+
+    private Type Class { get; } = ClassOf(code as Type ?? code.DeclaringType!);
+
+    public static string NameOf(Type type) => type.Name.Split('`')[0];
+
+    /// <summary>Ignores the arguments of generic types.</summary>
+    public static bool Inherits(Type? type, Type parent) =>
+        type is not null && ((type.Module, type.MetadataToken) == (parent.Module, parent.MetadataToken) || Inherits(type.BaseType, parent));
+
+    public bool IsCodeOf(Type? type) => Inherits(type, Class);
+
+    /// <summary>Whether it is a function of a static class, which works for its caller.</summary>
+    public bool IsFunction() => Class is { IsAbstract: true, IsSealed: true };
+
+    /// <summary>Whether the user's code awaits it outside the work of its owner, as it does with a task that it has received.</summary>
+    public bool IsAwaitedOutside(IReadOnlyList<StartedWork> work, OwnCode own) =>
+        handle is Task task && AsyncStack.ContinuationsOf(task).Any(next =>
+            !work.Any(one => one.Handle == next) && AsyncFrame.In(next).Exists(frame => own.Contains(frame.Type)));
+
+    public bool IsAwaitedByAny(IReadOnlyList<StartedWork> others) =>
+        handle is Task task && AsyncStack.ContinuationsOf(task).Any(next => others.Any(other => other.Handle == next));
+
+    public static Type ClassOf(Type type) => type is { Name: ['<', ..], DeclaringType: { } outer } ? ClassOf(outer) : type;
+}

@@ -1,0 +1,325 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
+
+namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
+
+/// <summary>Checks that no work outlives the stop of its owner. It receives the calls of the program's threads.</summary>
+internal sealed class StopWatcher
+{
+    private readonly HostedProcess _process;
+    private readonly OwnerCalls _calls;
+    private readonly WorkLedger _ledger;
+    private readonly LateWork _late;
+    private readonly EarlyStop? _early;
+    private readonly List<ObservedStop> _stops = [];
+    private readonly List<ObservedStop> _pending = [];
+    private readonly List<OwnerCall> _hostCalls = [];
+    private string _method = string.Empty;
+    private bool _hasLeftWork;
+
+    public StopWatcher(HostedProcess process, OwnCode own, AsyncLocal<object?> singleton)
+    {
+        (_process, _ledger) = (process, new WorkLedger(process, own));
+        _calls = new OwnerCalls(singleton, _ledger);
+        _late = new LateWork(process, own, _ledger);
+        Judge = new StopJudge(process, own, _ledger, _stops, EndStops);
+        _early = process.Tests is { Run.Stop: { } moment } session ? new EarlyStop(session, moment, _calls, Judge) : null;
+    }
+
+    public StopJudge Judge { get; }
+
+    private TimeSpan Now => _process.Machine.World.Now;
+
+    /// <summary>An object that another one stops may rely on that order, so it gets no moments.</summary>
+    public StopMoment[] Moments() =>
+    [
+        .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.LatestWork: not null })
+            .DistinctBy(static stop => stop.Owner.Type.FullName)
+            .SelectMany(static stop => stop.Moments())
+            .TakeWhile(static (_, index) => CheckLimits.EarlyStops.Allows(index + 1, NotedGaps.Add)),
+    ];
+
+    public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
+    {
+        switch (call)
+        {
+            case ThreadCall.Switch or ThreadCall.SwitchInPackage:
+            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.ReadFlag when _stops.Count == 0:
+                return;
+            case ThreadCall.NameMethod:
+                _method = (string)subject!;
+                return;
+            case ThreadCall.EnterObject or ThreadCall.EnterStop:
+                EndStops();
+                Enter(self, subject!, _method, isStop: call == ThreadCall.EnterStop);
+                return;
+            case ThreadCall.EnterStatic:
+                _calls.EnterStatic(self, (string?)subject, _method);
+                return;
+            case ThreadCall.EnterPipeline:
+                EnterPipeline(self, subject!);
+                return;
+            case ThreadCall.CreatePart when _calls.Current is null:
+                NoteStranger(subject!);
+                return;
+            case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current:
+                stop.TimeLimit ??= subject as TimeSpan?;
+                stop.Limit = !stop.Limit.CanBeCanceled && subject is CancellationToken token ? token : stop.Limit;
+                return;
+            case ThreadCall.ReturnResult:
+                _calls.Return(self, subject);
+                return;
+            case ThreadCall.LeaveObject:
+                _calls.Leave(self);
+                break;
+        }
+
+        EndStops();
+        if (call == ThreadCall.Resume && subject is Task { Status: not TaskStatus.Created } method)
+        {
+            // The method does not have its own context yet.
+            if (_hasLeftWork && _ledger.Find(method) is { } work)
+            {
+                _late.OnResume(work);
+            }
+        }
+        else if (self.Initializers == 0 && _calls.Current is { } current)
+        {
+            _late.OnCall(current, call, subject);
+            NoteWork(current, call, subject, milliseconds);
+        }
+    }
+
+    /// <summary>Called on the thread that runs the entry point of an application for a test.</summary>
+    public void OnMain() => _calls.EnterMain();
+
+    public void OnThread(HostedThread thread)
+    {
+        bool isOfRuntime = thread.Name.StartsWith(".NET ", StringComparison.Ordinal)
+            && !CoreHooks.LongRunningThread.Names.Contains(thread.Name);
+        if (!isOfRuntime && Caller.Process is not null && _calls.Current is { } current)
+        {
+            _calls.Retain(current);
+            _ledger.AddResource(thread, current);
+            current.OnWait(nameof(Thread));
+        }
+    }
+
+    public void OnOutput(bool isFile)
+    {
+        EndStops();
+        if (_calls.Current?.Origin is not { } origin)
+        {
+            return;
+        }
+
+        if (isFile)
+        {
+            _late.OnFileWrite(origin);
+        }
+        else
+        {
+            _late.OnEffect(origin, "sends on a socket");
+        }
+    }
+
+    private bool IsTest(object target) => _process.Tests is { } tests && target.GetType().FullName == tests.Current!.Class;
+
+    private void NoteStranger(object created)
+    {
+        if (!IsTest(created) && !_calls.Strangers.Contains(created.GetType()))
+        {
+            _calls.Strangers.Add(created.GetType());
+        }
+    }
+
+    private void EnterPipeline(HostedThread self, object pipeline)
+    {
+        if (_calls.Enter(self, _calls.HostOf(pipeline), _method) is { } request)
+        {
+            EnterHost(request, isStop: false);
+        }
+        else if (_calls.Current?.Owner is { IsHost: true } host)
+        {
+            host.Pipeline ??= new WeakReference(pipeline);
+        }
+    }
+
+    // A host that is only disposed does not notify its services, and so promises nothing.
+    private void EnterHost(OwnerCall call, bool isStop)
+    {
+        _calls.Retain(call);
+        if (call.Method == "StartAsync" && _process.Tests?.Assembly!.ManifestModule is { } tests)
+        {
+            call.Owner!.Fakes = _ledger.ModuleOfCaller() is { } starter && starter != tests ? tests : null;
+        }
+
+        if (isStop && call.Owner!.Stops is [var first])
+        {
+            Prolong(first, call);
+        }
+        else if (call.Method == "StopAsync")
+        {
+            Observe(new ObservedStop(call.Owner!, call, Now) { Stack = _ledger.Describe() });
+        }
+        else if (!isStop && _process.Tests is not null && CheckLimits.EarlyStops.Allows(_hostCalls.Count + 1, NotedGaps.Add))
+        {
+            _hostCalls.Add(call);
+        }
+    }
+
+    private void Enter(HostedThread self, object target, string method, bool isStop)
+    {
+        _early?.BeforeCall(self, target, isStop);
+
+        // The disposal of a test class does not promise to end what its tests have started.
+        bool isTest = _calls.Current is null && IsTest(target);
+        if (_calls.Enter(self, isTest ? null : target, method) is not { } call)
+        {
+            return;
+        }
+
+        if (WorkOwner.IsAHost(target))
+        {
+            EnterHost(call, isStop);
+        }
+        else if (method == ".ctor" && call.Caller is { } creator)
+        {
+            NoteWork(creator, ThreadCall.CreatePart, target, milliseconds: 0);
+        }
+        else if (method == ".ctor")
+        {
+            NoteStranger(target);
+        }
+        else if (isStop)
+        {
+            BeginStop(call, target);
+        }
+        else if (call is { Method: "StoppedAsync", Caller.IsOfHost: true, Owner.Stops: [var stop, ..] })
+        {
+            // An IHostedLifecycleService may await its work in this last phase of its stop.
+            stop.Activity = null;
+            Prolong(stop, call);
+        }
+        else if (call.Owner is { } owner && owner.Starts.Contains(method) && call.Caller?.IsWithin(owner) != true)
+        {
+            owner.Restart();
+        }
+    }
+
+    private void BeginStop(OwnerCall call, object target)
+    {
+        // An asynchronous stop may start the first work of its object.
+        if (call.Method.EndsWith("Async", StringComparison.Ordinal))
+        {
+            _calls.Retain(call);
+        }
+
+        if (_stops.Count >= CheckLimits.OpenStops.Max)
+        {
+            Caller.Unsimulated(() => _stops.RemoveAll(static stop => stop.HasEndedCleanly));
+        }
+
+        // Work cannot await its own end, and a second stop may return at once while the first one waits.
+        call.Owner?.WasStopped = true;
+        if (call.Owner is not { } owner || call.Caller?.IsWithin(owner) == true || _pending.Exists(stop => stop.Owner == owner)
+            || !CheckLimits.OpenStops.Allows(_stops.Count + 1, NotedGaps.Add))
+        {
+            return;
+        }
+
+        Observe(new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) });
+    }
+
+    private void Prolong(ObservedStop stop, OwnerCall follower)
+    {
+        stop.Followers.Add(follower);
+        stop.IsInForce = false;
+        _pending.Remove(stop);
+        _pending.Add(stop);
+    }
+
+    private void Observe(ObservedStop stop)
+    {
+        stop.Found = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        Array.ForEach([stop.Owner.Stops, _stops, _pending], list => list.Add(stop));
+    }
+
+    // A continuation on the task of a stop would change the run. No code acts before its next call of the simulator.
+    private void EndStops()
+    {
+        while (_pending.Find(static stop => !stop.IsPending) is { } stop)
+        {
+            _pending.Remove(stop);
+            End(stop);
+        }
+
+        while (_hostCalls.Find(static call => !call.IsPending) is { } call)
+        {
+            _hostCalls.Remove(call);
+            NoteMoment(call);
+        }
+    }
+
+    private void NoteMoment(OwnerCall hostCall)
+    {
+        WorkOwner host = hostCall.Owner!;
+        if (Caller.Unsimulated(() => _ledger.LeftBy(hostCall).FirstOrDefault(host.HasCodeOf)) is { } work)
+        {
+            host.LatestWork = work;
+            host.OnWait(Caller.Unsimulated(() => work.Code.Name));
+        }
+    }
+
+    private void End(ObservedStop stop)
+    {
+        stop.End(Now);
+        stop.Left = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        _hasLeftWork |= stop.Left is not [];
+    }
+
+    private void NoteWork(OwnerCall current, ThreadCall call, object? subject, int milliseconds)
+    {
+        if (call is ThreadCall.Resume or ThreadCall.QueueWork or ThreadCall.ChangeTimer or ThreadCall.CreatePart)
+        {
+            _calls.Retain(current);
+        }
+
+        switch (call)
+        {
+            case ThreadCall.CreatePart when current.Owner is { } owner && !owner.Parts.Contains(subject!.GetType()):
+                owner.Parts.Add(subject.GetType());
+                break;
+            case ThreadCall.Resume when subject is Task method && AsyncFrame.TypeOfNew(method) is { } code:
+                _ledger.AddAsyncMethod(method, code, current);
+                current.OnWait(code.Name);
+                break;
+            case ThreadCall.QueueWork when subject is Task { Status: TaskStatus.WaitingToRun } task:
+                _ledger.AddTask(task, current);
+                current.OnWait(nameof(ThreadCall.QueueWork));
+                break;
+            case ThreadCall.ChangeTimer when IsCallbackTimer(subject!):
+                _ledger.AddResource(subject!, current);
+                current.OnWait(nameof(Timer));
+                if (milliseconds >= 0 && current is { IsPending: true, IsOfHost: false, Owner.Stops: [.., var last] }
+                    && current.Number > last.Call.Number)
+                {
+                    current.Owner.Restart();
+                }
+
+                break;
+            case ThreadCall.ChangeTimer or ThreadCall.Sleep or ThreadCall.WaitOne or ThreadCall.WaitForPulse:
+                current.OnWait($"{(int)call} {milliseconds}");
+                break;
+        }
+    }
+
+    // A delay or a time limit matters only if a task waits for it.
+    private static bool IsCallbackTimer(object timer) => CoreLibrary.StateOfTimer(timer) is var state
+        && state is not (Task or CancellationTokenSource) && state?.GetType().DeclaringType != typeof(PeriodicTimer);
+}

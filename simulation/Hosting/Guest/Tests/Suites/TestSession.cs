@@ -1,0 +1,254 @@
+using System.Reflection;
+using SimGraph.Hosting.Guest.Runtime.Files;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Model.Violations;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Guest.Tests.Suites;
+
+/// <summary>Follows one <see cref="TestRun"/> inside the child process, and builds its result.</summary>
+internal sealed class TestSession
+{
+    // A verdict explains or outweighs those after it.
+    private static readonly TestVerdict[] BySeriousness =
+    [
+        TestVerdict.NotSimulated, TestVerdict.CollectionRace, TestVerdict.Failed, TestVerdict.Hung, TestVerdict.UnobservedException,
+        TestVerdict.Leak, TestVerdict.Passed, TestVerdict.Skipped,
+    ];
+
+    private readonly string _runner;
+    private readonly List<TestMethod> _running = [];
+    private readonly List<TestMethod> _found = [];
+    private readonly List<Func<TestRunResult, TestRunResult>> _contributions = [];
+    private readonly List<string> _sharing = [];
+    private readonly List<string?> _passed = [];
+    private readonly List<string?> _failed = [];
+    private TestRunResult? _worst;
+    private TestMethod? _latest;
+    private int _rows;
+    private bool _hasFinished;
+    private bool _beginsWithServers;
+
+    /// <param name="run">The run.</param>
+    /// <param name="runner">The path of SimGraph.TestRunner.dll.</param>
+    /// <param name="process">The process of the test assembly, before it starts.</param>
+    public TestSession(TestRun run, string runner, HostedProcess process)
+    {
+        (Run, _runner, Process) = (run, runner, process);
+    }
+
+    /// <summary>Raised on the main thread before any code of the tests, with the assembly of the runner.</summary>
+    public event Action<Assembly>? Starting;
+
+    /// <summary>Raised on the thread of a test, after its shared fixtures have been created. Some engines raise it for each row.</summary>
+    public event Action<TestMethod>? Began;
+
+    /// <summary>Raised on the thread of a test, before its shared fixtures are disposed.</summary>
+    public event Action<TestMethod>? Ended;
+
+    /// <summary>Raised on the main thread, which may wait, after all fixtures have been disposed. Then the process exits.</summary>
+    public event Action? Finished;
+
+    /// <summary>Until <see cref="Branch"/>, only its <see cref="TestRun.Beginning"/> may influence the run.</summary>
+    public TestRun Run { get; private set; }
+
+    /// <summary>May take a snapshot. Returns null, and in each copy the run that it must execute.</summary>
+    public Func<BranchPoint, TestRun?>? TakeSnapshot { get; set; }
+
+    public HostedProcess Process { get; }
+
+    /// <summary>The assembly of the tests; null until the process has started.</summary>
+    public Assembly? Assembly { get; private set; }
+
+    /// <summary>Whether a server is running that a further test could use.</summary>
+    public Func<bool> HasServers { get; set; } = static () => false;
+
+    public bool HasFailed => _worst is { IsFailure: true };
+
+    public bool IsInTest => _running.Count > 0;
+
+    /// <summary>The running test that began last; between tests, the previous one; before them, the first. Null in a listing run.</summary>
+    public TestMethod? Current => _running.Count > 0 ? _running[^1] : _latest ?? (Run.Tests.Count > 0 ? Run.Tests[0] : null);
+
+    /// <summary>Records a verdict. The result has the first of the most serious ones.</summary>
+    /// <param name="verdict">The verdict.</param>
+    /// <param name="signature">See <see cref="TestRunResult.Signature"/>.</param>
+    /// <param name="message">See <see cref="TestRunResult.Message"/>.</param>
+    /// <param name="test">The name of the test; null for <see cref="Current"/>.</param>
+    /// <param name="exceptionType">See <see cref="TestRunResult.ExceptionType"/>.</param>
+    public void Report(TestVerdict verdict, string signature, string message, string? test = null, string? exceptionType = null)
+    {
+        (verdict == TestVerdict.Passed ? _passed : _failed).Add(test ?? Current?.Name);
+        if (_worst is null || Array.IndexOf(BySeriousness, verdict) < Array.IndexOf(BySeriousness, _worst.Verdict))
+        {
+            _worst = new TestRunResult
+            {
+                Verdict = verdict,
+                Test = verdict == TestVerdict.Passed ? null : test ?? Current?.Name,
+                Signature = signature,
+                Message = message,
+                ExceptionType = exceptionType,
+                Step = Process.Machine.World.Scheduler.Steps,
+            };
+        }
+    }
+
+    /// <summary>Adds a function that completes the result. It is called after the world has stopped, outside any hosted process.</summary>
+    public void Contribute(Func<TestRunResult, TestRunResult> complete) => _contributions.Add(complete);
+
+    /// <summary>Executes the run on the main thread of the process.</summary>
+    public void Execute()
+    {
+        // Each run creates its service providers again, and ends before compiling their factories would pay.
+        AppContext.SetSwitch("Microsoft.Extensions.DependencyInjection.DisableDynamicEngine", isEnabled: true);
+        Process.Assemblies.SearchesOwnFolder = true;
+        Assembly tests = Assembly = Process.Assemblies.LoadEntry(Process.Statics.Loaded);
+        var run = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
+            .GetType("SimGraph.TestRunner.EntryPoint", throwOnError: true)!.GetMethod("Run")!
+            .CreateDelegate<Action<Assembly, string[][], bool, Func<string>?, Action<string, string?[]>>>());
+        Starting?.Invoke(Caller.Unsimulated(() => run.Method.Module.Assembly));
+        string[][] methods = [.. Run.Tests.Select(static test => new[] { test.Class, test.Method, test.Key })];
+        run(tests, methods, Run.IsParallel, Run.SelectsLate ? SelectMethod : null, Receive);
+        _hasFinished = true;
+        Finished?.Invoke();
+    }
+
+    /// <summary>Marks the end of the set-up that other runs share. Afterwards, <see cref="Run"/> may be any of them.</summary>
+    public void Branch(BranchPoint point = BranchPoint.Target)
+    {
+        if (TakeSnapshot is not { } take)
+        {
+            return;
+        }
+
+        TestRun? ofCopy = Caller.Unsimulated(() => take(point));
+        Run = ofCopy ?? Run;
+        TakeSnapshot = ofCopy is null && point == BranchPoint.Fixtures ? take : null;
+    }
+
+    /// <summary>Ends the process without the rest of the tests, which is no failure. It does not return.</summary>
+    public void Abandon()
+    {
+        _hasFinished = true;
+        _worst = new TestRunResult();
+        Process.Exit(0);
+        Process.WaitUntil(static () => false, "its process to end");
+    }
+
+    /// <summary>Records a call of <see cref="Environment.FailFast(string)"/>, such as that of a failed <c>Debug.Assert</c>.</summary>
+    public void OnFailFast(string? reason, string stack)
+    {
+        (string signature, string message) = TestFailureText.Of("Process terminated", reason, stack);
+        Report(TestVerdict.Failed, signature, message);
+    }
+
+    /// <summary>Judges the end of the process. Like a real test host, it does not wait for the threads that tests have left.</summary>
+    public void OnExit(HostedExit exit)
+    {
+        if (exit.Failure is { } failure)
+        {
+            (string signature, string message) = Caller.Unsimulated(() => TestFailureText.Of(failure));
+            message = $"An unhandled exception ended the process: {message}";
+            Report(TestVerdict.Failed, signature, message, exceptionType: failure.GetType().FullName);
+        }
+        else if (!_hasFinished || exit.Code != 0)
+        {
+            Report(TestVerdict.Failed, HostedChecks.ExitCode, $"The process ended with exit code {exit.Code} during the tests.");
+        }
+    }
+
+    public TestRunResult Complete(RunResult world)
+    {
+        if (world.Violation is { } violation)
+        {
+            Report(TestFailureText.VerdictOf(violation), violation.Name, ViolationText.Of(violation));
+        }
+        else if (_worst is null && Run.Tests.Count > 0)
+        {
+            Report(TestVerdict.NotSimulated, "not-run", "The test framework did not run this test.");
+        }
+
+        TestRunResult result = (_worst ?? new TestRunResult()) with
+        {
+            Rows = _rows,
+            BeginsWithServers = _beginsWithServers,
+            Hash = world.Hash,
+            Found = [.. _found.OrderBy(static test => test.Name, StringComparer.Ordinal)],
+        };
+        result = _contributions.Aggregate(result, static (partial, complete) => complete(partial));
+        _failed.Add(result.Verdict == TestVerdict.Leak ? null : result.Test);
+        return result with { PassedOnSharedServers = [.. _sharing.Intersect(_passed).Except(_failed).OfType<string>()] };
+    }
+
+    // The names are those of the methods of the runner's class Session.
+    private void Receive(string notification, string?[] values)
+    {
+        switch (notification, values)
+        {
+            case ("Found", [{ } type, { } method, { } key, var group, var order, var traits]):
+                _found.Add(new(type, method) { Key = key, ParallelGroup = group, IsOrdered = order is not null, Traits = traits });
+                break;
+            case ("Began", [var name]) when Find(name) is { } test:
+                Begin(test);
+                break;
+            case ("Ended", [var name]) when Find(name) is { } test && _running.Remove(test):
+                _sharing.AddRange(HasServers() ? [test.Name] : []);
+                Ended?.Invoke(_latest = test);
+                break;
+            case ("Passed", [var name]):
+                _rows++;
+                Report(TestVerdict.Passed, string.Empty, string.Empty, name);
+                break;
+            case ("Skipped", [var name, var reason]):
+                Report(TestVerdict.Skipped, string.Empty, reason ?? string.Empty, name);
+                break;
+            case ("Failed", [var name, var type, var text, var stack]):
+                _rows += name is null ? 0 : 1;
+                (string signature, string message) = TestFailureText.Of(type, text, stack);
+                Report(TestVerdict.Failed, signature, message, name, type);
+                break;
+            case ("Print", [{ } text]):
+                Process.Descriptors.Console(ProcessDescriptors.StandardError)?.WriteLine(text.TrimEnd('\n'));
+                break;
+            case ("Lacks", [{ } reason]):
+                Process.Observer!.Outside.OnRefused(reason);
+                break;
+            case ("Omits", [{ } resource, { } reason, .. var ports]):
+                Process.Observer!.Outside.Resources.Add(resource, reason, [.. ports.OfType<string>().Select(int.Parse)]);
+                break;
+            case ("Awaits", [{ } resource]):
+                Process.Observer!.Outside.Resources.OnAwaited(resource);
+                break;
+            case ("Refuse", [{ } reason]):
+                Report(TestVerdict.NotSimulated, "refused", reason);
+                break;
+        }
+    }
+
+    private string SelectMethod()
+    {
+        // A verdict names its test.
+        if (_worst is null && _latest is null)
+        {
+            Branch(BranchPoint.Fixtures);
+        }
+
+        return Run.Tests[0].Method;
+    }
+
+    private void Begin(TestMethod test)
+    {
+        if (_latest is null && Run.Requests?.Target is null)
+        {
+            _beginsWithServers = HasServers();
+            Branch();
+        }
+
+        _running.Add(_latest = test);
+        Began?.Invoke(test);
+    }
+
+    private TestMethod? Find(string? name) => Run.Tests.FirstOrDefault(test => test.Name == name);
+}

@@ -1,9 +1,0 @@
-namespace SimGraph.Hosting.Model.Coverage;
-
-/// <summary>How much the absence of a finding says about a route.</summary>
-internal enum RouteState
-{
-    Checked,
-    PartlyChecked,
-    NotReached,
-}

@@ -1,4 +1,0 @@
-namespace SimGraph.Hosting.Model.Rows;
-
-/// <summary>The names with which the application has opened a session.</summary>
-internal sealed record DatabaseLogin(string User, string Database);

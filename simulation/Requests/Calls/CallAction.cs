@@ -1,0 +1,14 @@
+namespace SimGraph.Hosting.Requests.Calls;
+
+/// <summary>What a connection can do to a <see cref="CallPart"/>.</summary>
+internal enum CallAction
+{
+    /// <summary>The connection is reset in its place.</summary>
+    Lose,
+
+    /// <summary>Its receiver does not act on it, and keeps the connection.</summary>
+    Refuse,
+
+    /// <summary>It arrives when the fault ends.</summary>
+    Hold,
+}

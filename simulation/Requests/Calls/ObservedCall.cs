@@ -1,0 +1,106 @@
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Calls;
+
+/// <summary>One round trip of an application to a database or another server.</summary>
+/// <param name="Name">The text without its values, which is the same in each execution.</param>
+/// <param name="Text">One line with the values, except for secrets.</param>
+internal sealed record ObservedCall(string Name, string Text)
+{
+    /// <summary>Identifies the request or the background work that has made the call.</summary>
+    public int Owner { get; init; }
+
+    public CallProtocol Protocol { get; init; } = CallProtocol.Sqlite;
+
+    /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted or cut off. Not for output.</summary>
+    public IReadOnlyList<string> Statements { get; init; } = [Name];
+
+    /// <summary>The name of the server's machine, <c>localhost</c> for a server in the test process, or <c>sqlite</c>.</summary>
+    public string Server { get; init; } = string.Empty;
+
+    /// <summary>What the server has answered, even if that was lost. Null without an answer.</summary>
+    public string? Answer { get; init; }
+
+    /// <summary>Whether the answer is an error.</summary>
+    public bool IsError { get; init; }
+
+    /// <summary>Whether the database has aborted the transaction because it conflicts with another (SQLSTATE 40001).</summary>
+    public bool IsSerializationFailure { get; init; }
+
+    /// <summary>The innermost line of the user's code, such as <c>Transfers.cs:21</c>.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>The file of <see cref="Source"/>.</summary>
+    public string? File { get; init; }
+
+    /// <summary>The innermost line in another file, which tells the callers of a shared method apart.</summary>
+    public string? OuterSource { get; init; }
+
+    /// <summary>The frame of <see cref="Stack"/> that the web framework has called for the route; null outside a route.</summary>
+    public string? Handler { get; init; }
+
+    /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
+    public string? Stack { get; init; }
+
+    /// <summary>The user's outermost method, such as the loop of a background service.</summary>
+    public string? Worker { get; init; }
+
+    /// <summary>The package that has called the user's outermost method, such as a message bus. Only the first execution has it.</summary>
+    public string? Dispatcher { get; init; }
+
+    /// <summary>Whether the second of two hosts has sent it.</summary>
+    public bool IsOfReplica { get; init; }
+
+    /// <summary>Whether it reads and writes in an implicit transaction, whose <see cref="CallPart.Commit"/> can be held.</summary>
+    public bool HasImplicitCommit { get; init; }
+
+    public long Step { get; init; }
+
+    public TimeSpan At { get; init; }
+
+    /// <summary>Whether it may change data, or commits.</summary>
+    public bool Writes { get; init; }
+
+    /// <summary>Whether it deletes entries of a cache.</summary>
+    public bool Removes { get; init; }
+
+    /// <summary>Whether an earlier call has begun its transaction.</summary>
+    public bool IsInTransaction { get; init; }
+
+    /// <summary>Whether a real database would guard it against overlaps, by a constraint or a transaction that the fake lacks.</summary>
+    public bool LacksGuard { get; init; }
+
+    /// <summary>The faults that are possible at this call with a real server.</summary>
+    public IReadOnlyList<MachineFaultKind> Faults { get; init; } = [];
+
+    /// <summary>Whether it can be refused only if a function in it writes. <see cref="Faults"/> has that only after a probe.</summary>
+    public bool HidesWrites { get; init; }
+
+    /// <summary>The fault that has been injected.</summary>
+    public MachineFaultKind? Fault { get; init; }
+
+    /// <summary>The name of an HTTP call or a message that its server has accepted, and that may change data.</summary>
+    public string? Effect { get; init; }
+
+    /// <summary>The whole path and query, or the exchange and routing key, of a call with an <see cref="Effect"/>.</summary>
+    public string? Address { get; init; }
+
+    /// <summary>The whole body of such a call, with its secrets. A hash stands for one that is binary or very large.</summary>
+    public string? Body { get; init; }
+
+    /// <summary>The whole body of the answer to such a call, if its status is 200.</summary>
+    public string? Result { get; init; }
+
+    /// <summary>Whether its protocol allows sending it again, as HTTP does for PUT.</summary>
+    public bool IsIdempotent { get; init; }
+
+    /// <summary>Calls with the same effect and key count once.</summary>
+    public string? IdempotencyKey { get; init; }
+
+    /// <summary>Whether it is a message that a broker has sent to the application.</summary>
+    public bool IsDelivery() => Protocol.Role == ServerRole.Broker && !Writes;
+
+    /// <summary>Whether a fault is possible, provided that its functions write.</summary>
+    public bool MaySuffer(MachineFaultKind kind) =>
+        Faults.Contains(kind) || (HidesWrites && CallFault.Of(kind) is { Action: CallAction.Refuse, Part: CallPart.Request });
+}

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+
+namespace SimGraph.Hosting.Requests.Calls;
+
+/// <summary>Finds the tables and columns that statements and baselines name. The meaning of a name plays no part.</summary>
+internal static partial class TableNames
+{
+    private const string Identifier = """(?:"(?<name>[^"]+)"|`(?<name>[^`]+)`|\[(?<name>[^\]]+)\]|(?<name>\w+))""";
+    private const string Table = @"\s+(?:ONLY\s+)?(?:" + Identifier + @"\.)*" + Identifier;
+    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    [GeneratedRegex(@"\b(?:FROM|JOIN)" + Table, Options)]
+    private static partial Regex Source { get; }
+
+    [GeneratedRegex(@"\b(?:INTO|(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM|COPY)" + Table, Options)]
+    private static partial Regex Target { get; }
+
+    [GeneratedRegex(Identifier + @"\s+IS\s+(?:NOT\s+)?NULL", Options)]
+    private static partial Regex NullTest { get; }
+
+    [GeneratedRegex(Identifier + @"\s*<(?!>)", Options)]
+    private static partial Regex UpperLimit { get; }
+
+    [GeneratedRegex(@"^\s*(?:CREATE|ALTER|DROP|DO)\b|\bFROM\s+(?:information_schema\.|pg_|sqlite_master\b)", Options)]
+    private static partial Regex Schema { get; }
+
+    /// <summary>Whether a call changes the schema, or reads the catalog.</summary>
+    public static bool ConcernsSchema(ObservedCall call) => call.Statements.Any(Schema.IsMatch);
+
+    public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
+
+    /// <summary>Triggers and functions may write further tables.</summary>
+    public static IEnumerable<string> WrittenBy(ObservedCall call) => Find(Target, call);
+
+    public static bool IsRead(string table, ObservedCall call) => ReadBy(call).Any(name => Matches(name, table));
+
+    public static bool IsWritten(string table, ObservedCall call) => WrittenBy(call).Any(name => Matches(name, table));
+
+    /// <summary>Whether a statement asks if a column is null.</summary>
+    public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));
+
+    /// <summary>Whether a statement asks if a column is below a value.</summary>
+    public static bool IsLimited(string column, ObservedCall call) => Find(UpperLimit, call).Any(name => Matches(name, column));
+
+    /// <summary>Compares in any case, and with the schemas only if both names have one.</summary>
+    public static bool Matches(string name, string table)
+    {
+        IEnumerable<string> parts = Enumerable.Reverse(name.Split('.')).Select(static part => part.Trim('"', '`'));
+        return parts.Zip(Enumerable.Reverse(table.Split('.')), StringComparer.OrdinalIgnoreCase.Equals).All(static isEqual => isEqual);
+    }
+
+    private static IEnumerable<string> Find(Regex clause, ObservedCall call) =>
+        call.Statements.SelectMany(statement => clause.Matches(statement)).Select(static match => match.Groups["name"].Value);
+}

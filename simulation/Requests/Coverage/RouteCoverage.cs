@@ -1,0 +1,37 @@
+namespace SimGraph.Hosting.Requests.Coverage;
+
+/// <summary>How far a route has been checked. A method that tests call directly counts as a route.</summary>
+internal sealed record RouteCoverage(string Route)
+{
+    /// <summary>Whether a test has sent it a request.</summary>
+    public bool IsReached { get; init; }
+
+    /// <summary>The number of trials whose fault has struck.</summary>
+    public int Trials { get; init; }
+
+    /// <summary>The distinct outcomes of those trials.</summary>
+    public IReadOnlyList<TrialOutcome> Outcomes { get; init; } = [];
+
+    public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
+
+    /// <summary>The columns and members whose values differ in each execution, and which are therefore not compared in full.</summary>
+    public IReadOnlyList<string> Generated { get; init; } = [];
+
+    public RouteState State => !IsReached ? RouteState.NotReached : Gaps is [] ? RouteState.Checked : RouteState.PartlyChecked;
+
+    /// <summary>Combines what several requests or test assemblies have shown about each route.</summary>
+    public static RouteCoverage[] Merge(IEnumerable<RouteCoverage> parts) =>
+    [
+        .. from part in parts
+           group part by part.Route into route
+           let trials = route.Sum(static one => one.Trials)
+           select new RouteCoverage(route.Key)
+           {
+               IsReached = route.Any(static one => one.IsReached),
+               Trials = trials,
+               Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
+               Gaps = [.. route.SelectMany(static one => one.Gaps).Except(trials > 0 ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
+               Generated = [.. route.SelectMany(static one => one.Generated).Distinct().Order(StringComparer.Ordinal)],
+           },
+    ];
+}

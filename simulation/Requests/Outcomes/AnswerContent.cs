@@ -1,0 +1,10 @@
+namespace SimGraph.Hosting.Requests.Outcomes;
+
+/// <summary>What an answer says besides its status.</summary>
+/// <param name="Location">The value of that header, if any.</param>
+/// <param name="Body">Null if it is empty.</param>
+internal readonly record struct AnswerContent(string? Location, string? Body)
+{
+    /// <summary>Whether the body is only the beginning of a larger one.</summary>
+    public bool IsCut { get; init; }
+}

@@ -1,0 +1,35 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+
+namespace SimGraph.Hosting.Requests.Outcomes;
+
+/// <summary>A request of a test to its application.</summary>
+/// <param name="Number">Its position in its test, from 0. Direct requests and handlers are counted separately.</param>
+/// <param name="Route">Such as <c>POST /orders/{id}/pay</c>, or <c>OrderService.PayAsync</c> for a direct request.</param>
+internal sealed record ObservedRequest(int Number, string Route)
+{
+    /// <summary>The name of its test.</summary>
+    public string Test { get; init; } = string.Empty;
+
+    /// <summary>Whether the test calls a method of the application. That cannot be copied, so each trial needs a run.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>Whether the test calls a service that it has resolved, which can be called again in a new scope.</summary>
+    public bool IsHandler { get; init; }
+
+    public bool IsHttp => !IsDirect && !IsHandler;
+
+    /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
+    public int Status { get; init; }
+
+    /// <summary>Null for a direct request, and for a stream.</summary>
+    public RequestMessage? Message { get; init; }
+
+    /// <summary>Whether the <see cref="Message"/> omits a large body. Only a run of its own test can then send the request again.</summary>
+    public bool OmitsBody { get; init; }
+
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    /// <summary>Why it cannot have trials, or some of its traffic cannot.</summary>
+    public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
+}

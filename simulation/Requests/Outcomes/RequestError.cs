@@ -1,0 +1,17 @@
+namespace SimGraph.Hosting.Requests.Outcomes;
+
+/// <summary>An exception of the application.</summary>
+/// <param name="Types">The full names of its type and of the types of its inner exceptions, outermost first.</param>
+/// <param name="Signature">Its type and the user's innermost method.</param>
+/// <param name="Text">Its type, its message and the user's frames.</param>
+internal sealed record RequestError(IReadOnlyList<string> Types, string Signature, string Text)
+{
+    /// <summary>Whether it is a programming error, such as a null reference, and no report of the failed call.</summary>
+    public bool IsUnrelated { get; init; }
+
+    /// <summary>The outermost of the user's methods that it has left; null if there is none.</summary>
+    public string? OutermostMethod { get; init; }
+
+    /// <summary>Whether a library reports that one of its objects is in use or disposed.</summary>
+    public bool IsInvalidUse { get; init; }
+}

@@ -1,0 +1,47 @@
+namespace SimGraph.Hosting.Requests.Outcomes;
+
+/// <summary>An HTTP request that can be sent again.</summary>
+/// <param name="Method">The method.</param>
+/// <param name="Url">The absolute address.</param>
+/// <param name="Headers">Each as <c>name:value</c>.</param>
+/// <param name="Body">The body in Base64.</param>
+internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<string> Headers, string Body)
+{
+    private const string NoAddress = "http://localhost/not-recorded";
+
+    /// <summary>See <see cref="ObservedRequest.Route"/>.</summary>
+    public string Route { get; init; } = string.Empty;
+
+    /// <summary>For a partner. A recording keeps this in place of the content.</summary>
+    public RequestOrigin? Origin { get; init; }
+
+    /// <summary>Removes the address, the headers and the body, any of which may have a secret in any encoding.</summary>
+    public RequestMessage WithoutContent() => Origin is null ? this : this with { Url = NoAddress, Headers = [], Body = string.Empty };
+
+    /// <summary>
+    /// Returns the address with the path values of another request, as far as their routes begin alike. A request of another test has
+    /// the keys of that test's rows, so it would otherwise not touch the same row.
+    /// </summary>
+    public string UrlWithKeysOf(string route, string url)
+    {
+        var own = new Uri(Url);
+        string[] pattern = Segments(Route.Split(' ', 2)[^1]), otherPattern = Segments(route.Split(' ', 2)[^1]);
+        string[] path = Segments(own.AbsolutePath), otherPath = Segments(new Uri(url).AbsolutePath);
+        int shared = pattern.Zip(otherPattern, AreAlike).TakeWhile(static alike => alike).Count();
+        if (path.Length != pattern.Length || otherPath.Length != otherPattern.Length || !pattern.Take(shared).Any(IsParameter))
+        {
+            return Url;
+        }
+
+        return $"{own.GetLeftPart(UriPartial.Authority)}/{string.Join('/', otherPath.Take(shared).Concat(path.Skip(shared)))}{own.Query}";
+    }
+
+    private static string[] Segments(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries);
+
+    // In a conventional route, the parameters for the controller and the action select code, and not a row.
+    private static bool IsParameter(string segment) =>
+        segment.Split('=', ':', '}')[0] is ['{', .. not ("area" or "controller" or "action")];
+
+    private static bool AreAlike(string one, string other) =>
+        one.StartsWith('{') ? IsParameter(one) && IsParameter(other) : one.Equals(other, StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,79 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Rows;
+
+namespace SimGraph.Hosting.Requests.Outcomes;
+
+/// <summary>The answer to a request, and the committed state after the background work that follows it.</summary>
+/// <param name="Status">The HTTP status. A direct request has <see cref="Returned"/> or <see cref="Threw"/>.</param>
+internal sealed record RequestOutcome(int Status)
+{
+    /// <summary>The status of a request that has no answer after <see cref="PatienceSeconds"/>.</summary>
+    public const int Hung = 0;
+
+    /// <summary>A method that returns may still report a failure in its result.</summary>
+    public const int Returned = 200;
+
+    /// <summary>The status of every request that its client has cancelled.</summary>
+    public const int Cancelled = 499;
+
+    /// <summary>The status of a handler that throws on purpose.</summary>
+    public const int Refused = 409;
+
+    public const int Threw = 500;
+
+    /// <summary>The status of a request whose host has ended, as a proxy reports it.</summary>
+    public const int Dropped = 502;
+
+    /// <summary>Longer than the default timeouts of database clients and of <see cref="HttpClient"/>.</summary>
+    public const int PatienceSeconds = 110;
+
+    /// <summary>The status of the other request of an overlap.</summary>
+    public int? OtherStatus { get; init; }
+
+    public AnswerContent Answer { get; init; }
+
+    public AnswerContent OtherAnswer { get; init; }
+
+    /// <summary>The application's date and time at the end, in ticks of UTC.</summary>
+    public long ClockTicks { get; init; }
+
+    /// <summary>Whether the test has called a message handler without the mediator or the decorators that may surround it.</summary>
+    public bool SkipsPipeline { get; init; }
+
+    /// <summary>Names a lock or a transaction that the test fakes or skips. It continues "This is sound if".</summary>
+    public string? MissingGuard { get; init; }
+
+    /// <summary>Whether a handler without a result has caught an exception, which it may report through another object.</summary>
+    public bool MayHaveNotified { get; init; }
+
+    /// <summary>Whether the application authenticates its users, and this request has none.</summary>
+    public bool IsAnonymous { get; init; }
+
+    public bool HasHostStopped { get; init; }
+
+    /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>
+    public IReadOnlyList<RequestError> Errors { get; init; } = [];
+
+    /// <summary>The calls in their order, with the owners in <see cref="CallOwners"/>.</summary>
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    /// <summary>The changes since the beginning of the trial.</summary>
+    public IReadOnlyList<RowChange> Rows { get; init; } = [];
+
+    /// <summary>The messages and HTTP calls that may have changed another server, once for each idempotency key.</summary>
+    public IReadOnlyList<ObservedCall> Effects { get; init; } = [];
+
+    /// <summary>The step at which the request began.</summary>
+    public long Step { get; init; }
+
+    /// <summary>The step at which it was answered.</summary>
+    public long AnswerStep { get; init; } = long.MaxValue;
+
+    /// <summary>A faked type that the request has called, and that may stand for a durable queue.</summary>
+    public string? Fake { get; init; }
+
+    /// <summary>Whether a request has no answer, or the host has stopped.</summary>
+    public bool IsFatal => HasHostStopped || Status == Hung || OtherStatus == Hung;
+
+    public bool HasUnknownRows => Rows.Any(static row => row.Kind == RowChangeKind.Unknown);
+}

@@ -1,0 +1,11 @@
+namespace SimGraph.Hosting.Requests.Rows;
+
+/// <summary>The whole value of a column before and after a change, as text. It may be a secret.</summary>
+internal sealed record ColumnChange(string Name, string? Old, string? New)
+{
+    /// <summary>Whether the database numbers the rows in this column.</summary>
+    public bool IsSerial { get; init; }
+
+    /// <summary>The <see cref="RowChange.Table"/> to which a foreign key of this column refers.</summary>
+    public string? References { get; init; }
+}

@@ -1,0 +1,33 @@
+using SimGraph.Hosting.Requests.Calls;
+
+namespace SimGraph.Hosting.Requests.Rows;
+
+/// <summary>The committed rows of one database. Its methods block, and throw <see cref="DatabaseException"/>.</summary>
+internal interface IMarkedDatabase
+{
+    string Name { get; }
+
+    /// <summary>Whether it also takes care of the rows of another session with its server.</summary>
+    bool Adopt(DatabaseLogin other) => false;
+
+    /// <summary>Remembers the current rows. Returns false if the database does not exist, or has no rows of its own.</summary>
+    bool Mark();
+
+    /// <summary>Receives each call of the application to any server, before it is sent. It neither blocks nor throws.</summary>
+    void OnSending(ObservedCall call)
+    {
+    }
+
+    List<RowChange> ReadChanges();
+
+    /// <summary>
+    /// Undoes the changes without triggers. Sequences continue, which reveals the values that depend on them. A new table is only emptied,
+    /// because the application may remember that it exists.
+    /// </summary>
+    void Restore();
+
+    /// <summary>Drops the new tables that <see cref="Restore"/> has emptied. Returns whether there were any.</summary>
+    bool DropCreatedTables();
+
+    void Close();
+}

@@ -1,0 +1,18 @@
+namespace SimGraph.Hosting.Requests.Rows;
+
+/// <summary>A committed change of one row.</summary>
+/// <param name="Table">The name of its table.</param>
+/// <param name="Key">The text of its primary key; empty if the table has none.</param>
+internal sealed record RowChange(string Table, string Key)
+{
+    /// <summary>The names of the columns of the key.</summary>
+    public string KeyName { get; init; } = string.Empty;
+
+    public RowChangeKind Kind { get; init; }
+
+    /// <summary>All columns of an inserted or deleted row, and the changed ones of an updated row.</summary>
+    public IReadOnlyList<ColumnChange> Columns { get; init; } = [];
+
+    /// <summary>Whether a foreign key refers to the table.</summary>
+    public bool IsReferenced { get; init; }
+}

@@ -1,0 +1,90 @@
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>
+/// What a run does with the requests of its tests. Without a target, it only lists them. With a target and no trial, it screens: it tries
+/// every fault on copies of the request, and ends without the rest of the test. With both, it tries only that fault.
+/// </summary>
+internal sealed record RequestPlan
+{
+    /// <summary>The <see cref="ObservedRequest.Number"/> of a request of the run's last test.</summary>
+    public int? Target { get; init; }
+
+    /// <summary>See <see cref="ObservedRequest.IsDirect"/>.</summary>
+    public bool IsDirect { get; init; }
+
+    /// <summary>See <see cref="ObservedRequest.IsHandler"/>. With <see cref="IsDirect"/>, it runs only in the test's own scope.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHandler { get; init; }
+
+    /// <summary>False in the recordings that count handlers among the direct requests.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SeesHandlers { get; init; }
+
+    public RequestTrial? Trial { get; init; }
+
+    /// <summary>The trials that screening omits, because other runs have had them.</summary>
+    public IReadOnlyList<RequestTrial> Skipped { get; init; } = [];
+
+    /// <summary>Other requests, of any test. Screening overlaps the target with those that touch its rows.</summary>
+    public IReadOnlyList<RequestMessage> Partners { get; init; } = [];
+
+    /// <summary>See <see cref="RequestReport.Settling"/>. With zero, the run measures it.</summary>
+    public TimeSpan Settling { get; init; }
+
+    /// <summary>The survey of another screening, which may have had the same host.</summary>
+    [JsonIgnore]
+    public HostSurvey? Survey { get; init; }
+
+    /// <summary>The executions without faults that the trial is compared with. They do not change the run.</summary>
+    [JsonIgnore] // They contain whole rows with their secrets, so a replay executes them again.
+    public IReadOnlyList<TrialResult> References { get; init; } = [];
+
+    /// <summary>Whether screening ends after its references.</summary>
+    [JsonIgnore]
+    public bool OmitsTrials { get; init; }
+
+    /// <summary>Whether screening leaves the trials with new hosts to the next run.</summary>
+    [JsonIgnore]
+    public bool DefersHosts { get; init; }
+
+    /// <summary>The results of the screening that has deferred those trials, which show that some are needless.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
+
+    /// <summary>Whether the client repeats the request even after a successful status, because the body may report a failure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Retries { get; init; }
+
+    /// <summary>Whether an hour passes after the trial. See <see cref="TrialResult.Later"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Waits { get; init; }
+
+    /// <summary>The route of the target, which a verdict names.</summary>
+    public string Route { get; init; } = string.Empty;
+
+    /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
+    public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
+    internal bool IsDeletion => Route.Split(' ')[0] == "DELETE";
+
+    internal bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
+
+    /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
+    public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with
+    {
+        Trial = trial,
+        Skipped = [],
+        DefersHosts = false,
+        Earlier = [],
+        Partners = trial.Partner is null ? [] : Partners,
+        Settling = screening.Settling,
+        Survey = null,
+        References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
+    };
+
+    /// <summary>Returns the parts that a run may read before its target arrives.</summary>
+    public RequestPlan Beginning() => new() { Target = Target, IsDirect = IsDirect, IsHandler = IsHandler, SeesHandlers = SeesHandlers };
+}

@@ -1,0 +1,45 @@
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>What a trial has shown.</summary>
+/// <param name="Trial">The trial.</param>
+/// <param name="First">The state after the first request, or after both requests of an overlap.</param>
+internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
+{
+    /// <summary>False for a reference, and if the call has not occurred again, for example because of a cache.</summary>
+    public bool HasStruck { get; init; }
+
+    /// <summary>
+    /// The state after the second request of a reference, or after the client has repeated a request that has failed or was cancelled.
+    /// Its rows and effects include those of <see cref="First"/>, and its calls and exceptions do not.
+    /// </summary>
+    public RequestOutcome? Second { get; init; }
+
+    /// <summary>The states during the following hour, in which the client repeats a request that has not succeeded.</summary>
+    public IReadOnlyList<RequestOutcome> Later { get; init; } = [];
+
+    /// <summary>Whether that whole hour could be observed.</summary>
+    public bool HasWaited { get; init; }
+
+    /// <summary>A clock of the application that has not seen that time pass.</summary>
+    public string? FrozenClock { get; init; }
+
+    /// <summary>Whether the rows are those of a later moment, at which a worker has taken up the work again.</summary>
+    public bool IsResumed { get; init; }
+
+    /// <summary>Whether the request was answered while its call was held.</summary>
+    public bool AnswersEarly { get; init; }
+
+    /// <summary>What has not been returned, such as "connection"; null if everything has.</summary>
+    public string? Leak { get; init; }
+
+    /// <summary>The class of the background service that has met the fault, if it has ended since.</summary>
+    public string? EndedWorker { get; init; }
+
+    /// <summary>Null unless a graceful stop has left something running.</summary>
+    public UnfinishedStop? Stop { get; init; }
+
+    /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
+    public RequestOutcome? Fresh { get; init; }
+}

@@ -1,0 +1,135 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Tests.Requests.Judging;
+
+/// <summary>
+/// Builds trials from text. An outcome is a status, or two with a slash, and then its changes: <c>+table:column=value,...</c>,
+/// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
+/// unknown rows. A call may have <c>:body>result</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
+/// </summary>
+internal sealed record JudgedRequest(string Once)
+{
+    /// <summary>The hour in which all executions end.</summary>
+    public const string Now = "2030-01-01T10";
+
+    public string Route { get; init; } = "POST /checkout";
+
+    /// <summary>The second execution without a fault, if it differs.</summary>
+    public string? Again { get; init; }
+
+    public string? Twice { get; init; }
+
+    /// <summary>The second execution of the sequence, if it differs.</summary>
+    public string? TwiceAgain { get; init; }
+
+    public bool IsDirect { get; init; }
+
+    public bool IsAnonymous { get; init; }
+
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    public IReadOnlyList<TrialResult> Orders { get; init; } = [];
+
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
+    public RequestJudge Judge
+    {
+        get
+        {
+            var once = new TrialResult(new(TrialKind.Once), Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous });
+            var twice = new TrialResult(new(TrialKind.Sequence), Outcome(Again ?? Once))
+            {
+                Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
+            };
+            RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = "POST /cancel" };
+            TrialResult[] again = TwiceAgain is null ? [] : [twice with { Second = Outcome(TwiceAgain) }];
+            return new RequestJudge(new RequestPlan
+            {
+                Route = Route,
+                References = IsDirect ? [once] : [once, twice, .. again, .. Orders],
+                IsDirect = IsDirect,
+                Partners = [partner],
+                AcceptedTables = Accepted,
+            });
+        }
+    }
+
+    public static TrialResult Trial(string first, string? second = null, TrialKind? kind = null, int? partner = null) =>
+        new(kind is { } known ? new(known) { Partner = partner } : new(MachineFaultKind.RequestLost), Outcome(first))
+        {
+            HasStruck = true, Second = second is null ? null : Outcome(second),
+        };
+
+    public static TrialResult At(TrialResult trial, ObservedCall call, params ObservedCall[] later) => trial with
+    {
+        Trial = trial.Trial with { Call = call.Name, IsBackground = call.Owner == CallOwners.Background },
+        First = trial.First with { Calls = [call with { Fault = MachineFaultKind.RequestLost }, .. later] },
+    };
+
+    public static ObservedCall Call(string name, ServerRole kind = ServerRole.Database, int owner = CallOwners.Request) => new(name, name)
+    {
+        Protocol = new("server", kind) { HasRows = kind == ServerRole.Database },
+        Owner = owner,
+        Writes = name.Split(' ')[0] is not ("GET" or "SELECT"),
+        Removes = name.StartsWith("DEL ", StringComparison.Ordinal),
+        Effect = kind == ServerRole.Service ? name : null,
+    };
+
+    /// <summary>Returns "sound", the name of an error, or that of a warning with a question mark.</summary>
+    public string VerdictOf(TrialResult trial, string? testFailure = null) =>
+        Judge.Judge(trial, testFailure) is { } verdict ? verdict.Rule.Name + (verdict.IsError ? null : "?") : "sound";
+
+    private static RequestOutcome Outcome(string text)
+    {
+        string[] words = text.Split(' ');
+        int[] statuses = Array.ConvertAll(words[0].Split('/'), int.Parse);
+        AnswerContent[] answers = [.. from word in words where word[0] == '~' select new AnswerContent(null, Json(word[1..]))];
+        return new RequestOutcome(statuses[0])
+        {
+            OtherStatus = statuses is [_, var other] ? other : null,
+            Answer = answers.ElementAtOrDefault(0),
+            OtherAnswer = answers.ElementAtOrDefault(1),
+            ClockTicks = new DateTime(2030, 1, 1, 10, 1, 0, DateTimeKind.Utc).Ticks,
+            Effects = [.. words.Where(static word => word[0] is '/' or '@').Select(Sent)],
+            Rows = [.. words.Skip(1).Where(static word => word[0] is not ('/' or '@' or '~')).Select(Row)],
+        };
+    }
+
+    private static string Json(string text) => text.Replace('\'', '"').Replace(';', ',');
+
+    private static ObservedCall Sent(string text)
+    {
+        string[] parts = Json(text).Split('>')[0].Split(':', 2);
+        ObservedCall call = parts[0] is ['@', .. var queue]
+            ? Call($"publish {queue}", ServerRole.Broker)
+            : Call($"POST {parts[0]}", ServerRole.Service);
+        return call with { Effect = call.Name, Body = parts.ElementAtOrDefault(1), Result = Json(text).Split('>').ElementAtOrDefault(1) };
+    }
+
+    private static RowChange Row(string text)
+    {
+        string[] parts = text.TrimStart('+', '-').Split(':', 2);
+        string[] name = parts[0].Split('#');
+        return new RowChange(name[0], name.ElementAtOrDefault(1) ?? string.Empty)
+        {
+            Kind = text[0] switch
+            {
+                '+' => RowChangeKind.Inserted,
+                '-' => RowChangeKind.Deleted,
+                '?' => RowChangeKind.Unknown,
+                _ => RowChangeKind.Updated,
+            },
+            Columns = [.. parts.Skip(1).SelectMany(static list => list.Split(',')).Select(static column => Json(column).Split('=', '>'))
+                .Select(one => new ColumnChange(one[0], one.Length > 2 ? one[1] : null, one[^1])
+                {
+                    IsSerial = one[0] == "id",
+                    References = one[0] == "parent" ? name[0] : null,
+                })],
+        };
+    }
+}

@@ -1,0 +1,55 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Requests.Judging;
+
+public sealed class MessageVerdictTests
+{
+    private const string Order = "+orders:total=5", Whole = $"{Order} @paid stock#1:items=9>8";
+
+    private static readonly ObservedCall Publish = Call("publish paid", ServerRole.Broker) with { Effect = "publish paid" };
+    private static readonly ObservedCall Deliver = Call("deliver paid", ServerRole.Broker, CallOwners.Background) with { Writes = false };
+    private static readonly ObservedCall Consume = Call("UPDATE stock", ServerRole.Database, CallOwners.Background);
+
+    private static JudgedRequest Request =>
+        new($"200 {Whole}") { Twice = $"200 {Order} {Order} @paid @paid stock#1:items=9>7", Calls = [Publish, Deliver, Consume] };
+
+    [Theory]
+    [InlineData("lost-write", $"200 {Order}", null)]
+    [InlineData("lost-write?", $"200 {Order} +outbox", null)]
+    [InlineData("partial-write", $"500 {Order}", $"200 {Order} {Whole}")]
+    [InlineData("partial-write?", "500 @paid", $"200 {Whole}")]
+    [InlineData("sound", $"500 {Whole}", null)]
+    public void A_commit_and_its_message_belong_together(string verdict, string first, string? retry) =>
+        Assert.Equal(verdict, Request.VerdictOf(At(Trial(first, retry), Publish)));
+
+    [Theory]
+    [InlineData("sound", $"200 {Whole}", true)]
+    [InlineData("sound", $"200 {Whole} inbox#1:receive_count=1>2", true)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", true)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid", true)]
+    [InlineData("duplicate-delivery", $"200 {Order} @paid stock#1:items=9>7", false)]
+    [InlineData("duplicate-row", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
+    public void A_second_delivery_changes_nothing(string verdict, string first, bool isInjected)
+    {
+        TrialResult trial = isInjected ? At(Trial(first, kind: TrialKind.Redelivery), Deliver) : At(Trial(first), Publish);
+
+        Assert.Equal(verdict, Request.VerdictOf(Followed(trial, Deliver, Deliver)));
+    }
+
+    [Fact]
+    public void An_outbox_keeps_a_message_until_it_is_confirmed()
+    {
+        ObservedCall relay = Publish with { Owner = CallOwners.Background }, delete = Consume with { Name = "DELETE FROM outbox" };
+        JudgedRequest request = Request with { Calls = [relay, delete, Deliver, Consume] };
+
+        Assert.Equal("lost-write", request.VerdictOf(Followed(At(Trial($"200 {Order}"), relay), delete)));
+        Assert.Equal("lost-write?", request.VerdictOf(At(Trial($"200 {Order} +outbox"), relay)));
+    }
+
+    private static TrialResult Followed(TrialResult trial, params ObservedCall[] calls) =>
+        trial with { First = trial.First with { Calls = [.. trial.First.Calls, .. calls] } };
+}

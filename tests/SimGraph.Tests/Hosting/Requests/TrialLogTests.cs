@@ -1,0 +1,26 @@
+using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Requests;
+
+public sealed class TrialLogTests
+{
+    [Theory]
+    [InlineData(409, "depends on state outside the rows")]
+    [InlineData(200, "orders.paid is not compared")]
+    public void What_does_not_repeat_leaves_a_gap(int secondStatus, string reason)
+    {
+        var paid = new RowChange("orders", "1") { Kind = RowChangeKind.Updated, Columns = [new("paid", "f", "t")] };
+        TrialResult first = new(new(TrialKind.Once), new RequestOutcome(200) { Rows = [paid] });
+        TrialResult second = new(new(TrialKind.Sequence), new RequestOutcome(secondStatus));
+        var log = new TrialLog("POST /pay") { IsFinished = true };
+
+        log.AddOmissions(new RequestJudge(new RequestPlan { References = [first, second] }).Expected, idle: []);
+
+        Assert.Contains(reason, Assert.Single(log.Coverage.Gaps).Reason, StringComparison.Ordinal);
+    }
+}
