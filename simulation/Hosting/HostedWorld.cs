@@ -296,7 +296,7 @@ public sealed class HostedWorld
         {
             return system.Files is not [] && PlanText.Write(HostedSystem.Load(system.Files)) == PlanText.Write(system);
         }
-        catch (FormatException)
+        catch (UsageException)
         {
             return false;
         }

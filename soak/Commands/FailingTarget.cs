@@ -37,17 +37,7 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
             : OfSeed(scenario, artifact.Profile, artifact.Seed);
     }
 
-    private static object ReadPlan(string plan, IPlannedScenario scenario)
-    {
-        try
-        {
-            return PlanText.Read(plan, scenario.PlanType);
-        }
-        catch (FormatException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
-    }
+    private static object ReadPlan(string plan, IPlannedScenario scenario) => PlanText.Read(plan, scenario.PlanType);
 
     private static IPlannedScenario Planned(IScenario scenario) =>
         scenario as IPlannedScenario ?? throw new UsageException($"scenario {scenario.Name} has no plan that could be changed");

@@ -228,20 +228,25 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
     private static void Check(HostedPlan plan, string[] machines)
     {
+        string[] names = [.. machines.Select(NameOfMachine)];
+        if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
+        {
+            throw new UsageException($"--machine: there are two machines '{twice.Key}'");
+        }
+
+        if (plan.Unreliable.Except(names).FirstOrDefault() is { } unknown)
+        {
+            throw new UsageException($"--unreliable: there is no machine '{unknown}'; there are: {string.Join(", ", names)}");
+        }
+    }
+
+    private static string NameOfMachine(string machine)
+    {
         try
         {
-            string[] names = [.. machines.Select(static machine => HostedCommandText.Parse(machine).Machine)];
-            if (names.GroupBy(static name => name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
-            {
-                throw new UsageException($"--machine: there are two machines '{twice.Key}'");
-            }
-
-            if (plan.Unreliable.Except(names).FirstOrDefault() is { } unknown)
-            {
-                throw new UsageException($"--unreliable: there is no machine '{unknown}'; there are: {string.Join(", ", names)}");
-            }
+            return HostedCommandText.Parse(machine).Machine;
         }
-        catch (FormatException exception)
+        catch (UsageException exception)
         {
             throw new UsageException($"--machine: {exception.Message}");
         }

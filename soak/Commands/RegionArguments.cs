@@ -19,15 +19,6 @@ internal sealed class RegionArguments
     };
 
     /// <exception cref="UsageException">A value is invalid.</exception>
-    public RunCalendar ApplyTo(RunCalendar calendar, ParseResult parsed)
-    {
-        try
-        {
-            return calendar.In(parsed.GetValue(TimeZone), parsed.GetValue(Culture));
-        }
-        catch (FormatException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
-    }
+    public RunCalendar ApplyTo(RunCalendar calendar, ParseResult parsed) =>
+        calendar.In(parsed.GetValue(TimeZone), parsed.GetValue(Culture));
 }

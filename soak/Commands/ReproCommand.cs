@@ -103,9 +103,10 @@ internal static class ReproCommand
 
     private static CoyoteTrace? ReadCoyote(string path)
     {
+        string text = Parsing.Read(path);
         try
         {
-            return CoyoteTrace.TryParse(Parsing.Read(path), out CoyoteTrace? trace) ? trace : null;
+            return CoyoteTrace.TryParse(text, out CoyoteTrace? trace) ? trace : null;
         }
         catch (FormatException exception)
         {

@@ -65,7 +65,7 @@ internal static class RunCommand
         {
             _ = variant.CaseOf(options.FromSeed).PlanIn(scenario, options.Profile);
         }
-        catch (FormatException exception)
+        catch (UsageException exception)
         {
             throw new UsageException($"--variant: {exception.Message}");
         }

@@ -27,10 +27,11 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
 
     public static async Task<int> OfFileAsync(string path, ZoomOptions options, Terminal terminal)
     {
+        string text = Parsing.Read(path);
         ZoomFile file;
         try
         {
-            file = ZoomFile.Parse(Parsing.Read(path));
+            file = ZoomFile.Parse(text);
         }
         catch (FormatException exception)
         {

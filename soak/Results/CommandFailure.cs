@@ -1,4 +1,3 @@
-using SimGraph.Hosting.Model.Servers;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Results;
@@ -18,7 +17,7 @@ internal sealed record CommandFailure(int ExitCode, string Message)
 
     public static CommandFailure Of(Exception exception, CancellationToken interrupted)
     {
-        if (exception is UsageException or ArtifactException or BrokenServerException)
+        if (exception is UsageException or ArtifactException)
         {
             // A message keeps its lines only if it has indented details, such as the errors of a build.
             bool hasDetails = exception.Message.Contains("\n  ", StringComparison.Ordinal);

@@ -44,10 +44,11 @@ internal static class HostedPrograms
 
             return RecordedPlans.Complete(artifact, Environment.CurrentDirectory);
         }
-        catch (FormatException exception)
+        catch (UsageException)
         {
+            // Ctrl-C in a terminal also reaches the build, which then fails.
             cancellation.ThrowIfCancellationRequested();
-            throw new UsageException(exception.Message);
+            throw;
         }
     }
 
@@ -60,18 +61,11 @@ internal static class HostedPrograms
             return null;
         }
 
-        try
-        {
-            HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
-            recorded.Programs.SkipsBuild = skipsBuild;
-            bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
-            bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
-            return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: findsRaces) : recorded, cancellation);
-        }
-        catch (FormatException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
+        HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
+        recorded.Programs.SkipsBuild = skipsBuild;
+        bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
+        bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
+        return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: findsRaces) : recorded, cancellation);
     }
 
     /// <summary>Reads Compose files, and applies the options of a command to their system.</summary>
@@ -79,29 +73,22 @@ internal static class HostedPrograms
     public static HostedPlan Load(
         string[] files, HostedPlan options, TextWriter notes, bool listsAllNotes, CancellationToken cancellation)
     {
-        try
+        HostingPlatform.Current.Require();
+        HostedSystem system = SystemReader.Read(
+            files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation),
+            images: new ImageFinder(Environment.GetEnvironmentVariable, notes.WriteLine, cancellation));
+        string rest = $"and {system.Notes.Count - NoteLinesMax + 1} more notes, which --verbose lists";
+        IEnumerable<string> listed = listsAllNotes || system.Notes.Count <= NoteLinesMax ? system.Notes
+            : [.. system.Notes.Take(NoteLinesMax - 1), rest];
+        foreach (string note in listed)
         {
-            HostingPlatform.Current.Require();
-            HostedSystem system = SystemReader.Read(
-                files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation),
-                images: new ImageFinder(Environment.GetEnvironmentVariable, notes.WriteLine, cancellation));
-            string rest = $"and {system.Notes.Count - NoteLinesMax + 1} more notes, which --verbose lists";
-            IEnumerable<string> listed = listsAllNotes || system.Notes.Count <= NoteLinesMax ? system.Notes
-                : [.. system.Notes.Take(NoteLinesMax - 1), rest];
-            foreach (string note in listed)
-            {
-                notes.WriteLine(note);
-            }
+            notes.WriteLine(note);
+        }
 
-            string[] names = [.. system.Services.Select(static service => service.Name)];
-            return options.Unreliable.Except(names).FirstOrDefault() is { } unknown
-                ? throw new UsageException($"--unreliable: there is no service '{unknown}'; there are: {string.Join(", ", names)}")
-                : SystemSwarm.Checked(SystemPlan.Of(system, options) with { Inputs = InputChecksums.Of(system) });
-        }
-        catch (FormatException exception)
-        {
-            throw new UsageException(exception.Message);
-        }
+        string[] names = [.. system.Services.Select(static service => service.Name)];
+        return options.Unreliable.Except(names).FirstOrDefault() is { } unknown
+            ? throw new UsageException($"--unreliable: there is no service '{unknown}'; there are: {string.Join(", ", names)}")
+            : SystemSwarm.Checked(SystemPlan.Of(system, options) with { Inputs = InputChecksums.Of(system) });
     }
 
     /// <summary>Builds the programs, and creates the private runtime if it does not exist yet.</summary>
@@ -113,7 +100,7 @@ internal static class HostedPrograms
             scenario.Prepare(cancellation);
             return scenario;
         }
-        catch (Exception exception) when (exception is PrivateRuntimeException or FormatException)
+        catch (Exception exception) when (exception is PrivateRuntimeException or UsageException)
         {
             // Ctrl-C in a terminal also reaches the build, which then fails.
             cancellation.ThrowIfCancellationRequested();

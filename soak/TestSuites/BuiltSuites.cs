@@ -50,7 +50,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         {
             return work();
         }
-        catch (Exception exception) when (exception is PrivateRuntimeException or FormatException)
+        catch (Exception exception) when (exception is PrivateRuntimeException or UsageException)
         {
             // Ctrl-C in a terminal also reaches the build, which then fails.
             cancellation.ThrowIfCancellationRequested();

@@ -10,6 +10,6 @@ internal interface ISecretPlans
 
     object Conceal(object plan);
 
-    /// <exception cref="FormatException">A value is missing.</exception>
+    /// <exception cref="UsageException">A value is missing.</exception>
     object Reveal(object plan);
 }

@@ -61,7 +61,7 @@ public static class Replay
             object recorded = PlanText.Read(plan, planned.PlanType);
             return planned.Run(request, (scenario as ISecretPlans)?.Reveal(recorded) ?? recorded);
         }
-        catch (FormatException exception)
+        catch (UsageException exception)
         {
             throw new ArtifactException(exception.Message, exception);
         }

@@ -31,8 +31,8 @@ internal static class WorkloadModels
             FromJson(JsonQueues.Functions, static (all, _, _) => JsonQueues.Judge(all))),
     ];
 
-    /// <exception cref="FormatException">There is no such model. The message lists the known ones.</exception>
-    public static HistoryModel Find(string name) => All.FirstOrDefault(model => model.Name == name) ?? throw new FormatException(
+    /// <exception cref="UsageException">There is no such model. The message lists the known ones.</exception>
+    public static HistoryModel Find(string name) => All.FirstOrDefault(model => model.Name == name) ?? throw new UsageException(
         $"there is no history model '{name}'; there are: {string.Join(", ", All.Select(static model => model.Name))}");
 
     private static Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> FromJson(

@@ -140,7 +140,7 @@ public sealed class PresetTests : IDisposable
     public async Task A_failing_init_script_is_a_usage_error_with_the_message_of_the_server()
     {
         HostedService db = HostedService.PostgreSql("db", initScripts: Write("bad.sql", "select 1;\nselect * from missing;"), version: 15);
-        FormatException error = await Assert.ThrowsAsync<FormatException>(
+        UsageException error = await Assert.ThrowsAsync<UsageException>(
             () => WorldOf(new HostedSystem([db, Shell("true")], "client")).RunAsync(1, TestContext.Current.CancellationToken));
         Assert.StartsWith("the init scripts of 'db' failed:", error.Message, StringComparison.Ordinal);
         Assert.Contains("bad.sql:2: ERROR:  relation \"missing\" does not exist", error.Message, StringComparison.Ordinal);

@@ -65,7 +65,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         Assert.True(File.Exists(ProjectBuild.Run(project, Cancellation)));
 
         var analyzing = new BuildOptions { Properties = ["RunAnalyzers=true"], SkipsRestore = true };
-        FormatException failure = Assert.Throws<FormatException>(() => ProjectBuild.Run(project, analyzing, Cancellation));
+        UsageException failure = Assert.Throws<UsageException>(() => ProjectBuild.Run(project, analyzing, Cancellation));
         Assert.Contains("error CA2200", failure.Message, StringComparison.Ordinal);
     }
 
@@ -118,7 +118,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
     public void A_project_that_does_not_build_is_refused_with_its_errors()
     {
         string project = Write("Broken.csproj", """<Project><Target Name="Build"><Error Text="on purpose" /></Target></Project>""");
-        string message = Assert.Throws<FormatException>(() => AssemblyOf(project)).Message;
+        string message = Assert.Throws<UsageException>(() => AssemblyOf(project)).Message;
         Assert.StartsWith($"{project} does not build:", message, StringComparison.Ordinal);
         Assert.Contains("on purpose", message, StringComparison.Ordinal);
     }
@@ -146,7 +146,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
     }
 
     private static void Refused(string path, string reason) =>
-        Assert.Contains(reason, Assert.Throws<FormatException>(() => AssemblyOf(path)).Message, StringComparison.Ordinal);
+        Assert.Contains(reason, Assert.Throws<UsageException>(() => AssemblyOf(path)).Message, StringComparison.Ordinal);
 
     private static string AssemblyOf(string path) =>
         HostedCommandText.Parse(new ProgramFiles(static _ => { }).Resolve([$"m='{path}'"], Cancellation)[0]).Program;

@@ -39,7 +39,7 @@ public sealed class HostedCommandTextTests
     [Fact]
     public void A_missing_working_folder_is_refused() => Assert.Equal(
         "there is no working folder 'missing'",
-        Assert.Throws<FormatException>(() => HostedCommandText.Parse($"n1=PWD=missing '{Program}'")).Message);
+        Assert.Throws<UsageException>(() => HostedCommandText.Parse($"n1=PWD=missing '{Program}'")).Message);
 
     [Theory]
     [InlineData("n1=A=1", "names no program")]
@@ -49,5 +49,5 @@ public sealed class HostedCommandTextTests
     [InlineData("n1=missing.dll", "there is no program")]
     [InlineData("n1='open", "is not closed")]
     public void Other_forms_are_refused(string text, string message) =>
-        Assert.Contains(message, Assert.Throws<FormatException>(() => HostedCommandText.Parse(text)).Message, StringComparison.Ordinal);
+        Assert.Contains(message, Assert.Throws<UsageException>(() => HostedCommandText.Parse(text)).Message, StringComparison.Ordinal);
 }

@@ -38,7 +38,7 @@ public sealed class PlanSecretsTests
     {
         HostedPlan recorded = Secrets.Conceal(Plan with { Machines = [Plan.Machines[0]] });
         var environment = new Dictionary<string, string> { ["PGPASSWORD"] = "postgres" };
-        FormatException missing = Assert.Throws<FormatException>(() => new PlanSecrets([], environment).Reveal(recorded));
+        UsageException missing = Assert.Throws<UsageException>(() => new PlanSecrets([], environment).Reveal(recorded));
         Assert.EndsWith(":\n  DB_REQUIREPASS, for '--requirepass' of db", missing.Message, StringComparison.Ordinal);
 
         environment["DB_REQUIREPASS"] = "other";

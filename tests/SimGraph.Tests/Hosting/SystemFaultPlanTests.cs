@@ -58,7 +58,7 @@ public sealed class SystemFaultPlanTests
     {
         var system = new HostedSystem([new("db", Program), new("client", Program)], "client") { RandomFaults = [Partition, kind] };
         HostedPlan plan = SystemPlan.Of(system, new HostedPlan { Unreliable = [unreliable] });
-        Assert.Contains(error, Assert.Throws<FormatException>(() => SystemSwarm.Checked(plan)).Message, StringComparison.Ordinal);
+        Assert.Contains(error, Assert.Throws<UsageException>(() => SystemSwarm.Checked(plan)).Message, StringComparison.Ordinal);
         SystemSwarm.Checked(SystemPlan.Of(Shop with { RandomFaults = [Partition, kind] }, new HostedPlan()));
     }
 

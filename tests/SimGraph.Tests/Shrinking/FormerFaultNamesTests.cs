@@ -72,7 +72,7 @@ public sealed class FormerFaultNamesTests
         static object Read(string kind) => PlanText.Read(
             $$"""{"At":"00:00:01","Kind":{{kind}},"Node":0,"Duration":"00:00:01","Amount":0}""", typeof(DiscoveryFault));
         Assert.Equal(MachineFaultKind.StartTwice, ((DiscoveryFault)Read("\"SecondStart\"")).Kind);
-        Assert.All(["\"Meteor\"", "\"99\"", "99", "null"], static kind => Assert.Throws<FormatException>(() => Read(kind)));
+        Assert.All(["\"Meteor\"", "\"99\"", "99", "null"], static kind => Assert.Throws<UsageException>(() => Read(kind)));
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class PlanTests
     [InlineData("null")]
     [InlineData("""{ "Nodes": "three" }""")]
     public void Text_that_is_not_a_plan_is_refused(string text) =>
-        Assert.Throws<FormatException>(() => PlanText.Read(text, typeof(ClusterPlan)));
+        Assert.Throws<UsageException>(() => PlanText.Read(text, typeof(ClusterPlan)));
 
     [Fact]
     public void A_plan_is_written_as_a_test_that_compiles() => AssertIsWritten(new ClusterScenario(), Case(), "WrittenRegression");

@@ -76,7 +76,7 @@ public sealed class RunCalendarTests : IDisposable
     [InlineData("", null)]
     [InlineData(null, "de_DE.UTF-8")]
     public void An_unknown_zone_and_a_malformed_culture_are_refused(string? zone, string? culture) =>
-        Assert.Throws<FormatException>(() => new RunCalendar().In(zone, culture));
+        Assert.Throws<UsageException>(() => new RunCalendar().In(zone, culture));
 
     private static RunCalendar[] Draw(RunCalendar calendar, string profile, CertificateValidity certificates) =>
     [

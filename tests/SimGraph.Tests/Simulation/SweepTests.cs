@@ -101,7 +101,7 @@ public sealed class SweepTests
     [InlineData("sweep 1 2 3")]
     [InlineData("sweep 1 2 1 200 5")]
     public void Invalid_faults_are_refused(string variant) =>
-        Assert.Throws<FormatException>(() => Variant.Parse(variant).CaseOf(1).PlanIn(_scenario, Profiles.Swarm));
+        Assert.Throws<UsageException>(() => Variant.Parse(variant).CaseOf(1).PlanIn(_scenario, Profiles.Swarm));
 
     private static CampaignReport Explore(SweepScenario scenario, ExplorerOptions? options = null)
     {

@@ -26,11 +26,11 @@ public static class PlanText
     {
         try
         {
-            return JsonSerializer.Deserialize(text, type, Options) ?? throw new FormatException("there is no plan in it");
+            return JsonSerializer.Deserialize(text, type, Options) ?? throw new UsageException("there is no plan in it");
         }
-        catch (Exception exception) when (exception is JsonException or NotSupportedException)
+        catch (Exception exception) when (exception is JsonException or NotSupportedException or (FormatException and not UsageException))
         {
-            throw new FormatException($"its plan does not match this build ({type.Name}): {exception.Message}", exception);
+            throw new UsageException($"its plan does not match this build ({type.Name}): {exception.Message}", exception);
         }
     }
 }

@@ -7,6 +7,6 @@ internal interface ISweptScenario : IPlannedScenario
     ISweepPlanner? CreatePlanner(string profile);
 
     /// <summary>Changes the plan that a seed has drawn. Soak sessions store the text, to repeat the sweep in later builds.</summary>
-    /// <exception cref="FormatException">The text is not a <see cref="RunCase.Swept"/> of this scenario.</exception>
+    /// <exception cref="UsageException">The text is not a <see cref="RunCase.Swept"/> of this scenario.</exception>
     object AddSweep(object plan, string sweep);
 }

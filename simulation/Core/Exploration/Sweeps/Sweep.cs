@@ -26,7 +26,7 @@ internal sealed record Sweep(ulong Seed, IReadOnlyList<TriggeredFault<MachineFau
     };
 
     /// <summary>Returns the plan of a seed, changed by a <see cref="RunCase.Swept"/>; null if the scenario has no plans.</summary>
-    /// <exception cref="FormatException">The text is not a sweep of this scenario.</exception>
+    /// <exception cref="UsageException">The text is not a sweep of this scenario.</exception>
     public static object? PlanOf(IScenario scenario, ulong seed, string profile, string sweep)
     {
         object? plan = (scenario as IPlannedScenario)?.Plan(new ScenarioRequest { Seed = seed, Profile = profile });
@@ -35,7 +35,7 @@ internal sealed record Sweep(ulong Seed, IReadOnlyList<TriggeredFault<MachineFau
             return own.AddSweep(plan!, sweep);
         }
 
-        Sweep parsed = Parse(seed, sweep) ?? throw new FormatException($"'{sweep}' is not a sweep of scenario {scenario.Name}");
+        Sweep parsed = Parse(seed, sweep) ?? throw new UsageException($"'{sweep}' is not a sweep of scenario {scenario.Name}");
         return scenario is IPlannedScenario planned ? parsed.AddTo(plan!, PathIn(planned.PlanType, NestingMax)) : null;
     }
 

@@ -44,7 +44,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     }
 
     /// <summary>Replaces each program of a plan by its assembly, including those that upgrades and scripts start.</summary>
-    /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
+    /// <exception cref="UsageException">A program cannot be hosted. The message says what to pass instead.</exception>
     public HostedPlan Resolve(HostedPlan plan, CancellationToken cancellation)
     {
         lock (_gate)
@@ -52,7 +52,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
             // A test assembly needs no Main.
             if (TestPlan.AssemblyOf(plan) is { } tests && !_assemblies.ContainsKey(tests))
             {
-                _assemblies[tests] = File.Exists(tests) ? tests : throw new FormatException($"{tests} does not exist");
+                _assemblies[tests] = File.Exists(tests) ? tests : throw new UsageException($"{tests} does not exist");
             }
 
             return PlanPaths.Replace(
@@ -61,7 +61,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     }
 
     /// <summary>Replaces the program in the text form of each command by its assembly.</summary>
-    /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
+    /// <exception cref="UsageException">A program cannot be hosted. The message says what to pass instead.</exception>
     public IReadOnlyList<string> Resolve(IEnumerable<string> commands, CancellationToken cancellation)
     {
         lock (_gate)
@@ -84,7 +84,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)
             {
-                throw new FormatException($"{path} cannot be read: {e.Message}", e);
+                throw new UsageException($"{path} cannot be read: {e.Message}", e);
             }
         }
 
@@ -102,7 +102,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         {
             bool isBuildOutput = path.EndsWith(".dll", StringComparison.Ordinal) && path.Contains("/bin/", StringComparison.Ordinal);
             string remedy = isBuildOutput ? ". Build its project in that configuration first" : string.Empty;
-            throw new FormatException($"there is no program {path}{remedy}");
+            throw new UsageException($"there is no program {path}{remedy}");
         }
 
         string extension = Path.GetExtension(path);
@@ -117,7 +117,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
             return Checked(ProjectBuild.Run(path, cancellation));
         }
 
-        return extension is ".sln" or ".slnx" ? throw new FormatException($"{path} is a solution; pass one of its projects")
+        return extension is ".sln" or ".slnx" ? throw new UsageException($"{path} is a solution; pass one of its projects")
             : HeaderOf(path) is not null ? Checked(path)
             : ProgramOfExecutable(path) is { } contained ? AssemblyOf(contained, cancellation) : path;
     }
@@ -136,8 +136,8 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         return kinds.Select(static kind => kind.ToArray()).FirstOrDefault(static kind => kind.Length > 0) switch
         {
             [var only] => only,
-            null => throw new FormatException($"there is no program in the folder {folder}; {Forms}"),
-            var several => throw new FormatException(
+            null => throw new UsageException($"there is no program in the folder {folder}; {Forms}"),
+            var several => throw new UsageException(
                 $"there are several programs in {folder}; pass one of them: {string.Join(", ", several.Select(Path.GetFileName))}"),
         };
     }
@@ -170,11 +170,11 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
             0 => AssembliesWithConfiguration(Path.GetDirectoryName(path)!)
                 .Where(assembly => executable.AsSpan().IndexOf(Encoding.UTF8.GetBytes($"{Path.GetFileName(assembly)}\0")) >= 0)
                 .MaxBy(static assembly => assembly.Length)
-                ?? throw new FormatException($"the assembly of the apphost {path} is not in its folder; pass the .dll or its project"),
-            _ when Path.GetFileName(path) == "dotnet" => throw new FormatException($"leave out {path}, and pass the program itself"),
+                ?? throw new UsageException($"the assembly of the apphost {path} is not in its folder; pass the .dll or its project"),
+            _ when Path.GetFileName(path) == "dotnet" => throw new UsageException($"leave out {path}, and pass the program itself"),
             _ when ExecutableFile.IsProgram(executable) => null,
-            _ when executable is [0x7F, ..] => throw new FormatException($"{path} is native code, but not a program for Linux on x64"),
-            _ => throw new FormatException($"{path} is not a .NET program; {Forms}"),
+            _ when executable is [0x7F, ..] => throw new UsageException($"{path} is native code, but not a program for Linux on x64"),
+            _ => throw new UsageException($"{path} is not a .NET program; {Forms}"),
         };
     }
 
@@ -204,14 +204,14 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     {
         if (HeaderOf(assembly) is not { EntryPointTokenOrRelativeVirtualAddress: not 0 })
         {
-            throw new FormatException($"{assembly} is a library without Main; pass a program that uses it");
+            throw new UsageException($"{assembly} is a library without Main; pass a program that uses it");
         }
 
         foreach ((string? name, string? version, int major) in RuntimeProperties.FrameworksOf(assembly))
         {
             if (name is not (InstalledRuntime.Core or InstalledRuntime.Web) || major > TargetFrameworks.MajorMax)
             {
-                throw new FormatException(
+                throw new UsageException(
                     $"{assembly} needs {name} {version}; pass a console or web program for .NET {TargetFrameworks.MajorMax} or earlier"
                     + (major > TargetFrameworks.MajorMax ? $", or install .NET {major}" : string.Empty));
             }

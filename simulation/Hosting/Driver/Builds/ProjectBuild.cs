@@ -28,7 +28,7 @@ internal static partial class ProjectBuild
     public static bool IsSourceFile(string path) => Path.GetExtension(path) == ".cs";
 
     /// <summary>Builds a program as it is shipped, and returns the path of its assembly.</summary>
-    /// <exception cref="FormatException">The project does not build.</exception>
+    /// <exception cref="UsageException">The project does not build.</exception>
     public static string Run(string project, CancellationToken cancellation, bool skipsBuild = false)
     {
         var options = new BuildOptions { SkipsBuild = skipsBuild };
@@ -39,17 +39,17 @@ internal static partial class ProjectBuild
         }
 
         return errors is null && facts?.Assembly is { } assembly ? assembly
-            : throw new FormatException($"{project} does not build:\n  {errors ?? $"none of {facts?.Frameworks} can run here"}");
+            : throw new UsageException($"{project} does not build:\n  {errors ?? $"none of {facts?.Frameworks} can run here"}");
     }
 
     /// <summary>With <see cref="BuildOptions.SkipsBuild"/>, it only evaluates the project, which needs no restore.</summary>
-    /// <exception cref="FormatException">The project cannot be loaded, or does not build.</exception>
+    /// <exception cref="UsageException">The project cannot be loaded, or does not build.</exception>
     public static ProjectFacts Run(string project, BuildOptions options, CancellationToken cancellation) =>
         Invoke(project, options, cancellation) switch
         {
             ({ } facts, null) => facts,
             var (_, errors) =>
-                throw new FormatException($"{project} {(options.SkipsBuild ? "cannot be loaded" : "does not build")}:\n  {errors}"),
+                throw new UsageException($"{project} {(options.SkipsBuild ? "cannot be loaded" : "does not build")}:\n  {errors}"),
         };
 
     /// <summary>Finds the cause in the output of the SDK, which mentions a missing version only after general advice.</summary>

@@ -21,7 +21,7 @@ internal static class RecordedBuild
     /// <param name="folder">The current folder, whose project is preferred because it may be another clone.</param>
     /// <param name="progress">Receives a message before the build, or about its absence.</param>
     /// <param name="cancellation">Cancels the build.</param>
-    /// <exception cref="FormatException">The project does not build.</exception>
+    /// <exception cref="UsageException">The project does not build.</exception>
     public static HostedPlan Run(HostedPlan plan, string folder, Action<string> progress, CancellationToken cancellation)
     {
         if (TestPlan.AssemblyOf(plan) is not { } assembly)

@@ -23,7 +23,7 @@ internal static class SingleFileBundle
             ? BinaryPrimitives.ReadInt64LittleEndian(executable[(marker - sizeof(long))..]) : null;
 
     /// <summary>Returns a folder in the cache with the embedded files, and with links to the files beside the executable.</summary>
-    /// <exception cref="FormatException">The file is damaged, or has another version of the format.</exception>
+    /// <exception cref="UsageException">The file is damaged, or has another version of the format.</exception>
     public static string Extract(string path, byte[] executable, string cache)
     {
         string[] neighbors = [.. Directory.GetFileSystemEntries(Path.GetDirectoryName(path)!).Order(StringComparer.Ordinal)];
@@ -35,7 +35,7 @@ internal static class SingleFileBundle
         catch (Exception e) when (e is IOException or InvalidDataException or ArgumentException or OverflowException
             or UnauthorizedAccessException)
         {
-            throw new FormatException($"the single-file program {path} cannot be extracted ({e.Message}); pass its project instead", e);
+            throw new UsageException($"the single-file program {path} cannot be extracted ({e.Message}); pass its project instead", e);
         }
 
         return folder;

@@ -12,7 +12,7 @@ internal static partial class Solutions
     public static bool IsSolution(string path) => Path.GetExtension(path) is ".sln" or ".slnx" or ".slnf";
 
     /// <summary>The projects of a solution, or of a folder: those of its solutions, or else all in and below it.</summary>
-    /// <exception cref="FormatException">A file cannot be read.</exception>
+    /// <exception cref="UsageException">A file cannot be read.</exception>
     public static string[] ProjectsIn(string path)
     {
         try
@@ -23,7 +23,7 @@ internal static partial class Solutions
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or XmlException or JsonException or InvalidOperationException)
         {
-            throw new FormatException($"{path} cannot be read: {e.Message}", e);
+            throw new UsageException($"{path} cannot be read: {e.Message}", e);
         }
     }
 

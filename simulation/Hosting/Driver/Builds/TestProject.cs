@@ -11,7 +11,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
     private ProjectFacts Facts => field ??= sdk(options with { Framework = null, SkipsBuild = true });
 
     /// <summary>Evaluates the project, because shared files often add the packages.</summary>
-    /// <exception cref="FormatException">The project seems to have tests, but cannot be loaded.</exception>
+    /// <exception cref="UsageException">The project seems to have tests, but cannot be loaded.</exception>
     public bool HasTests()
     {
         bool seemsSo = Hint().IsMatch(Path.GetFileName(path)) || LinesOf(path).Any(Hint().IsMatch);
@@ -21,14 +21,14 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
             return HasTests(Facts) || (seemsSo && Facts.NeedsFramework && Facts.Runnable is [var newest, ..]
                 && HasTests(sdk(options with { Framework = newest, SkipsBuild = true })));
         }
-        catch (FormatException e) when (!seemsSo && !e.Message.Contains("global.json", StringComparison.Ordinal))
+        catch (UsageException e) when (!seemsSo && !e.Message.Contains("global.json", StringComparison.Ordinal))
         {
             // Solutions often include applications that only Visual Studio can load.
             return false;
         }
     }
 
-    /// <exception cref="FormatException">The project cannot run here, does not build, or has not been built.</exception>
+    /// <exception cref="UsageException">The project cannot run here, does not build, or has not been built.</exception>
     public BuiltTests Build(Action<string> progress)
     {
         string[] frameworks = Frameworks();
@@ -42,7 +42,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         {
             return Run(options, frameworks[0]);
         }
-        catch (FormatException e) when (options.Configuration is null && !e.Message.Contains(" error NU1", StringComparison.Ordinal))
+        catch (UsageException e) when (options.Configuration is null && !e.Message.Contains(" error NU1", StringComparison.Ordinal))
         {
             // "dotnet test" builds Debug, and Release may need a signing key or have stricter warnings. Both restore the same packages.
             progress($"Building it in {BuildOptions.Debug}, because {BuildOptions.Release} fails");
@@ -70,13 +70,13 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         string[] runnable = Facts.Runnable;
         if (runnable is [])
         {
-            throw new FormatException($"{path} is for {Facts.Frameworks}, which .NET {TargetFrameworks.MajorMax} on Linux cannot run");
+            throw new UsageException($"{path} is for {Facts.Frameworks}, which .NET {TargetFrameworks.MajorMax} on Linux cannot run");
         }
 
         bool IsChosen(string name) => options.Framework is null || options.Framework == name
             || (TargetFrameworks.VersionOf(name) is { } version && version == TargetFrameworks.VersionOf(options.Framework));
         return Array.FindAll(runnable, IsChosen) is [_, ..] chosen ? chosen
-            : throw new FormatException($"{path} can run for {string.Join(", ", runnable)}, but not for {options.Framework}");
+            : throw new UsageException($"{path} can run for {string.Join(", ", runnable)}, but not for {options.Framework}");
     }
 
     private BuiltTests FindBuilt(string[] frameworks)
@@ -84,7 +84,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         string[] configurations = options.Configuration is { } given ? [given] : [BuildOptions.Release, BuildOptions.Debug];
         BuiltTests? Latest(string framework) => configurations.Select(name => Run(options with { Configuration = name }, framework))
             .Where(static built => File.Exists(built.Assembly)).MaxBy(static built => LastChangeBeside(built.Assembly));
-        return frameworks.Select(Latest).FirstOrDefault(static built => built is not null) ?? throw new FormatException(
+        return frameworks.Select(Latest).FirstOrDefault(static built => built is not null) ?? throw new UsageException(
             $"{path} has not been built in {string.Join(" or ", configurations)} for {string.Join(" or ", frameworks)}; omit --no-build");
     }
 
@@ -95,7 +95,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
     private BuiltTests Run(BuildOptions chosen, string framework)
     {
         ProjectFacts facts = sdk(chosen with { Framework = Facts.NeedsFramework ? framework : null });
-        return new BuiltTests(path, facts.Assembly ?? throw new FormatException($"{path} builds no assembly"))
+        return new BuiltTests(path, facts.Assembly ?? throw new UsageException($"{path} builds no assembly"))
         {
             Options = chosen,
             SettingsFile = facts.SettingsFile is { } file ? Path.GetFullPath(file, Path.GetDirectoryName(path)!) : null,

@@ -18,7 +18,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
     public IReadOnlyList<SkippedProject> Skipped => _skipped;
 
     /// <summary>Returns each test assembly once.</summary>
-    /// <exception cref="FormatException">A path has no tests that can run.</exception>
+    /// <exception cref="UsageException">A path has no tests that can run.</exception>
     public IReadOnlyList<BuiltTests> Build(IEnumerable<string> paths, CancellationToken cancellation)
     {
         string[] existing = [.. paths.Select(Existing)];
@@ -26,7 +26,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
     }
 
     private static string Existing(string path) =>
-        Path.Exists(path) ? Path.GetFullPath(path) : throw new FormatException($"there is no file or folder '{path}'; {Forms}");
+        Path.Exists(path) ? Path.GetFullPath(path) : throw new UsageException($"there is no file or folder '{path}'; {Forms}");
 
     private BuiltTests[] BuildAll(string path, CancellationToken cancellation)
     {
@@ -43,11 +43,11 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
             }
 
             return ProgramFiles.HeaderOf(path) is not null ? [new BuiltTests(path, path)]
-                : throw new FormatException($"{path} is neither a project nor a .NET assembly; {Forms}");
+                : throw new UsageException($"{path} is neither a project nor a .NET assembly; {Forms}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new FormatException($"{path} cannot be read: {e.Message}", e);
+            throw new UsageException($"{path} cannot be read: {e.Message}", e);
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
                 TestProject project = Open(file, cancellation);
                 _visited[file] = project.HasTests() ? project.Build(progress) : null;
             }
-            catch (FormatException e)
+            catch (UsageException e)
             {
                 string reason = string.Join(' ', e.Message.Split("\n  ").Take(2));
                 _skipped.Add(new SkippedProject(Path.GetFileNameWithoutExtension(file), $"it{reason[file.Length..]}"));
@@ -74,7 +74,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
         if (built is [])
         {
             // A missing SDK is the same problem for every project.
-            throw new FormatException(problems is [] ? $"there is no test project in {path}; {Forms}"
+            throw new UsageException(problems is [] ? $"there is no test project in {path}; {Forms}"
                 : string.Join("\n  ", problems.DistinctBy(static problem => problem.Split('\n', 2)[^1])));
         }
 

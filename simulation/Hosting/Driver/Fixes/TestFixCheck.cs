@@ -23,7 +23,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private readonly FindingContext _before = known.Context;
 
-    /// <exception cref="FormatException">The tests cannot be listed.</exception>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
     public FixAnswer Run(CancellationToken cancellation)
     {
         ILookup<string, TestMethod> listed = SuiteCampaign.List(assembly, cancellation).ToLookup(static test => test.Name);

@@ -55,7 +55,7 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
     {
         null or "" or "missing" => true,
         "never" => false,
-        var other => throw new FormatException($"{PullVariable} must be 'missing' or 'never', not {Spelling.Quote(other)}"),
+        var other => throw new UsageException($"{PullVariable} must be 'missing' or 'never', not {Spelling.Quote(other)}"),
     };
 
     private string? Locate(string tool) => variables("PATH")?.Split(Path.PathSeparator)

@@ -35,7 +35,7 @@ internal sealed partial class DigestStream(Stream source, CancellationToken canc
 
     /// <summary>Returns the digits of a digest, which are safe as a file name.</summary>
     public static string DigitsOf(string? digest) => digest is not null && Form.IsMatch(digest) ? digest[Prefix.Length..]
-        : throw new FormatException($"has the digest {Spelling.Quote(digest ?? string.Empty)}, which is not a SHA-256 digest");
+        : throw new UsageException($"has the digest {Spelling.Quote(digest ?? string.Empty)}, which is not a SHA-256 digest");
 
     /// <summary>Reads the rest, and returns the digest of everything.</summary>
     /// <param name="file">Names the source in the error.</param>
@@ -44,7 +44,7 @@ internal sealed partial class DigestStream(Stream source, CancellationToken canc
     {
         CopyTo(Null);
         string actual = Prefix + Convert.ToHexStringLower(_hash.GetCurrentHash());
-        return expected is null || expected == actual ? actual : throw new FormatException(
+        return expected is null || expected == actual ? actual : throw new UsageException(
             $"is damaged: {Spelling.Quote(file)} has the digest {actual} instead of {expected}; save or copy the image again");
     }
 

@@ -27,7 +27,7 @@ internal sealed class ImageArchive : IDisposable
     /// <summary>Opens an archive for one job, and turns each way in which it can be malformed into one message.</summary>
     /// <param name="path">The full path.</param>
     /// <param name="scratch">The folder for a decompressed copy.</param>
-    /// <param name="job">The message of its <see cref="FormatException"/> continues a sentence about the archive.</param>
+    /// <param name="job">The message of its <see cref="UsageException"/> continues a sentence about the archive.</param>
     /// <param name="cancellation">Cancels the decompression.</param>
     public static void Read(string path, string scratch, Action<ImageArchive> job, CancellationToken cancellation)
     {
@@ -47,10 +47,10 @@ internal sealed class ImageArchive : IDisposable
         }
     }
 
-    public static FormatException Error(string path, string problem) => new($"the image archive {SourceLine.Shorten(path)} {problem}");
+    public static UsageException Error(string path, string problem) => new($"the image archive {SourceLine.Shorten(path)} {problem}");
 
     /// <summary>Returns the names in the path of an entry. As in tar, a leading slash means nothing.</summary>
-    /// <exception cref="FormatException">The path leads above its root.</exception>
+    /// <exception cref="UsageException">The path leads above its root.</exception>
     public static string[] Split(string path)
     {
         var names = new Stack<string>();
@@ -62,7 +62,7 @@ internal sealed class ImageArchive : IDisposable
             }
             else if (!names.TryPop(out _))
             {
-                throw new FormatException($"has the entry {Spelling.Quote(path)}, which leaves its folder");
+                throw new UsageException($"has the entry {Spelling.Quote(path)}, which leaves its folder");
             }
         }
 
@@ -94,7 +94,7 @@ internal sealed class ImageArchive : IDisposable
             name = entry.EntryType == TarEntryType.HardLink ? entry.LinkName : $"{name}/../{entry.LinkName}";
         }
 
-        throw new FormatException($"is incomplete: it lacks {Spelling.Quote(name)}; save or copy the image again");
+        throw new UsageException($"is incomplete: it lacks {Spelling.Quote(name)}; save or copy the image again");
     }
 
     /// <summary>Like <see cref="Open"/>, but decompresses the file.</summary>
@@ -115,7 +115,7 @@ internal sealed class ImageArchive : IDisposable
     private static string? Describe(Exception failure) => failure switch
     {
         // Unlike those of the framework, the messages of this folder continue a sentence.
-        FormatException when char.IsLower(failure.Message[0]) => failure.Message,
+        UsageException => failure.Message,
         EndOfStreamException => "is truncated; save or copy the image again",
         IOException or UnauthorizedAccessException => $"cannot be unpacked: {failure.Message}",
         FormatException or InvalidDataException or JsonException or InvalidOperationException or ArgumentException or OverflowException
@@ -142,16 +142,16 @@ internal sealed class ImageArchive : IDisposable
         return magic switch
         {
             [0x1F, 0x8B, ..] => Own(new GZipStream(stream, CompressionMode.Decompress, leaveOpen: true)),
-            [0x28, 0xB5, 0x2F, 0xFD] => throw new FormatException(refusal("zstd")),
-            [0xFD, 0x37, 0x7A, 0x58] => throw new FormatException(refusal("xz")),
-            [0x42, 0x5A, 0x68, _] => throw new FormatException(refusal("bzip2")),
+            [0x28, 0xB5, 0x2F, 0xFD] => throw new UsageException(refusal("zstd")),
+            [0xFD, 0x37, 0x7A, 0x58] => throw new UsageException(refusal("xz")),
+            [0x42, 0x5A, 0x68, _] => throw new UsageException(refusal("bzip2")),
             _ => stream,
         };
     }
 
     private Stream OpenSeekable(string scratch, CancellationToken cancellation)
     {
-        Stream tar = !File.Exists(Location) ? throw new FormatException("does not exist")
+        Stream tar = !File.Exists(Location) ? throw new UsageException("does not exist")
             : Decompress(OpenFile(Location), static method => $"is compressed with {method}; decompress it first");
         if (tar.CanSeek)
         {
@@ -173,7 +173,7 @@ internal sealed class ImageArchive : IDisposable
         tar.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
         tar.Position = 0;
         TarReader reader = head.AsSpan().EndsWith("ustar"u8) ? Own(new TarReader(tar, leaveOpen: true))
-            : throw new FormatException(tar.Length == 0 ? "is empty" : WrongFormat);
+            : throw new UsageException(tar.Length == 0 ? "is empty" : WrongFormat);
         for (long count = 0, characters = 0; reader.GetNextEntry() is { } entry; count++)
         {
             if (count == ImageLimits.Entries || (characters += entry.Name.Length + entry.LinkName.Length) > ImageLimits.NameCharacters)

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Model.Syntax;
 
 namespace SimGraph.Hosting.Driver.Images;
 
-/// <summary>Finds images by path, name or digest. Its methods throw <see cref="FormatException"/> for an unusable archive.</summary>
+/// <summary>Finds images by path, name or digest. Its methods throw <see cref="UsageException"/> for an unusable archive.</summary>
 /// <param name="variables">The environment variables of the process.</param>
 /// <param name="progress">Receives a message before each slow step.</param>
 /// <param name="cancellation">Cancels reading and downloading.</param>
@@ -37,7 +37,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
             return Accept(found);
         }
 
-        return failures is [var first, ..] ? throw new FormatException(first) : null;
+        return failures is [var first, ..] ? throw new UsageException(first) : null;
     }
 
     /// <inheritdoc cref="ContainerTools.Obtain" path="/param"/>
@@ -68,7 +68,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
 
         StoredImage found = Search([root.Archive], isNamed: true) ?? Search(FolderArchives(), isNamed: false)
             ?? Search([_tools.Obtain(root.Name, mayDownload: !root.ForbidsDownload, findings)], isNamed: true)
-            ?? throw new FormatException(
+            ?? throw new UsageException(
                 $"the run needs the image {root.Name} with the digest {root.Digest}, which this machine lacks"
                 + $"{string.Concat(findings.Distinct().Select(static finding => $"; {finding}"))}. "
                 + $"Save it on the machine that has it, and name the folder of the archive in {FoldersVariable}.");
@@ -117,7 +117,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new FormatException($"{FoldersVariable} names {path}, which is not a readable folder", failure);
+            throw new UsageException($"{FoldersVariable} names {path}, which is not a readable folder", failure);
         }
     }
 
@@ -134,7 +134,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
             {
                 images.AddRange(_cache.List(archive));
             }
-            catch (FormatException failure)
+            catch (UsageException failure)
             {
                 failures.Add(failure.Message);
             }

@@ -17,7 +17,7 @@ internal static class ImageLimits
     /// <summary>The symbolic links in one path, as in Linux.</summary>
     public const int Links = 40;
 
-    public static FormatException TooLarge() => new($"is larger than {Bytes >> 30} GiB when unpacked");
+    public static UsageException TooLarge() => new($"is larger than {Bytes >> 30} GiB when unpacked");
 
-    public static FormatException TooManyEntries() => new($"has more than {Entries} entries, or {NameCharacters >> 20} MiB of names");
+    public static UsageException TooManyEntries() => new($"has more than {Entries} entries, or {NameCharacters >> 20} MiB of names");
 }

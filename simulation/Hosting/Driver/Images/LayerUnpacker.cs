@@ -42,7 +42,7 @@ internal sealed class LayerUnpacker
     private static int? TypeOf(TarEntry entry) => entry.EntryType switch
     {
         _ when entry is PaxTarEntry pax && pax.ExtendedAttributes.Keys.Any(IsOfSparseFile) =>
-            throw new FormatException($"has the sparse file {Spelling.Quote(entry.Name)}, which is not supported"),
+            throw new UsageException($"has the sparse file {Spelling.Quote(entry.Name)}, which is not supported"),
         TarEntryType.RegularFile or TarEntryType.V7RegularFile or TarEntryType.ContiguousFile => NodeStatus.Regular,
         TarEntryType.Directory => NodeStatus.Folder,
         TarEntryType.SymbolicLink when entry.LinkName.Length > 0 => NodeStatus.Link,

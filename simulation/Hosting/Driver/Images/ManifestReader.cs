@@ -32,7 +32,7 @@ internal sealed partial class ManifestReader(ImageArchive archive, CancellationT
         if (!archive.Contains(DockerManifest) && !archive.Contains(OciIndex))
         {
             throw archive.LacksEndMarker ? new EndOfStreamException()
-                : new FormatException($"{ImageArchive.WrongFormat}: it has no {OciIndex} and no {DockerManifest}");
+                : new UsageException($"{ImageArchive.WrongFormat}: it has no {OciIndex} and no {DockerManifest}");
         }
 
         foreach (JsonNode saved in archive.Contains(DockerManifest) ? Load(DockerManifest, digest: null).Json.Items() : [])
@@ -116,7 +116,7 @@ internal sealed partial class ManifestReader(ImageArchive archive, CancellationT
         Stream stream = archive.Open(file);
         if (stream.Length > ImageLimits.DocumentBytes || ++_documents > ImageLimits.Documents || _images.Count > ImageLimits.Documents)
         {
-            throw new FormatException(
+            throw new UsageException(
                 $"has more than {ImageLimits.Documents} manifests, or one that is larger than {ImageLimits.DocumentBytes >> 20} MiB");
         }
 

@@ -49,12 +49,12 @@ internal static class MachineCheck
     public static BuildIdentity Identify(BuildIdentity build) =>
         new([.. build.Modules, .. Lacks().Select(static lack => KeyValuePair.Create(lack.Text, Guid.AllBitsSet))]);
 
-    /// <exception cref="FormatException">This machine cannot run native programs. The message has the remedy.</exception>
+    /// <exception cref="UsageException">This machine cannot run native programs. The message has the remedy.</exception>
     public static void RequireNative()
     {
         if (NativeProblem.Value is { } problem)
         {
-            throw new FormatException(problem);
+            throw new UsageException(problem);
         }
     }
 }

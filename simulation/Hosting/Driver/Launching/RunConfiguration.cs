@@ -35,7 +35,7 @@ internal static class RunConfiguration
     ];
 
     /// <summary>Writes the configuration to a temporary file that is deleted when this process exits, and returns its path.</summary>
-    /// <exception cref="FormatException">Two programs need conflicting settings.</exception>
+    /// <exception cref="UsageException">Two programs need conflicting settings.</exception>
     public static string Write(IEnumerable<HostedCommand> commands)
     {
         var properties = new SortedDictionary<string, JsonNode?>(StringComparer.Ordinal);
@@ -51,7 +51,7 @@ internal static class RunConfiguration
                     && !JsonNode.DeepEquals(other, value)
                     && !Fixed.Any(known => known.Key == name))
                 {
-                    throw new FormatException(
+                    throw new UsageException(
                         $"the programs of a run share one runtime, but {program} wants {name} to be {value}, and another {other}");
                 }
 

@@ -27,12 +27,12 @@ internal sealed class SnapshotPolicy
 
     /// <param name="mode">The value of <see cref="Variable"/>.</param>
     /// <param name="report">Receives notes for the user.</param>
-    /// <exception cref="FormatException">The mode is unknown.</exception>
+    /// <exception cref="UsageException">The mode is unknown.</exception>
     public SnapshotPolicy(string? mode, Action<string> report)
     {
         if (mode is not (null or "" or "off" or "compare"))
         {
-            throw new FormatException($"{Variable} must be off or compare, not '{mode}'");
+            throw new UsageException($"{Variable} must be off or compare, not '{mode}'");
         }
 
         (_report, _comparesAll) = (report, mode == "compare");

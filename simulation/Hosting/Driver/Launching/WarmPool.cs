@@ -34,7 +34,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
 
     private SnapshotPolicy? Snapshots { get; init; }
 
-    /// <exception cref="FormatException">The variable of <see cref="SnapshotPolicy"/> is invalid.</exception>
+    /// <exception cref="UsageException">The variable of <see cref="SnapshotPolicy"/> is invalid.</exception>
     public static WarmPool Unchecked() => new(static _ => { })
     {
         IsChecked = false,

@@ -37,7 +37,7 @@ internal sealed class ContainerServices(RequestedImages images, PresetServices p
             {
                 return _known[key] = new PreparedContainer(Create(request, launcher, cancellation), Problem: null);
             }
-            catch (Exception failure) when (failure is FormatException or IOException or UnauthorizedAccessException)
+            catch (Exception failure) when (failure is UsageException or IOException or UnauthorizedAccessException)
             {
                 bool isBroken = failure is BrokenServerException;
                 return _known[key] = new PreparedContainer(Service: null, failure.Message) { IsBroken = isBroken };

@@ -72,7 +72,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
     }
 
     /// <summary>Boots the service of an image alone. Returns null if it does not become healthy, or does not stop.</summary>
-    /// <exception cref="FormatException">The simulator cannot run the image, or the cache cannot be written.</exception>
+    /// <exception cref="UsageException">The simulator cannot run the image, or the cache cannot be written.</exception>
     public FirstBoot? Boot(HostedService service, CancellationToken cancellation)
     {
         var job = new HostedService(service.Name, service.Program)
@@ -131,7 +131,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new FormatException($"the data folder of '{service}' cannot be created in {cache}: {e.Message}", e);
+            throw new UsageException($"the data folder of '{service}' cannot be created in {cache}: {e.Message}", e);
         }
     }
 
@@ -176,7 +176,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         if (result.Violation is { } violation && !isAccepted(violation))
         {
             string? reason = violation.Name == HostedChecks.ExitCode ? null : $" {violation.Message}";
-            throw new FormatException(string.Join('\n', [$"{subject} failed:{reason}", .. printed]));
+            throw new UsageException(string.Join('\n', [$"{subject} failed:{reason}", .. printed]));
         }
 
         void Keep(string line)

@@ -96,7 +96,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     BuildIdentity IScenario.Build => _presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None))), plans);
 
     /// <summary>Creates the scenario from a recorded plan.</summary>
-    /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
+    /// <exception cref="UsageException">A program does not exist, or the plan belongs to another scenario.</exception>
     public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null, string label = ScenarioName)
     {
         var recorded = (HostedPlan)PlanText.Read(plan, typeof(HostedPlan));
@@ -124,7 +124,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     /// <summary>Builds the programs' projects, and creates the private runtime and the data folders that do not exist yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
-    /// <exception cref="FormatException">A program cannot be hosted, or the programs need conflicting runtime settings.</exception>
+    /// <exception cref="UsageException">A program cannot be hosted, or the programs need conflicting runtime settings.</exception>
     public void Prepare(CancellationToken cancellation)
     {
         RunLauncher launcher = GetLauncher(cancellation);

@@ -38,7 +38,7 @@ internal sealed class PresetServices(Action<string> progress)
     /// <param name="plan">A plan whose programs are resolved.</param>
     /// <param name="launcher">Runs the jobs that create data folders.</param>
     /// <param name="cancellation">Cancels those jobs.</param>
-    /// <exception cref="FormatException">A server is not installed, or its data folder cannot be initialised.</exception>
+    /// <exception cref="UsageException">A server is not installed, or its data folder cannot be initialised.</exception>
     public HostedPlan Prepare(HostedPlan plan, RunLauncher launcher, CancellationToken cancellation)
     {
         if (!PlanServers.Of(plan).Any() && !plan.System.Services.Any(service => BootsAlone(plan.System, service)))
@@ -193,7 +193,7 @@ internal sealed class PresetServices(Action<string> progress)
         {
             return Preset.OfServer(service)?.AddData(setup, service, cancellation) ?? service;
         }
-        catch (FormatException failure)
+        catch (UsageException failure)
         {
             var evidence = new StandInEvidence();
             evidence.Add(DifferencesOf(service));
@@ -202,7 +202,7 @@ internal sealed class PresetServices(Action<string> progress)
                 throw;
             }
 
-            throw new FormatException($"{cause}\n{failure.Message}", failure);
+            throw new UsageException($"{cause}\n{failure.Message}", failure);
         }
     }
 

@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Driver.Scenarios;
 /// <summary>Completes the plan of a recording with what belongs to this machine: its paths and its secrets.</summary>
 internal static class RecordedPlans
 {
-    /// <exception cref="FormatException">The plan cannot be read, or a secret is missing.</exception>
+    /// <exception cref="UsageException">The plan cannot be read, or a secret is missing.</exception>
     public static RunArtifact Complete(RunArtifact artifact, string folder)
     {
         var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
@@ -40,7 +40,7 @@ internal static class RecordedPlans
             return plan.System.Files is [] ? []
                 : [new HostedPlan { System = SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests) }];
         }
-        catch (FormatException)
+        catch (UsageException)
         {
             // A recording also replays without its Compose files, if the environment has the values.
             return [];

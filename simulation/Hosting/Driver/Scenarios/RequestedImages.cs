@@ -20,7 +20,7 @@ internal sealed class RequestedImages(
         ImmutableSortedDictionary.CreateRange(StringComparer.Ordinal, recorded ?? new Dictionary<string, string>());
 
     /// <summary>Reports a missing image before a replay starts, instead of as a failure of its test.</summary>
-    /// <exception cref="FormatException">An image of the recording is missing.</exception>
+    /// <exception cref="UsageException">An image of the recording is missing.</exception>
     public void UnpackRecorded(CancellationToken cancellation)
     {
         foreach (string image in recorded?.Keys ?? [])
@@ -29,7 +29,7 @@ internal sealed class RequestedImages(
         }
     }
 
-    /// <exception cref="FormatException">The container cannot run.</exception>
+    /// <exception cref="UsageException">The container cannot run.</exception>
     public HostedService Describe(ContainerRequest request, CancellationToken cancellation)
     {
         if (request.LocalPort is not null || FolderOf(request.Image, cancellation) is not { } folder)
@@ -40,7 +40,7 @@ internal sealed class RequestedImages(
         ImageSettings image = ImageCache.SettingsIn(folder, Digests[request.Image]);
         HostedProgram program = image.ProgramOf(
             request.Image, request.EntryPoint is [] ? null : request.EntryPoint, request.Command is [] ? null : request.Command,
-            request.User) ?? throw new FormatException("it has no command");
+            request.User) ?? throw new UsageException("it has no command");
         program = program with { Path = folder, Environment = image.Variables.SetItems(request.Variables).Remove("PWD") };
         return new HostedService(Path.GetFileName(ImageName.Parse(request.Image)!.Repository), program)
         {
@@ -64,7 +64,7 @@ internal sealed class RequestedImages(
         string folder = request.WorkingFolder ?? preset.WorkingFolder;
         bool IsMounted(string path) => request.Files.Any(file => file.Path == ServiceFiles.Normalize(path, folder));
         HostedProgram program = ServerCommand.Find(server, words, IsMounted)
-            ?? throw new FormatException($"its command {words[0]} is neither {preset.Title} nor another installed program");
+            ?? throw new UsageException($"its command {words[0]} is neither {preset.Title} nor another installed program");
         return new HostedService(preset.Repository, program with { Environment = request.Variables })
         {
             Image = image,
@@ -112,7 +112,7 @@ internal sealed class RequestedImages(
             progress($"The image {image} {ImageFinder.DescribeMissing(failures)}.");
         }
 
-        return found is not null || hasPreset ? found : throw new FormatException(
+        return found is not null || hasPreset ? found : throw new UsageException(
             $"the image {ImageFinder.DescribeMissing(failures)}. Save it there, or leave the test out with --filter");
     }
 }

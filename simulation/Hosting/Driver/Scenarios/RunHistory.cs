@@ -31,7 +31,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
     /// <summary>The events, each with its machine, boot and virtual time.</summary>
     public IReadOnlyList<string> Lines => _lines;
 
-    /// <exception cref="FormatException">A plan names an unknown model.</exception>
+    /// <exception cref="UsageException">A plan names an unknown model.</exception>
     public static void CheckModels(IEnumerable<HostedPlan> plans)
     {
         foreach (string name in plans.Select(static plan => plan.EffectiveHistoryModel()).OfType<string>())

@@ -39,13 +39,13 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
     ];
 
     /// <summary>Returns the plan, if a campaign can have the faults that it asks for. Recorded runs are not checked.</summary>
-    /// <exception cref="FormatException">A listed kind can strike no service, or no unreliable service can fail.</exception>
+    /// <exception cref="UsageException">A listed kind can strike no service, or no unreliable service can fail.</exception>
     public static HostedPlan Checked(HostedPlan plan)
     {
         var swarm = new SystemSwarm(plan, new PlanChoices(new SeededChoices(0)), Profiles.Swarm);
         if (plan is { Unreliable: not [], System.RandomFaults: not [] } && !swarm._services.Any(one => swarm.MayHave(one, Crash)))
         {
-            throw new FormatException(
+            throw new UsageException(
                 $"no fault can strike {string.Join(", ", plan.Unreliable)}, because random faults spare the workload, the check and jobs; "
                 + "list a server in 'unreliable'");
         }
@@ -53,7 +53,7 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         IEnumerable<string> problems = (plan.System.RandomFaults ?? []).GroupBy(swarm.NeedOf).Where(static kinds => kinds.Key is not null)
             .Select(static kinds => $"{string.Join(", ", kinds.Select(FaultKinds.NameOf))} cannot occur without {kinds.Key}");
         return string.Join("; ", problems) is [_, ..] text
-            ? throw new FormatException($"faults: {text}; add one, or shorten the list") : plan;
+            ? throw new UsageException($"faults: {text}; add one, or shorten the list") : plan;
     }
 
     /// <summary>Returns the plan with drawn rates and additional faults.</summary>

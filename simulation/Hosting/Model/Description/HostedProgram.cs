@@ -46,7 +46,7 @@ public sealed record HostedProgram(string Path, params IReadOnlyList<string> Arg
         [
             .. Environment.OrderBy(static variable => variable.Key, StringComparer.Ordinal).Select(static variable =>
                 HostedCommandText.IsVariableName(variable.Key) ? $"{variable.Key}={variable.Value}"
-                : throw new FormatException($"'{variable.Key}' is not a valid name of an environment variable")),
+                : throw new UsageException($"'{variable.Key}' is not a valid name of an environment variable")),
         ],
         WorkingFolder = WorkingFolder is null ? null : System.IO.Path.GetFullPath(WorkingFolder),
         Root = Root,

@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Model.Description;
 /// <param name="message">The problem.</param>
 /// <param name="service">The service whose description has the problem; null if the system's own settings have it.</param>
 /// <param name="member">The name of the property of the service or the system that has the problem.</param>
-internal sealed class InvalidSystemException(string message, string? service, string member) : FormatException(message)
+internal sealed class InvalidSystemException(string message, string? service, string member) : UsageException(message)
 {
     public string? Service => service;
 

@@ -15,7 +15,7 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     private IReadOnlyList<HostedFault>? _faults;
 
     /// <summary>The <see cref="System"/> as a <see cref="MachineList"/>. Setting it replaces the system.</summary>
-    /// <exception cref="FormatException">A text is malformed.</exception>
+    /// <exception cref="UsageException">A text is malformed.</exception>
     [KeptInShrinking]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWriting)]
     public IReadOnlyList<string> Machines { get => MachineList.Of(System); init => System = MachineList.ToSystem(value); }

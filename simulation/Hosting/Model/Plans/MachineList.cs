@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Model.Plans;
 internal static class MachineList
 {
     /// <summary>Returns a system with a service for each machine. The last one is the workload.</summary>
-    /// <exception cref="FormatException">A text is malformed.</exception>
+    /// <exception cref="UsageException">A text is malformed.</exception>
     public static HostedSystem ToSystem(IEnumerable<string> machines)
     {
         HostedService[] services = [.. machines.Select(HostedCommandText.Read).Select(ToService)];

@@ -57,12 +57,12 @@ internal sealed partial class PlanSecrets
     /// <summary>Takes each value from the same setting of this instance's plans, or from the environment.</summary>
     /// <param name="plan">A recorded plan.</param>
     /// <param name="changed">Receives the names of the variables whose values are not the recorded ones.</param>
-    /// <exception cref="FormatException">A value is missing.</exception>
+    /// <exception cref="UsageException">A value is missing.</exception>
     public HostedPlan Reveal(HostedPlan plan, ICollection<string>? changed = null)
     {
         var missing = new SortedDictionary<string, string>(StringComparer.Ordinal);
         HostedPlan revealed = PlanSetting.Replace(plan, ValueOf);
-        return missing.Count == 0 ? revealed : throw new FormatException(
+        return missing.Count == 0 ? revealed : throw new UsageException(
             $"a recording has no secret values; set these environment variables as in the recorded run:{string.Concat(missing.Values)}");
 
         string ValueOf(PlanSetting setting)

@@ -8,7 +8,7 @@ internal static class PlanServers
     private const int ShortDigestLength = 19;
 
     /// <summary>Replaces the servers of a recorded plan that this machine has in another place.</summary>
-    /// <exception cref="FormatException">A server is not installed.</exception>
+    /// <exception cref="UsageException">A server is not installed.</exception>
     public static HostedPlan Relocate(HostedPlan plan)
     {
         foreach (HostedService service in Of(plan).Where(static service => !File.Exists(service.Program.Path)))

@@ -57,31 +57,31 @@ internal sealed partial record RunCalendar
     /// <summary>The culture that the seed has chosen for the process of the tests.</summary>
     public string? CultureOfTests { get; init; }
 
-    /// <exception cref="FormatException">A value is out of its range.</exception>
+    /// <exception cref="UsageException">A value is out of its range.</exception>
     public static RunCalendar Of(DateTimeOffset? start, TimeSpan? duration) =>
-        start?.UtcDateTime.Year is < 1971 or > 8999 ? throw new FormatException("the start must be in the years 1971 to 8999")
+        start?.UtcDateTime.Year is < 1971 or > 8999 ? throw new UsageException("the start must be in the years 1971 to 8999")
         : duration <= TimeSpan.Zero || duration > DurationMax
-            ? throw new FormatException("the duration must be positive, and at most ten years")
+            ? throw new UsageException("the duration must be positive, and at most ten years")
         : new RunCalendar { ChosenStart = start?.ToUnixTimeSeconds(), Duration = duration };
 
     /// <summary>Returns the calendar with the user's time zone and culture. Null leaves the choice to the seed.</summary>
-    /// <exception cref="FormatException">The zone is unknown, or the name of the culture is malformed.</exception>
+    /// <exception cref="UsageException">The zone is unknown, or the name of the culture is malformed.</exception>
     public RunCalendar In(string? timeZone, string? culture)
     {
         if (timeZone is not null && !(TimeZoneInfo.TryFindSystemTimeZoneById(timeZone, out TimeZoneInfo? zone) && zone.HasIanaId))
         {
             string remedy = RegionalData.HasTimeZones ? "use a name such as UTC or Europe/Berlin" : "install tzdata";
-            throw new FormatException($"this machine has no time zone '{timeZone}'; {remedy}");
+            throw new UsageException($"this machine has no time zone '{timeZone}'; {remedy}");
         }
 
         if (culture is not (null or Invariant) && !CultureName().IsMatch(culture))
         {
-            throw new FormatException($"'{culture}' is not the name of a culture, such as de-DE or {Invariant}");
+            throw new UsageException($"'{culture}' is not the name of a culture, such as de-DE or {Invariant}");
         }
 
         if (culture is not (null or Invariant) && !RegionalData.HasIcu)
         {
-            throw new FormatException($"the culture {culture} needs ICU, which this machine lacks: install libicu");
+            throw new UsageException($"the culture {culture} needs ICU, which this machine lacks: install libicu");
         }
 
         return this with { TimeZone = timeZone is null ? null : TimeZoneInfo.FindSystemTimeZoneById(timeZone).Id, Culture = culture };

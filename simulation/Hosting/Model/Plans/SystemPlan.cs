@@ -68,7 +68,7 @@ internal static class SystemPlan
 
     /// <param name="system">The system to run.</param>
     /// <param name="options">The options of the command or the test, which take precedence over those of the system.</param>
-    /// <exception cref="FormatException">The system is invalid.</exception>
+    /// <exception cref="UsageException">The system is invalid.</exception>
     public static HostedPlan Of(HostedSystem system, HostedPlan options)
     {
         SystemValidation.Check(system);

@@ -10,24 +10,24 @@ internal static class HostedCommandText
 {
     private const string FolderPrefix = "PWD=";
 
-    /// <exception cref="FormatException">The text is malformed, or the program does not exist.</exception>
+    /// <exception cref="UsageException">The text is malformed, or the program does not exist.</exception>
     public static HostedCommand Parse(string text)
     {
         HostedCommand command = Read(text);
         string program = Path.GetFullPath(command.Program);
         return Path.Exists(program)
             ? command with { Program = program, WorkingFolder = command.WorkingFolder is { } folder ? FolderOf(folder) : null }
-            : throw new FormatException($"there is no program {program}");
+            : throw new UsageException($"there is no program {program}");
     }
 
     /// <summary>Leaves the paths as they are written. They need not exist.</summary>
-    /// <exception cref="FormatException">The text is malformed.</exception>
+    /// <exception cref="UsageException">The text is malformed.</exception>
     public static HostedCommand Read(string text)
     {
         int equals = text.IndexOf('=', StringComparison.Ordinal);
         if (equals <= 0)
         {
-            throw new FormatException($"'{text}' is not of the form NAME=PROGRAM ARGUMENT...");
+            throw new UsageException($"'{text}' is not of the form NAME=PROGRAM ARGUMENT...");
         }
 
         List<string> words = Split(text[(equals + 1)..]);
@@ -35,7 +35,7 @@ internal static class HostedCommandText
         words.RemoveRange(0, variables.Count);
         if (words.Count == 0)
         {
-            throw new FormatException($"'{text}' names no program");
+            throw new UsageException($"'{text}' names no program");
         }
 
         return new HostedCommand(text[..equals], words[0], words[1..])
@@ -62,7 +62,7 @@ internal static class HostedCommandText
     private static bool IsFolder(string variable) => variable.StartsWith(FolderPrefix, StringComparison.Ordinal);
 
     private static string FolderOf(string path) => Directory.Exists(path) ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
-        : throw new FormatException($"there is no working folder '{path}'");
+        : throw new UsageException($"there is no working folder '{path}'");
 
     // An embedded single quote is wrapped in double quotes, as in a shell.
     private static string Quote(string word) =>
@@ -101,7 +101,7 @@ internal static class HostedCommandText
 
         if (quote != '\0')
         {
-            throw new FormatException($"a {quote} is not closed in '{text}'");
+            throw new UsageException($"a {quote} is not closed in '{text}'");
         }
 
         if (isWord)

@@ -22,7 +22,7 @@ internal static class RuntimeProperties
         && SharedPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>The properties in the program's runtimeconfig.json.</summary>
-    /// <exception cref="FormatException">The file is malformed.</exception>
+    /// <exception cref="UsageException">The file is malformed.</exception>
     public static JsonObject Read(string program) => OptionsOf(program)["configProperties"] as JsonObject ?? [];
 
     /// <summary>The shared frameworks that a program needs or includes.</summary>
@@ -53,7 +53,7 @@ internal static class RuntimeProperties
         }
         catch (JsonException exception)
         {
-            throw new FormatException($"{path}: {exception.Message}");
+            throw new UsageException($"{path}: {exception.Message}");
         }
     }
 

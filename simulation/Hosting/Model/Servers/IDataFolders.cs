@@ -9,10 +9,10 @@ internal interface IDataFolders
     /// <param name="job">The job. Its name appears only in messages.</param>
     /// <param name="data">The volume. Its source, if any, is a folder of this cache.</param>
     /// <param name="cancellation">Kills the job.</param>
-    /// <exception cref="FormatException">The job has failed, or the cache cannot be written.</exception>
+    /// <exception cref="UsageException">The job has failed, or the cache cannot be written.</exception>
     string Create(InstalledServer server, string what, HostedService job, ServiceVolume data, CancellationToken cancellation);
 
     /// <summary>Returns the folder that a tool of the real machine fills for a service. Its path follows the tool's arguments.</summary>
-    /// <exception cref="FormatException">The tool has failed, or the cache cannot be written.</exception>
+    /// <exception cref="UsageException">The tool has failed, or the cache cannot be written.</exception>
     string Generate(string service, string tool, string[] arguments, CancellationToken cancellation);
 }

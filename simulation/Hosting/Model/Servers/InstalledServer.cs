@@ -22,7 +22,7 @@ internal sealed record InstalledServer(Preset Preset, string Path, Version Versi
     public static InstalledServer? Find(string image, Func<string, string?> variables) => new ServerSearch(image, variables).Server;
 
     /// <summary>Returns the server that a service runs, or whose tools it runs.</summary>
-    /// <exception cref="FormatException">It is not installed, or cannot start.</exception>
+    /// <exception cref="UsageException">It is not installed, or cannot start.</exception>
     public static InstalledServer Of(HostedService service)
     {
         string image = service.Image!;
@@ -36,7 +36,7 @@ internal sealed record InstalledServer(Preset Preset, string Path, Version Versi
         return own.Server is { } server && Preset.MajorOf(image) is not null && server.Fits(image) ? server : Require(service.Name, image);
     }
 
-    /// <exception cref="FormatException">The server is not installed, or cannot start.</exception>
+    /// <exception cref="UsageException">The server is not installed, or cannot start.</exception>
     public static InstalledServer Require(string service, string image) =>
         new ServerSearch(image, Environment.GetEnvironmentVariable).Require(PrefixOfProblem(service, image));
 

@@ -90,7 +90,7 @@ internal abstract class Preset
     public virtual IEnumerable<ServerDifference> DifferencesOf(InstalledServer server, HostedService service) => [];
 
     /// <summary>Gives a service the data folder with which its server starts.</summary>
-    /// <exception cref="FormatException">The folder cannot be initialised.</exception>
+    /// <exception cref="UsageException">The folder cannot be initialised.</exception>
     public virtual HostedService AddData(ServerSetup setup, HostedService service, CancellationToken cancellation) =>
         WorkingFolder == "/" || ServiceFiles.Find(service, WorkingFolder) is not null ? service
             : service with { Volumes = ServiceFiles.Mount(service.Volumes, new ServiceVolume(WorkingFolder)) };

@@ -41,9 +41,9 @@ internal sealed partial class ServerSearch
         : $"{StartFailure}. Install what it lacks, or another {_preset.Title}: {ServerPackages.HowToInstall(_image)}";
 
     /// <param name="prefix">Precedes the <see cref="Problem"/> in the error.</param>
-    /// <exception cref="FormatException">There is no <see cref="Server"/>.</exception>
+    /// <exception cref="UsageException">There is no <see cref="Server"/>.</exception>
     public InstalledServer Require(string prefix = "") =>
-        Server ?? throw (StartFailure is null ? new FormatException(prefix + Problem) : new BrokenServerException(prefix + Problem));
+        Server ?? throw (StartFailure is null ? new UsageException(prefix + Problem) : new BrokenServerException(prefix + Problem));
 
     // Prefers the version of the tag, then its major version, then the next newer one, and then the newest.
     private InstalledServer? Choose(IEnumerable<InstalledServer> servers)

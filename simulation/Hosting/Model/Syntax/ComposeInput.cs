@@ -106,7 +106,7 @@ internal sealed class ComposeInput
         bytes.Position = 0;
         return Decode(bytes, start);
 
-        FormatException Error(string message) => reference?.Error(message) ?? new FormatException(message);
+        UsageException Error(string message) => reference?.Error(message) ?? new UsageException(message);
     }
 
     private static string Decode(Stream bytes, SourceLine start)

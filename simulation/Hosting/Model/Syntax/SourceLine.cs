@@ -13,9 +13,9 @@ internal sealed record SourceLine(string File, string Folder, int Number = 1)
         Path.GetRelativePath(Environment.CurrentDirectory, path) is var relative && !relative.StartsWith("..", StringComparison.Ordinal)
             ? relative : path;
 
-    public FormatException Error(string message) => new($"{this}: {message}");
+    public UsageException Error(string message) => new($"{this}: {message}");
 
-    /// <exception cref="FormatException">The text, which is a part of this line, has a byte that is not UTF-8.</exception>
+    /// <exception cref="UsageException">The text, which is a part of this line, has a byte that is not UTF-8.</exception>
     public void RefuseInvalidBytes(string text)
     {
         if (InvalidBytes.ProblemOf(text) is { } problem)

@@ -34,7 +34,7 @@ public sealed class CallFaultTableTests
     [InlineData("Failure")]
     [InlineData("Unheard")]
     public void Another_trial_is_refused(string name) => Assert.Contains(
-        name, Assert.Throws<FormatException>(() => PlanText.Read(Recorded(name), typeof(RequestTrial))).Message, StringComparison.Ordinal);
+        name, Assert.Throws<UsageException>(() => PlanText.Read(Recorded(name), typeof(RequestTrial))).Message, StringComparison.Ordinal);
 
     private static string Recorded(string name) =>
         $$"""{"Kind":"{{name}}","Call":"COMMIT","Occurrence":1,"IsBackground":true,"Partner":null}""";

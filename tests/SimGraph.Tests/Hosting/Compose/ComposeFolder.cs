@@ -46,7 +46,7 @@ internal sealed class ComposeFolder : IDisposable
     public HostedService App(params string[] texts) => Load(texts).Services.Single(static service => service.Name == "app");
 
     /// <summary>Returns the message of the error, with paths relative to the folder.</summary>
-    public string ErrorOf(Func<object> load) => Shorten(Assert.Throws<FormatException>(load).Message);
+    public string ErrorOf(Func<object> load) => Shorten(Assert.Throws<UsageException>(load).Message);
 
     /// <summary>Loads a file that is refused, together with the override file of that message.</summary>
     public HostedSystem LoadAsProposed(string name)

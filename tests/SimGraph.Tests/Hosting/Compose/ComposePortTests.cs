@@ -28,7 +28,7 @@ public sealed class ComposePortTests
     [InlineData("'80-82:80-81'", "differ in length")]
     [InlineData("'80:80', '80:81'", "the port 80 is published twice")]
     public void A_wrong_port_is_reported_with_its_line(string ports, string problem) =>
-        Assert.Matches($@"compose\.yaml:2.*{problem}", Assert.Throws<FormatException>(() => Read(ports)).Message);
+        Assert.Matches($@"compose\.yaml:2.*{problem}", Assert.Throws<UsageException>(() => Read(ports)).Message);
 
     private static HostedSystem Read(string ports)
     {

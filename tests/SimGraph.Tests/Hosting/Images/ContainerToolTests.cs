@@ -93,7 +93,7 @@ public sealed class ContainerToolTests : ImageTestBase
         string recorded = PlanText.Write(App("image: shop, pull_policy: never").Program.Root!);
         File.Delete(Folder.PathOf("pulled"));
 
-        FormatException error = Assert.Throws<FormatException>(() => Finder.Unpack((ImageRoot)PlanText.Read(recorded, typeof(ImageRoot))));
+        UsageException error = Assert.Throws<UsageException>(() => Finder.Unpack((ImageRoot)PlanText.Read(recorded, typeof(ImageRoot))));
         Assert.Contains("pull_policy forbids a download", error.Message, StringComparison.Ordinal);
         Assert.False(File.Exists(Folder.PathOf("pulled")));
     }

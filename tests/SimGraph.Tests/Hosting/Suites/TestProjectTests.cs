@@ -29,15 +29,15 @@ public sealed class TestProjectTests : IDisposable
     [Fact]
     public void A_given_configuration_and_framework_are_never_replaced()
     {
-        Assert.Throws<FormatException>(() => Build(new() { Configuration = "Release", Framework = "net8.0" }));
-        Assert.Throws<FormatException>(() => Build(new() { Framework = "net9.0" }));
+        Assert.Throws<UsageException>(() => Build(new() { Configuration = "Release", Framework = "net8.0" }));
+        Assert.Throws<UsageException>(() => Build(new() { Framework = "net9.0" }));
         Assert.Equal(["Release-net8.0"], _builds);
     }
 
     [Fact]
     public void Without_a_build_the_existing_assembly_is_used()
     {
-        Assert.Throws<FormatException>(() => Build(new() { SkipsBuild = true }));
+        Assert.Throws<UsageException>(() => Build(new() { SkipsBuild = true }));
         Assert.Equal(Write("Debug-net8.0", string.Empty), Build(new() { SkipsBuild = true }).Assembly);
         Assert.Empty(_builds);
     }
@@ -68,6 +68,6 @@ public sealed class TestProjectTests : IDisposable
         _builds.AddRange(options.SkipsBuild ? [] : [name]);
         var properties = new JsonObject { ["TargetFrameworks"] = "net48;net10.0;net8.0", ["TargetPath"] = Path.Join(_folder.Path, name) };
         return options.SkipsBuild || options.Configuration == "Debug"
-            ? new ProjectFacts(new JsonObject { ["Properties"] = properties }) : throw new FormatException("The signing key is missing.");
+            ? new ProjectFacts(new JsonObject { ["Properties"] = properties }) : throw new UsageException("The signing key is missing.");
     }
 }

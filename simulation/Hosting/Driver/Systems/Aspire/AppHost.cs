@@ -37,7 +37,7 @@ internal static partial class AppHost
     {
         string[] found = [];
         CacheFiles.Try(() => found = [.. Directory.GetFiles(folder).Where(IsAppHost).Order(StringComparer.Ordinal)]);
-        return found.Length <= 1 ? found.FirstOrDefault() : throw new FormatException(
+        return found.Length <= 1 ? found.FirstOrDefault() : throw new UsageException(
             $"there are several AppHosts in {folder}; pass one of them: {string.Join(", ", found.Select(Path.GetFileName))}");
     }
 
@@ -48,14 +48,14 @@ internal static partial class AppHost
         return IsProgram(file) && File.Exists(settings) ? [file, settings] : [file];
     }
 
-    /// <exception cref="FormatException">The file is no AppHost, or it does not build, fails or hangs.</exception>
+    /// <exception cref="UsageException">The file is no AppHost, or it does not build, fails or hangs.</exception>
     public static AppModel Read(string project, Action<string>? progress, CancellationToken cancellation)
     {
         // The program runs outside the simulator, where any other than an AppHost would do its real work.
         string name = SourceLine.Shorten(project);
         if (!IsAppHost(project))
         {
-            throw new FormatException(!File.Exists(project) ? $"there is no file {name}"
+            throw new UsageException(!File.Exists(project) ? $"there is no file {name}"
                 : $"{name} is not an Aspire AppHost; to run a single program, pass --machine NAME={name}");
         }
 
@@ -69,7 +69,7 @@ internal static partial class AppHost
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new FormatException(
+            throw new UsageException(
                 $"the AppHost {name} has not completed its application model within {TimeoutSeconds} s; "
                 + "nothing is started while it is read, so its code must not wait for a resource");
         }
@@ -94,7 +94,7 @@ internal static partial class AppHost
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException or UnauthorizedAccessException)
         {
-            throw new FormatException($"{SourceLine.Shorten(path)} cannot be read: {e.Message}", e);
+            throw new UsageException($"{SourceLine.Shorten(path)} cannot be read: {e.Message}", e);
         }
     }
 
@@ -137,7 +137,7 @@ internal static partial class AppHost
             .. ToolProcess.ErrorsIn(string.IsNullOrWhiteSpace(error) ? output : error),
             .. gaps.Select(RunGaps.LineOf),
         ];
-        throw new FormatException(string.Join("\n  ", lines));
+        throw new UsageException(string.Join("\n  ", lines));
     }
 
     private static CoverageGap[] GapsOf(string appHost)

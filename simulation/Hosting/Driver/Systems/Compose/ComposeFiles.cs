@@ -28,7 +28,7 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
     {
         if (string.IsNullOrEmpty(path) || path.Contains('\0', StringComparison.Ordinal))
         {
-            throw new FormatException("the path of a Compose file is empty or invalid");
+            throw new UsageException("the path of a Compose file is empty or invalid");
         }
 
         path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
@@ -51,7 +51,7 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
         return (First(Names), First(OverrideNames)) switch
         {
             (null, _) when AppHost.FindIn(folder) is { } project => [project],
-            (null, _) => throw new FormatException(
+            (null, _) => throw new UsageException(
                 $"the folder {folder} has none of the files {string.Join(", ", Names)}, and no Aspire AppHost"),
             (var file, null) => [file],
             var (file, changes) => [file, changes],
@@ -69,6 +69,6 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
 
         string[] files = [.. names.Select(new SourceLine(ListVariable, folder).FullPathOf)];
         return Array.Find(files, static file => !File.Exists(file)) is { } missing
-            ? throw new FormatException($"there is no file {SourceLine.Shorten(missing)}, which {ListVariable} names") : files;
+            ? throw new UsageException($"there is no file {SourceLine.Shorten(missing)}, which {ListVariable} names") : files;
     }
 }

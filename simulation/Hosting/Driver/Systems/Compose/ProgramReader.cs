@@ -41,7 +41,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
     public HostedProgram ReadOther(ComposeNode service, ComposeNode program)
     {
         ServiceProgram result = Read(WithProgram(service, program));
-        return result.Program ?? throw new FormatException(result.Refusal);
+        return result.Program ?? throw new UsageException(result.Refusal!);
     }
 
     public ServiceProgram Read(ComposeNode service, bool mayDownload = true)
@@ -78,7 +78,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         {
             return BuildOf(service) is { } build ? ReadDockerfile(build)?.Base : service["image"]?.Text;
         }
-        catch (FormatException)
+        catch (UsageException)
         {
             // Read reports the error if the service is part of the system.
             return null;
@@ -127,7 +127,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         {
             return ReadDockerfile(build);
         }
-        catch (FormatException error)
+        catch (UsageException error)
         {
             input.Note(build.Line, $"the settings of the replaced Dockerfile do not apply: {error.Message}");
             return null;

@@ -73,7 +73,7 @@ internal sealed class Replacements(ProgramReader programs, SourceLine start)
         {
             return new BuildContext(root ?? start.Folder, new ComposeInput(), start).FindRunnableProjects();
         }
-        catch (FormatException)
+        catch (UsageException)
         {
             // The repository is too large to search.
             return [];
@@ -94,7 +94,7 @@ internal sealed class Replacements(ProgramReader programs, SourceLine start)
             Preset.OfServer(replaced)?.Check(new HostedSystem([replaced], replaced.Name), replaced);
             return true;
         }
-        catch (Exception error) when (error is FormatException or InvalidSystemException)
+        catch (UsageException)
         {
             return false;
         }

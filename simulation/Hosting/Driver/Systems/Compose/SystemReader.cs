@@ -57,7 +57,7 @@ internal sealed class SystemReader
     /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
     /// <param name="appHosts">See <see cref="ComposeProject.AppHosts"/>.</param>
     /// <param name="images">Null for a finder that reports to the console, and cannot be cancelled.</param>
-    /// <exception cref="FormatException">The message has the file and the line.</exception>
+    /// <exception cref="UsageException">The message has the file and the line.</exception>
     public static HostedSystem Read(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
         Func<string, AppModel>? appHosts = null, ImageFinder? images = null) =>
@@ -147,7 +147,7 @@ internal sealed class SystemReader
         string[] refused = [.. services.Where((_, index) => programs[index].Program is null).Select(static service => service.Key)];
         if (refused.Length > 0)
         {
-            throw new FormatException(string.Join('\n', (string[])
+            throw new UsageException(string.Join('\n', (string[])
             [
                 $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated:",
                 .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
@@ -206,7 +206,7 @@ internal sealed class SystemReader
         {
             return check(text);
         }
-        catch (FormatException invalid)
+        catch (UsageException invalid)
         {
             throw _settings[key]!.Error(invalid.Message);
         }

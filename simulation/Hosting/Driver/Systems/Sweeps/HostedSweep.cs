@@ -25,7 +25,7 @@ internal sealed record HostedSweep
 
     public TimeSpan ReversedAt { get; init; }
 
-    /// <exception cref="FormatException">The text is not that of <see cref="ToCase"/>.</exception>
+    /// <exception cref="UsageException">The text is not that of <see cref="ToCase"/>.</exception>
     public static HostedSweep Parse(string text) => (HostedSweep)PlanText.Read(text, typeof(HostedSweep));
 
     public RunCase ToCase(ulong seed) => new(seed) { Swept = PlanText.Write(this).ReplaceLineEndings(string.Empty) };

@@ -24,7 +24,7 @@ internal sealed class SuiteCampaign(
     private string Name => Path.GetFileNameWithoutExtension(assembly.Path);
 
     /// <summary>Lists the tests of an assembly, in the order of its framework.</summary>
-    /// <exception cref="FormatException">The tests cannot be listed.</exception>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
     public static IReadOnlyList<TestMethod> List(ITestAssembly assembly, CancellationToken cancellation)
     {
         TestRunResult listing = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation);
@@ -35,11 +35,11 @@ internal sealed class SuiteCampaign(
         }
 
         IEnumerable<string> gaps = listing.World is { } world ? RunGaps.In(world.Counters).Select(RunGaps.LineOf) : [];
-        throw new FormatException(string.Join("\n  ", [$"the tests of {assembly.Path} cannot be listed:", .. gaps, listing.Message]));
+        throw new UsageException(string.Join("\n  ", [$"the tests of {assembly.Path} cannot be listed:", .. gaps, listing.Message]));
     }
 
     /// <summary>After a cancellation of the runs, the report has what was found until then.</summary>
-    /// <exception cref="FormatException">The tests cannot be listed.</exception>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
     public SuiteReport Run(CancellationToken cancellation)
     {
         if (_options.InjectsFaults && assembly.Plan.System.Services.Count > 1)

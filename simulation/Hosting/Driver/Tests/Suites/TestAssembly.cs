@@ -23,7 +23,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     /// <param name="cancellation">Cancels the preparation.</param>
     /// <param name="settings">The run settings, if any.</param>
     /// <param name="compose">The Compose files of the services that the tests use.</param>
-    /// <exception cref="FormatException">The assembly does not exist, its settings are malformed, or a service cannot run.</exception>
+    /// <exception cref="UsageException">The assembly does not exist, its settings are malformed, or a service cannot run.</exception>
     public TestAssembly(
         string path, PrivateRuntime runtime, CancellationToken cancellation, RunSettings? settings = null,
         params IReadOnlyList<string> compose)

@@ -86,7 +86,7 @@ internal sealed partial class PostgreSqlData(HostedSystem system, Func<HostedSer
         }
     }
 
-    /// <exception cref="FormatException">initdb or an init script has failed.</exception>
+    /// <exception cref="UsageException">initdb or an init script has failed.</exception>
     public HostedService Prepare(HostedService service, CancellationToken cancellation)
     {
         HostedService primary = system.Services.FirstOrDefault(other => other.Name == service.StandbyOf) ?? service;

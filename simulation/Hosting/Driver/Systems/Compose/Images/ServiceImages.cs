@@ -64,7 +64,7 @@ internal sealed class ServiceImages(ImageFinder finder, ComposeInput input)
         {
             return find();
         }
-        catch (FormatException failure)
+        catch (UsageException failure)
         {
             throw place.Error(failure.Message);
         }

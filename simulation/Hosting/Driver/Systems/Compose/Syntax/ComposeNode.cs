@@ -32,9 +32,9 @@ internal sealed partial record ComposeNode(SourceLine Line, string Key)
     /// <summary>Returns null if the key is absent or has no value.</summary>
     public ComposeNode? this[string key] => AsMapping().FirstOrDefault(entry => entry.Key == key && !entry.IsNull);
 
-    public FormatException Error(string message) => Line.Error(message);
+    public UsageException Error(string message) => Line.Error(message);
 
-    public FormatException Expected(string form) => Error($"'{Key}' must be {form}, not "
+    public UsageException Expected(string form) => Error($"'{Key}' must be {form}, not "
         + (Text is not null ? Spelling.Quote(Text) : Items is not null ? "a list" : IsNull ? "empty" : "a mapping"));
 
     public ComposeNode WithEntries(params IEnumerable<ComposeNode> entries) =>

@@ -187,7 +187,7 @@ internal sealed class YamlReader
 
     private static int HeightOf(ComposeNode node) => (node.Items ?? node.Entries) is [_, ..] children ? 1 + children.Max(HeightOf) : 0;
 
-    private static FormatException TooDeep(SourceLine line) =>
+    private static UsageException TooDeep(SourceLine line) =>
         line.Error($"values are nested more than {ComposeInput.DepthMax} levels deep");
 
     private void Charge(long cost, SourceLine line)

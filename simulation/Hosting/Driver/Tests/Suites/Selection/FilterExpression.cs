@@ -15,7 +15,7 @@ internal sealed class FilterExpression
 
     private FilterExpression(string text) => _text = text;
 
-    /// <exception cref="FormatException">The text is malformed.</exception>
+    /// <exception cref="UsageException">The text is malformed.</exception>
     public static Predicate<ILookup<string, string>> Parse(string text)
     {
         var parser = new FilterExpression(text);
@@ -94,5 +94,5 @@ internal sealed class FilterExpression
         return isNext;
     }
 
-    private FormatException Expected(string what) => new($"'{_text}' needs {what} at position {_position + 1}");
+    private UsageException Expected(string what) => new($"'{_text}' needs {what} at position {_position + 1}");
 }

@@ -16,7 +16,7 @@ internal sealed partial class RunSettings
 
     /// <param name="file">The file, or null.</param>
     /// <param name="overrides">Settings in the form that <c>dotnet test</c> takes after <c>--</c>.</param>
-    /// <exception cref="FormatException">The file cannot be read, or a setting is malformed.</exception>
+    /// <exception cref="UsageException">The file cannot be read, or a setting is malformed.</exception>
     public RunSettings(string? file, IEnumerable<string> overrides)
     {
         foreach (XElement leaf in file is null ? [] : Load(file).Descendants().Where(static element => !element.HasElements))
@@ -35,13 +35,13 @@ internal sealed partial class RunSettings
         foreach (string text in overrides)
         {
             GroupCollection parts = Override().Match(text) is { Success: true } match ? match.Groups
-                : throw new FormatException($"'{text}' is no run setting; write SECTION.NAME=VALUE, such as NUnit.DefaultTimeout=5000");
+                : throw new UsageException($"'{text}' is no run setting; write SECTION.NAME=VALUE, such as NUnit.DefaultTimeout=5000");
             _values[$"{parts["section"]}.{parts["name"]}"] = parts["value"].Value;
         }
 
         if (Filters is [var filter] && new TestFilter(filter).Problem is { } problem)
         {
-            throw new FormatException($"the TestCaseFilter of the run settings is malformed: {problem}");
+            throw new UsageException($"the TestCaseFilter of the run settings is malformed: {problem}");
         }
     }
 
@@ -73,7 +73,7 @@ internal sealed partial class RunSettings
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or ArgumentException or TextFileException)
         {
-            throw new FormatException($"the run settings '{file}' cannot be read: {e.Message}", e);
+            throw new UsageException($"the run settings '{file}' cannot be read: {e.Message}", e);
         }
     }
 

@@ -15,7 +15,7 @@ internal sealed class TestFilter
         {
             _expression = FilterExpression.Parse(text);
         }
-        catch (FormatException exception)
+        catch (UsageException exception)
         {
             Problem = exception.Message;
         }
