@@ -69,7 +69,12 @@ internal sealed class TestPasses : IShrinkPasses
         // The rank comes first, in case the runs are not enough for the rest.
         if (Kept.Count > 0 && !Try([]) && Kept.Any(IsStall) && !Try([.. Kept.Select(AsSwitch)]))
         {
-            _ = Kept.All(IsStall) || Try([.. Kept.Where(IsStall)]) || Try([.. Kept.Where(static one => !IsStall(one))]);
+            // Switches cannot replace the stalls. Try the stalls alone, and if they do not suffice, the other interruptions alone.
+            bool hasOthers = !Kept.All(IsStall);
+            if (hasOthers && !Try([.. Kept.Where(IsStall)]))
+            {
+                Try([.. Kept.Where(static one => !IsStall(one))]);
+            }
         }
 
         RemoveInterruptions();

@@ -35,17 +35,23 @@ internal sealed partial class ManifestReader(ImageArchive archive, CancellationT
                 : new UsageException($"{ImageArchive.WrongFormat}: it has no {OciIndex} and no {DockerManifest}");
         }
 
-        foreach (JsonNode saved in archive.Contains(DockerManifest) ? Load(DockerManifest, digest: null).Json.Items() : [])
+        if (archive.Contains(DockerManifest))
         {
-            string file = saved["Config"].Text() ?? throw new InvalidDataException($"{DockerManifest} names no configuration");
-            string? digest = Digits.Match(file) is { Success: true } digits ? DigestStream.Prefix + digits.Value : null;
-            var image = new StoredImage(archive.Location, saved["RepoTags"].Texts() is [_, ..] tags ? tags : [OwnName], NoPlatform);
-            Add(image, Load(file, digest), [.. saved["Layers"].Texts().Select(static layer => (layer, (string?)null))]);
+            foreach (JsonNode saved in Load(DockerManifest, digest: null).Json.Items())
+            {
+                string file = saved["Config"].Text() ?? throw new InvalidDataException($"{DockerManifest} names no configuration");
+                string? digest = Digits.Match(file) is { Success: true } digits ? DigestStream.Prefix + digits.Value : null;
+                var image = new StoredImage(archive.Location, saved["RepoTags"].Texts() is [_, ..] tags ? tags : [OwnName], NoPlatform);
+                Add(image, Load(file, digest), [.. saved["Layers"].Texts().Select(static layer => (layer, (string?)null))]);
+            }
         }
 
-        foreach (JsonNode descriptor in archive.Contains(OciIndex) ? ManifestsOf(Load(OciIndex, digest: null).Json) : [])
+        if (archive.Contains(OciIndex))
         {
-            Visit(descriptor, new StoredImage(archive.Location, NamesOf(descriptor["annotations"]), NoPlatform));
+            foreach (JsonNode descriptor in ManifestsOf(Load(OciIndex, digest: null).Json))
+            {
+                Visit(descriptor, new StoredImage(archive.Location, NamesOf(descriptor["annotations"]), NoPlatform));
+            }
         }
 
         return [.. _images.Where(static image => image.Platform != NoPlatform)];

@@ -111,9 +111,12 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        foreach (string name in request.Plan.System.Rules.HasContainers ? info.Environment.Keys.Except(MachineVariables).ToArray() : [])
+        if (request.Plan.System.Rules.HasContainers)
         {
-            info.Environment.Remove(name);
+            foreach (string name in info.Environment.Keys.Except(MachineVariables).ToArray())
+            {
+                info.Environment.Remove(name);
+            }
         }
 
         info.Environment["DOTNET_PROCESSOR_COUNT"] =

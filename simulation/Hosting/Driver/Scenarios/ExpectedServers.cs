@@ -123,18 +123,21 @@ internal sealed class ExpectedServers
             return served.Outcome;
         }
 
-        foreach (int[] closed in served.HasFailed ? CandidatesAmong(served.Opened) : [])
+        if (served.HasFailed)
         {
-            Attempt refused = Try(quiet, execute, served.Setup, closed);
-            if (refused.Result is null)
+            foreach (int[] closed in CandidatesAmong(served.Opened))
             {
-                return refused.Outcome;
-            }
+                Attempt refused = Try(quiet, execute, served.Setup, closed);
+                if (refused.Result is null)
+                {
+                    return refused.Outcome;
+                }
 
-            if (refused.Result.HasPassed)
-            {
-                _ofTests[test.Name] = refused.ToExpectation() with { Doubt = DoubtAbout(refused, result.Message) };
-                return refused.Outcome;
+                if (refused.Result.HasPassed)
+                {
+                    _ofTests[test.Name] = refused.ToExpectation() with { Doubt = DoubtAbout(refused, result.Message) };
+                    return refused.Outcome;
+                }
             }
         }
 

@@ -83,7 +83,11 @@ internal sealed class BrokerCalls(WatchedConnection connection)
 
         if (command.IsAcknowledged || command.IsInTransaction)
         {
-            _unsettled.RemoveRange(0, _unsettled.Count < UnsettledMax ? 0 : 1);
+            if (_unsettled.Count >= UnsettledMax)
+            {
+                _unsettled.RemoveAt(0);
+            }
+
             _unsettled.Add((command, entry));
         }
 

@@ -40,14 +40,26 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
         int owner = watch.Owner.Value;
         if (call == ThreadCall.ExpectTransaction || subject is not object[] { Length: 2 } use)
         {
-            _testWithTransaction = owner == 0 && subject is not null ? Test : _testWithTransaction;
-            _inTransaction.AddRange(_inTransaction.Contains(owner) ? [] : [owner]);
+            if (owner == 0 && subject is not null)
+            {
+                _testWithTransaction = Test;
+            }
+
+            if (!_inTransaction.Contains(owner))
+            {
+                _inTransaction.Add(owner);
+            }
+
             return false;
         }
 
         if (!Stores.Contains(use[0]))
         {
-            Stores.RemoveRange(0, Stores.Count < StoresMax ? 0 : 1);
+            if (Stores.Count >= StoresMax)
+            {
+                Stores.RemoveAt(0);
+            }
+
             Stores.Add(use[0]);
             watch.OpeningDatabase?.Invoke();
         }

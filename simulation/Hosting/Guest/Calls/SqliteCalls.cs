@@ -138,7 +138,11 @@ internal sealed class SqliteCalls(CallWatch watch)
         }
 
         World.Trace.Note(watch.Process.Machine, call.Server, call.Text);
-        _running.RemoveRange(0, _running.Count < RunningMax ? 0 : 1);
+        if (_running.Count >= RunningMax)
+        {
+            _running.RemoveAt(0);
+        }
+
         _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = isHeld ? null : fault });
         return _running[^1];
     }

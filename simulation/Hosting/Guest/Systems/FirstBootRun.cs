@@ -26,7 +26,11 @@ internal sealed class FirstBootRun(string folder) : IProgramOutput
         kernel.Names = (client, name) =>
         {
             uint[] addresses = resolve(client, name);
-            _unknownNames.UnionWith(addresses is [] && _unknownNames.Count < NamesMax ? [name.TrimEnd('.')] : []);
+            if (addresses is [] && _unknownNames.Count < NamesMax)
+            {
+                _unknownNames.Add(name.TrimEnd('.'));
+            }
+
             return addresses;
         };
 

@@ -128,19 +128,22 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         {
             Image.CreateDirectory(target);
         }
-
-        foreach ((string path, string real, RealFiles.Status status) in source is null ? [] : VolumeContent.Of(source))
+        else
         {
-            string place = PathOf($"/{target}{path}");
-            if (status.Type == NodeStatus.Folder)
+            foreach ((string path, string real, RealFiles.Status status) in VolumeContent.Of(source))
             {
-                Image.CreateDirectory(place);
-                Image.FindDirectory(place)!.Mode = status.Permissions;
-            }
-            else
-            {
-                DiskInode file = Image.Preload(place, VolumeContent.Read(real, status));
-                (file.Mode, file.LinkTarget) = (status.Permissions, status.Type == NodeStatus.Link ? new FileInfo(real).LinkTarget : null);
+                string place = PathOf($"/{target}{path}");
+                if (status.Type == NodeStatus.Folder)
+                {
+                    Image.CreateDirectory(place);
+                    Image.FindDirectory(place)!.Mode = status.Permissions;
+                }
+                else
+                {
+                    DiskInode file = Image.Preload(place, VolumeContent.Read(real, status));
+                    file.Mode = status.Permissions;
+                    file.LinkTarget = status.Type == NodeStatus.Link ? new FileInfo(real).LinkTarget : null;
+                }
             }
         }
 

@@ -72,9 +72,12 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         }
 
         Enter(RunPhase.Stop);
-        foreach (HostedService service in _plan.ChecksLeaks ? SystemPlan.InStartOrder(Machines.System).Reverse() : [])
+        if (_plan.ChecksLeaks)
         {
-            await Task.WhenAll(Machines.Of(service.Name).Select(machine => Machines.StopAsync(machine)));
+            foreach (HostedService service in SystemPlan.InStartOrder(Machines.System).Reverse())
+            {
+                await Task.WhenAll(Machines.Of(service.Name).Select(machine => Machines.StopAsync(machine)));
+            }
         }
     }
 

@@ -91,7 +91,11 @@ internal static partial class CachedFolder
             CacheFiles.Try(() =>
             {
                 bool isEntry = EntryName.IsMatch(folder.Name);
-                bytes += isEntry ? FolderManifest.Below(folder.FullName).OfType<FileInfo>().Sum(static file => file.Length) : 0;
+                if (isEntry)
+                {
+                    bytes += FolderManifest.Below(folder.FullName).OfType<FileInfo>().Sum(static file => file.Length);
+                }
+
                 if (isEntry ? bytes > bytesMax : TemporaryName.IsMatch(folder.Name) && IsAbandoned(folder))
                 {
                     RemoveUnused(folder);

@@ -76,7 +76,11 @@ internal sealed class ContentCache(string folder, long bytesMax)
         long bytes = 0;
         foreach (FileInfo file in new DirectoryInfo(folder).GetFiles().OrderByDescending(static file => file.LastWriteTimeUtc))
         {
-            bytes += file.Exists ? Math.Max(file.Length, BlockBytes) : 0;
+            if (file.Exists)
+            {
+                bytes += Math.Max(file.Length, BlockBytes);
+            }
+
             if (bytes > bytesMax)
             {
                 CacheFiles.Try(() =>

@@ -59,7 +59,14 @@ internal sealed class Interpolation(ComposeInput input, Func<string, string?> lo
         var result = new StringBuilder();
         for (int i = 0; i < text.Length; i++)
         {
-            _ = text[i] == '$' ? result.Append(ReadReference(text, ref i, line, depth)) : result.Append(text[i]);
+            if (text[i] == '$')
+            {
+                result.Append(ReadReference(text, ref i, line, depth));
+            }
+            else
+            {
+                result.Append(text[i]);
+            }
         }
 
         return result.ToString();
@@ -93,7 +100,15 @@ internal sealed class Interpolation(ComposeInput input, Func<string, string?> lo
     {
         for (int i = start, open = 1; i < text.Length; i++)
         {
-            open += text[i] == '{' ? 1 : text[i] == '}' ? -1 : 0;
+            if (text[i] == '{')
+            {
+                open++;
+            }
+            else if (text[i] == '}')
+            {
+                open--;
+            }
+
             if (open == 0)
             {
                 return i;

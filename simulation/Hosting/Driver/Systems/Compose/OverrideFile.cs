@@ -38,7 +38,11 @@ internal sealed class OverrideFile(ComposeNode settings, ServiceSelection select
         }
 
         // A list is appended to an earlier list, but replaces a single name.
-        omitted.AddRange(omitted.Count > 0 && settings["omit"]?.Text is { } single ? [single] : []);
+        if (omitted.Count > 0 && settings["omit"]?.Text is { } single)
+        {
+            omitted.Add(single);
+        }
+
         return
         [
             $"To run what is available, save these lines as {Destination}:",

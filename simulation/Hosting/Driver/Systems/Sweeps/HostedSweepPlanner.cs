@@ -52,7 +52,11 @@ internal sealed class HostedSweepPlanner : ISweepPlanner
         }
 
         // Switches need other builds of the programs, and so another process. A short campaign would spend its time on starting that.
-        due.AddRange(_round.Take(before == 0 ? 0 : _round.Count / SeedsPerSwitchingRun).Select(WithSwitches));
+        if (before != 0)
+        {
+            due.AddRange(_round.Take(_round.Count / SeedsPerSwitchingRun).Select(WithSwitches));
+        }
+
         _round.Clear();
         return due;
     }

@@ -16,8 +16,16 @@ internal sealed class HookReview
     public HookReview(HostedPlan plan)
     {
         _scope = HookScope.Runs;
-        _scope |= plan.ChecksLeaks ? HookScope.Stops : 0;
-        _scope |= plan.Test is null ? 0 : HookScope.Stops | HookScope.Tests;
+        if (plan.ChecksLeaks)
+        {
+            _scope |= HookScope.Stops;
+        }
+
+        if (plan.Test is not null)
+        {
+            _scope |= HookScope.Stops | HookScope.Tests;
+        }
+
         OnLoad(CoreHooks.CoreLibrary, typeof(object).Assembly.Location, static _ => null);
     }
 

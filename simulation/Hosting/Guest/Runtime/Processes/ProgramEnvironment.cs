@@ -50,7 +50,13 @@ internal static class ProgramEnvironment
         Add("LANG", calendar.Culture is null or RunCalendar.Invariant ? null : $"{calendar.Culture.Replace('-', '_')}.UTF-8");
         return command with { Defaults = [.. defaults, .. plan.Variables], Culture = isWorkload ? calendar.CultureOfTests : null };
 
-        void Add(string name, string? value) => defaults.AddRange(value is null ? [] : [$"{name}={value}"]);
+        void Add(string name, string? value)
+        {
+            if (value is not null)
+            {
+                defaults.Add($"{name}={value}");
+            }
+        }
     }
 
     /// <summary>The folder in which a program starts, as it sees it.</summary>

@@ -168,11 +168,14 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             }
         }
 
-        foreach (ref readonly Access read in access.Writes ? location.Reads : [])
+        if (access.Writes)
         {
-            if (!actor.Follows(read))
+            foreach (ref readonly Access read in location.Reads)
             {
-                Report(owner, read, access);
+                if (!actor.Follows(read))
+                {
+                    Report(owner, read, access);
+                }
             }
         }
 
@@ -196,9 +199,12 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         Location rest = array.Rest ??= new Location(offset: 0, next: null);
         Access access = Stamp(actor, kind, site: null);
         bool isOrdered = actor.Follows(rest.Write) && (!access.Writes || rest.FollowsDroppedReads(actor));
-        foreach (ref readonly Access read in access.Writes ? rest.Reads : [])
+        if (access.Writes)
         {
-            isOrdered &= actor.Follows(read);
+            foreach (ref readonly Access read in rest.Reads)
+            {
+                isOrdered &= actor.Follows(read);
+            }
         }
 
         if (!isOrdered && site is not null)
@@ -225,7 +231,11 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             Slots.Assign(actor);
         }
 
-        actor.Time += actor.IsPublished ? 1 : 0;
+        if (actor.IsPublished)
+        {
+            actor.Time++;
+        }
+
         actor.IsPublished = kind == MemoryEvent.WriteReference;
         return new Access(actor.Slot, actor.Time, kind, site, actor, actor.Locks, site is null ? null : StackIfWatched(site));
     }

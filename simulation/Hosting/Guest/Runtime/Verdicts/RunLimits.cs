@@ -53,7 +53,11 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     /// <param name="isLoading">Whether an assembly is being rewritten. If that were ended, each later run would begin it again.</param>
     public void Sample(long steps, TimeSpan cpu, bool waitsForParent, bool isLoading = false)
     {
-        _start += isLoading ? cpu - _cpu : TimeSpan.Zero;
+        if (isLoading)
+        {
+            _start += cpu - _cpu;
+        }
+
         if (steps != _steps)
         {
             (_steps, _cpuAtProgress, _blocked) = (steps, cpu, TimeSpan.Zero);

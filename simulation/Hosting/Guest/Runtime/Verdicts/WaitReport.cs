@@ -64,11 +64,14 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
         }
 
         // A network fault is attributed to the sender, which can be either end.
-        foreach (Machine machine in wait.Operation.Peer is { } peer ? new[] { peer, process.Machine }.Distinct() : [])
+        if (wait.Operation.Peer is { } peer)
         {
-            if (faults.Describe(machine, wait.Since) is { } text)
+            foreach (Machine machine in new[] { peer, process.Machine }.Distinct())
             {
-                yield return $"   {text}";
+                if (faults.Describe(machine, wait.Since) is { } text)
+                {
+                    yield return $"   {text}";
+                }
             }
         }
     }

@@ -86,7 +86,11 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
 
             world.Count(code == 0 ? "jobs.succeeded" : "jobs.failed");
             bool isTolerated = tolerated.Contains(code);
-            failures += machines.Phase == RunPhase.Workload ? 0 : 1;
+            if (machines.Phase != RunPhase.Workload)
+            {
+                failures++;
+            }
+
             if (code != step.ExitCode && isTolerated && step.Repeats && failures <= FailuresWithoutFaultsMax)
             {
                 continue;

@@ -23,7 +23,12 @@ internal sealed class ContainerHealth(Container container, HealthCheck check, Ma
             using var timeout = new CancellationTokenSource(check.Timeout, clock);
             bool isHealthy = await _command.RunAsync(new ContainerOutput(host, hasTerminal: false), timeout.Token) == 0;
             (string status, int streak) = container.Health.Value;
-            streak += status == Starting && host.World.Now < _startEnds ? 0 : 1;
+            bool isInStartPeriod = status == Starting && host.World.Now < _startEnds;
+            if (!isInStartPeriod)
+            {
+                streak++;
+            }
+
             container.Health = isHealthy ? ("healthy", 0) : (streak < check.Retries ? status : "unhealthy", streak);
             await clock.DelayAsync(check.Interval, cancellationToken);
         }

@@ -116,11 +116,14 @@ internal sealed class ContainerMachines(
 
     private void Publish(Container container)
     {
-        foreach ((string target, JsonNode? bindings) in container.Ports is [] ? container.HostConfig["PortBindings"].Members() : [])
+        if (container.Ports is [])
         {
-            foreach (int port in bindings.Items().Select(static one => Container.NumberOf(one["HostPort"].Text() ?? "0")).Distinct())
+            foreach ((string target, JsonNode? bindings) in container.HostConfig["PortBindings"].Members())
             {
-                container.Ports.Add((port == 0 ? ++_lastPort : port, target.Contains('/') ? target : $"{target}/tcp"));
+                foreach (int port in bindings.Items().Select(static one => Container.NumberOf(one["HostPort"].Text() ?? "0")).Distinct())
+                {
+                    container.Ports.Add((port == 0 ? ++_lastPort : port, target.Contains('/') ? target : $"{target}/tcp"));
+                }
             }
         }
 

@@ -194,7 +194,11 @@ internal sealed class TestSession
                 Begin(test);
                 break;
             case ("Ended", [var name]) when Find(name) is { } test && _running.Remove(test):
-                _sharing.AddRange(HasServers() ? [test.Name] : []);
+                if (HasServers())
+                {
+                    _sharing.Add(test.Name);
+                }
+
                 Ended?.Invoke(_latest = test);
                 break;
             case ("Passed", [var name]):
@@ -205,7 +209,11 @@ internal sealed class TestSession
                 Report(TestVerdict.Skipped, string.Empty, reason ?? string.Empty, name);
                 break;
             case ("Failed", [var name, var type, var text, var stack]):
-                _rows += name is null ? 0 : 1;
+                if (name is not null)
+                {
+                    _rows++;
+                }
+
                 (string signature, string message) = TestFailureText.Of(type, text, stack);
                 Report(TestVerdict.Failed, signature, message, name, type);
                 break;

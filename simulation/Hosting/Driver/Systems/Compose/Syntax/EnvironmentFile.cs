@@ -82,7 +82,14 @@ internal static partial class EnvironmentFile
                     continue;
                 }
 
-                _ = text[i] == '\\' && i + 1 < text.Length ? value.Append(Unescape(text[++i], quote)) : value.Append(text[i]);
+                if (text[i] == '\\' && i + 1 < text.Length)
+                {
+                    value.Append(Unescape(text[++i], quote));
+                }
+                else
+                {
+                    value.Append(text[i]);
+                }
             }
 
             current.RefuseInvalidBytes(text);

@@ -90,7 +90,11 @@ internal sealed class FilterExpression
     {
         _position = _text.Length - _text.AsSpan(_position).TrimStart().Length;
         bool isNext = _position < _text.Length && _text[_position] == symbol;
-        _position += isNext ? 1 : 0;
+        if (isNext)
+        {
+            _position++;
+        }
+
         return isNext;
     }
 

@@ -19,7 +19,8 @@ internal sealed partial class RunSettings
     /// <exception cref="UsageException">The file cannot be read, or a setting is malformed.</exception>
     public RunSettings(string? file, IEnumerable<string> overrides)
     {
-        foreach (XElement leaf in file is null ? [] : Load(file).Descendants().Where(static element => !element.HasElements))
+        IEnumerable<XElement> elements = file is null ? [] : Load(file).Descendants();
+        foreach (XElement leaf in elements.Where(static element => !element.HasElements))
         {
             string path = string.Join('.', leaf.AncestorsAndSelf().Reverse().Skip(1).Select(static element => element.Name.LocalName));
             if (path == $"{Parameters}.Parameter")

@@ -63,6 +63,9 @@ internal sealed class FaultSeries(TestMethod test, ITestAssembly assembly, Suite
         MachineFaultKind[]? allowed = listed is null ? null : [.. listed, MachineFaultKind.RequestLost, MachineFaultKind.AnswerLost];
         _aimed = [.. CallSweep.FaultsOf(calls, allowed)];
         Gaps.UnionWith(survey.Gaps);
-        RunsMax += _aimed is [] ? 0 : _aimed.Length + Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
+        if (_aimed.Length > 0)
+        {
+            RunsMax += _aimed.Length + Math.Min(options.Seeds ?? long.MaxValue, int.MaxValue / 2);
+        }
     }
 }

@@ -59,6 +59,9 @@ internal sealed class MarginSeries : RunSeries
             _passes = null;
         }
 
-        RunsMax += _points.Count > 0 && _fails > 1 ? 1 : 0;
+        if (_points.Count > 0 && _fails > 1)
+        {
+            RunsMax++;
+        }
     }
 }

@@ -42,7 +42,8 @@ internal sealed class EarlyStop
             _session.Process.WaitUntil(static () => false, "the work of a stopped object");
         }
 
-        // The test may run on the stack of the work, which must not block.
+        // The test may continue on the stack of the work, as after a TaskCompletionSource that the work completes. Blocking the test would
+        // block that work too, so the call throws instead.
         if (_target is not null && (isStop || Caller.Unsimulated(IsCalledByTest)))
         {
             _judge.HasRefusedCall |= !isStop;
@@ -52,7 +53,8 @@ internal sealed class EarlyStop
 
     private static void Start(ThreadStart action) => new Thread(action) { Name = "stop", IsBackground = true }.UnsafeStart();
 
-    // Work without an execution context has no current call either.
+    // The object's own work also looks like a call from outside if it has suppressed its execution context. Only the stack tells them
+    // apart.
     private bool IsCalledByTest()
     {
         Type? test = _session.Assembly!.GetType(_session.Current!.Class);
@@ -60,7 +62,7 @@ internal sealed class EarlyStop
             .Any(type => (type?.DeclaringType ?? type)?.IsAssignableFrom(test) == true);
     }
 
-    // An object need not allow a stop during another call.
+    // Many objects are not thread-safe, so the stop waits until no other call, such as SendAsync, is pending.
     private bool IsDue() =>
         Owner is { LatestCall.IsPending: false, Stops: [] } && _calls.WithNumber(_moment.Owner)?.Waits >= _moment.Wait;
 
@@ -97,7 +99,7 @@ internal sealed class EarlyStop
         }
     }
 
-    // Services may end their work in their disposal.
+    // A hosted service may end its timer in Dispose instead of StopAsync, so the host is disposed as at the end of a real process.
     private void DisposeHostAfter(ObservedStop stop)
     {
         _session.Process.WaitUntil(() => !stop.IsPending, "its host to stop");
@@ -116,7 +118,7 @@ internal sealed class EarlyStop
         }
         catch (TargetInvocationException)
         {
-            // The object refuses a stop at this moment, and so promises nothing.
+            // A stop that throws, as with "not started yet", does not claim that the work has ended.
         }
     }
 }

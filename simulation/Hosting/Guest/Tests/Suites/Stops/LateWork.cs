@@ -11,10 +11,10 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 /// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
 internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger ledger)
 {
-    // Work that a stop has woken, or that was about to start, has noticed the stop by then.
+    // The time that work gets to notice a stop. A loop that the cancellation wakes, for example, may still set a field on its way out.
     private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(2);
 
-    // Work that has noticed the stop, and acts much later, has continued nevertheless.
+    // The time that work gets to clean up after it has noticed the stop. A catch block that sleeps a second and retries exceeds it.
     private static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
 
     private readonly AsyncLocal<(WorkOwner? Owner, TimeSpan Since)> _unwinds = new();
@@ -38,7 +38,7 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
             return;
         }
 
-        // These actions may also be part of noticing the stop.
+        // Cleaning up also changes fields and collections, as in "_running = false". So such actions count only after the reaction time.
         if ((StopOf(origin) ?? StopOf(origin.HostCall)) is { } stop && World.Now - stop.Ended > Reaction
             && ActionOf(call, subject) is { } action)
         {
@@ -71,7 +71,10 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         }
     }
 
-    /// <summary>A last flush is too late as well. An asynchronous write runs on a thread without the user's frames.</summary>
+    /// <summary>
+    /// Notes a write to a file. Even a last flush while the work unwinds is too late, because the process may exit after the stop. The
+    /// stack need not have a frame of the user, because .NET executes an asynchronous write on a thread of the pool.
+    /// </summary>
     public void OnFileWrite(OwnerCall origin) => Examine(origin, "writes to a file", needsOwnFrame: false);
 
     public void OnResume(StartedWork work)
@@ -106,7 +109,7 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         _ => null,
     };
 
-    // Main itself continues after its host has stopped.
+    // Main may act after its host has stopped, for example to flush a log after app.Run().
     private static ObservedStop? StopOf(OwnerCall? origin) => origin is null or { IsMain: true }
         ? null
         : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
@@ -141,7 +144,8 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
 
         StartedWork? FindWork()
         {
-            // The worker of a shared object keeps the context of whichever caller has started it.
+            // A shared object, such as a logger, may start its worker at the first call. That worker inherits the caller's execution
+            // context, but it is not the caller's work.
             StartedWork[] alive = stop.Owner.IsHost
                 ? Array.FindAll(ledger.LeftBy(origin), one => one.Call.Origin == origin)
                 : ledger.AliveAfter(stop);

@@ -10,14 +10,14 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 /// <summary>One call of a stop method, and what the work of its object has done afterwards.</summary>
 internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan began)
 {
-    // A test that gives a stop less time checks how it is cancelled.
+    // A test that cancels a stop sooner, as with a token of 100 ms, tests the cancellation. That does not count as a timeout.
     private static readonly TimeSpan TimeoutMin = TimeSpan.FromSeconds(4.5);
     private static readonly TimeSpan TimerSlack = TimeSpan.FromMilliseconds(5);
 
     private readonly int _waits = owner.Waits;
     private readonly bool _followsUnwinding = owner is { HasUnwound: true, IsHost: false };
 
-    // The counterpart of a start may leave the constructor's work to the disposal.
+    // Stop must undo Start, but may leave a timer of the constructor to Dispose. Without a Start, it must end that timer too.
     private readonly bool _hasNoStart = owner.Starts is [".ctor"] && !Caller.Unsimulated(() =>
         owner.Type.GetMethods(Members.OfInstance).Any(static one => one.Name.Contains("Start", StringComparison.Ordinal)));
 
@@ -90,7 +90,8 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             _isCutShort = Limit.IsCancellationRequested || (TimeLimit >= TimeSpan.Zero && now - began >= TimeLimit - TimerSlack);
             HasTimedOut = Limit.IsCancellationRequested && now - began >= TimeoutMin;
 
-            // A long time limit is a grace period, after which the work must end, unless the stop reports the outcome.
+            // A long time limit is a grace period: after StopAsync(30 s), the work must have ended. But a stop that can answer "not stopped
+            // yet", as a Task<bool> can, makes no such promise.
             _isCutShort &= now - began < TimeoutMin || call.Result is null or Task<bool>;
         }
 
@@ -108,7 +109,8 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public IEnumerable<StopMoment> Moments()
     {
-        // The test has ended the work in another way, on which the object may rely.
+        // If the test ends the work in another way, as by cancelling its token before Dispose, the object may require that order. An early
+        // stop would then misuse it.
         if (!IsInForce || IsWorkAwaited || Successor is not null || (Found is [] && _followsUnwinding))
         {
             yield break;
@@ -120,7 +122,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield return asInTest;
         }
 
-        // A service may rely on the notifications and the order of its host.
+        // A hosted service may rely on ApplicationStopping, or on another service stopping first. So its whole host is stopped early.
         int? host = call.Caller?.Owner is { IsHost: true, Stops: [var ofHost] } && ofHost.Includes(call.Caller)
             ? ofHost.Owner.Number : null;
         for (int wait = 1; wait <= _waits && CheckLimits.WaitsOfOwner.Allows(wait, NotedGaps.Add); wait++)

@@ -1,3 +1,10 @@
+// Work that is alive when its stop returns is not yet a defect: a cancelled loop needs a moment to unwind. So the judge first lets virtual
+// time pass, and then asks four questions about each stop: has it timed out, has its work acted afterwards, is work still alive, and has
+// the stop itself never returned?
+//
+// In a run with a StopMoment, the simulator has stopped the object earlier than its test would, and has cut the test short. Work that
+// waits for something that only the rest of the test provides, such as a TaskCompletionSource, then waits through no fault of the object.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -88,12 +95,14 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
 
         if (stop is { HasTimedOut: true, Owner.IsHost: false } && stop.Left.FirstOrDefault(stop.Owner.HasCodeOf) is { } slow)
         {
-            // After an early stop, the test may have failed before it could end the wait.
+            // After an early stop, the work may wait for a signal that the rest of the test would have given. That is only a warning. A
+            // wait for a socket or a delay does not depend on the test, so its timeout remains an error.
             bool isCertain = Moment is null || !slow.IsAlive || WaitsForPeer(slow) || DelayOf(slow) is not null;
             yield return isCertain ? text.TimesOut(stop, slow) : text.Hangs(stop, slow);
         }
 
-        // An object may count its users, and stop at the call of the last one.
+        // A shared object may count its users: after two calls of Start, only the second Stop ends the work. So work may continue if a
+        // later call of the same method has ended it.
         if (stop.Activity is not null && stop.Successor?.Name != stop.Name)
         {
             yield return text.Continues(stop);
@@ -101,7 +110,8 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
 
         if (_hasWaited && stop.IsInForce && EndlessWorkOf(stop) is { } work)
         {
-            // A test that is cut short may have been about to end the wait. It cannot end a timer, and the peer of a socket need not.
+            // After an early stop, work may wait for a signal that the rest of the test would have given, which is no leak. But only the
+            // object can dispose its timer, and a read from a socket lasts for ever if the peer stays silent. Those are always leaks.
             bool isCertain = work.IsTimer || WaitsForPeer(work) || (stop.Activity is not null && Moment is null);
             if (isCertain || Moment is null)
             {
@@ -116,7 +126,7 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
         }
     }
 
-    // A delay that is longer than the patience may be the last one.
+    // Work in Task.Delay(1 hour) outlasts the wait of the judge, but may end after that delay. So it is only a warning.
     private static bool Sleeps(StartedWork work) => DelayOf(work) > Patience;
 
     private static TimeSpan? DelayOf(StartedWork work) => AsyncFrame.AwaitedIn(work.Handle) is Task delay
@@ -124,7 +134,8 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
 
     private static bool WaitsForPeer(StartedWork work) => AwaitedOperation.DescriptorOf(AsyncFrame.AwaitedIn(work.Handle)) is not null;
 
-    // Work that waits in a fake of the test, or in the worker of a shared object, depends on that code.
+    // A loop that awaits a fake of the test, or the worker of a shared queue, cannot end until that code answers, so it is not blamed. Of
+    // the object's own work, a timer or a read from a socket is preferred, because it is the most certain leak.
     private StartedWork? EndlessWorkOf(ObservedStop stop)
     {
         StartedWork[] alive = ledger.AliveAfter(stop);

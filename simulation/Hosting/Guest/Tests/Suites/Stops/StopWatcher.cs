@@ -150,7 +150,7 @@ internal sealed class StopWatcher
         }
     }
 
-    // A host that is only disposed does not notify its services, and so promises nothing.
+    // Disposing a host without stopping it does not call StopAsync of its services, so their work is not expected to end.
     private void EnterHost(OwnerCall call, bool isStop)
     {
         _calls.Retain(call);
@@ -225,7 +225,8 @@ internal sealed class StopWatcher
             Caller.Unsimulated(() => _stops.RemoveAll(static stop => stop.HasEndedCleanly));
         }
 
-        // Work cannot await its own end, and a second stop may return at once while the first one waits.
+        // Two stops need not wait for the work: one that the work itself calls, as when a read loop closes its connection, and a second
+        // stop while the first one is pending.
         call.Owner?.WasStopped = true;
         if (call.Owner is not { } owner || call.Caller?.IsWithin(owner) == true || _pending.Exists(stop => stop.Owner == owner)
             || !CheckLimits.OpenStops.Allows(_stops.Count + 1, NotedGaps.Add))

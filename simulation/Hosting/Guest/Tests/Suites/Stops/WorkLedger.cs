@@ -78,7 +78,10 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
         if (call.Owner is { IsHost: false } owner && owner.HasCodeOf(work))
         {
             owner.LatestWork = work;
-            owner.Starts.AddRange(owner.Starts.Contains(call.Method) ? [] : [call.Method]);
+            if (!owner.Starts.Contains(call.Method))
+            {
+                owner.Starts.Add(call.Method);
+            }
         }
     }
 
