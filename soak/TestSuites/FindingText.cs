@@ -61,11 +61,16 @@ internal static class FindingText
 
     public static string LabelOf(TestFinding finding) => finding.IsAccepted ? "accepted" : Finding.LabelOf(finding.Rank);
 
-    public static string TitleOf(TestFinding finding) =>
-        finding.Result.RequestVerdict?.Title ?? finding.Result.Stop?.Title
-        ?? (finding.Run.IsSimultaneous
-            ? $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}"
-            : $"{finding.Test} {VerbOf(finding.Result)} {FrequencyOf(finding)}");
+    public static string TitleOf(TestFinding finding) => finding switch
+    {
+        { Result.RequestVerdict: { } verdict } => verdict.Title,
+        { Result.Stop: { } stop } => stop.Title,
+        { Run.IsSimultaneous: true } => $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}",
+
+        // Such a run does not count as a failure, so it has no frequency.
+        { Result.Verdict: TestVerdict.NotSimulated } => $"{finding.Test} {VerbOf(finding.Result)}",
+        _ => $"{finding.Test} {VerbOf(finding.Result)} {FrequencyOf(finding)}",
+    };
 
     private static string VerbOf(TestRunResult result) => result.Verdict switch
     {

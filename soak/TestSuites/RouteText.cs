@@ -11,6 +11,7 @@ internal static class RouteText
 {
     private const int RoutesMax = 40;
     private const int GapsMax = 20;
+    private const int ColumnsMax = 120;
 
     public static List<string> Lines(SuiteReport report)
     {
@@ -38,7 +39,7 @@ internal static class RouteText
 
         if (states.Contains(RouteState.NotReached))
         {
-            lines.Add(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
+            lines.AddRange(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
         }
 
         return lines;
@@ -72,7 +73,7 @@ internal static class RouteText
     private static string[] AllRoutes(RouteTotals search) =>
         [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
 
-    private static IEnumerable<string> Gaps(IReadOnlyList<RouteCoverage> routes)
+    private static List<string> Gaps(IReadOnlyList<RouteCoverage> routes)
     {
         IGrouping<CoverageGap, string>[] gaps =
         [
@@ -82,20 +83,21 @@ internal static class RouteText
                orderby gap.Kind descending
                group route.Route by gap with { Kind = default },
         ];
-        foreach (var alike in gaps.Take(GapsMax).GroupBy(static gap => (Routes: Listed("Partly checked", gap), gap.Key.Remedy)))
+        List<string> lines = [];
+        foreach (var alike in gaps.Take(GapsMax).GroupBy(static gap => (Routes: string.Join('\n', Sorted(gap)), gap.Key.Remedy)))
         {
-            yield return alike.Key.Routes;
+            lines.AddRange(Listed("Partly checked", alike.First()));
             IEnumerable<string> texts = alike.Select(static gap => gap.Key.Reason).Append(alike.Key.Remedy);
-            foreach (string line in texts.SelectMany(static text => TestText.Lines(text, 1)))
-            {
-                yield return $"  {line}";
-            }
+            lines.AddRange(texts.SelectMany(static text => TestText.Lines(text, 1)).Select(static line => $"  {line}"));
         }
 
         if (gaps.Length > GapsMax)
         {
-            yield return Listed("Partly checked for other reasons, which --junit lists", gaps.Skip(GapsMax).SelectMany(static gap => gap));
+            IEnumerable<string> others = gaps.Skip(GapsMax).SelectMany(static gap => gap);
+            lines.AddRange(Listed("Partly checked for other reasons, which --junit lists", others));
         }
+
+        return lines;
     }
 
     private static string NoTest(SuiteReport report) => report switch
@@ -105,9 +107,40 @@ internal static class RouteText
         _ => "No test",
     };
 
-    private static string Listed(string label, IEnumerable<string> routes)
+    private static string[] Sorted(IEnumerable<string> routes) => [.. routes.Distinct().Order(StringComparer.Ordinal)];
+
+    /// <summary>A short list follows its label. A long one is wrapped below it, and no route is split.</summary>
+    private static List<string> Listed(string label, IEnumerable<string> routes)
     {
-        string[] names = [.. routes.Distinct().Order(StringComparer.Ordinal)];
-        return $"{label} ({Quantity.Count(names.Length, "route")}): {TestText.Line(FindingText.List(names, RoutesMax))}";
+        const string Indent = "    ";
+        string[] names = [.. Sorted(routes).Select(TestText.Line)];
+        string heading = $"{label} ({Quantity.Count(names.Length, "route")}):";
+        string oneLine = $"{heading} {FindingText.List(names, RoutesMax)}";
+        if (oneLine.Length <= ColumnsMax)
+        {
+            return [oneLine];
+        }
+
+        List<string> lines = [heading, Indent + names[0]];
+        foreach (string name in names.Take(RoutesMax).Skip(1))
+        {
+            string longer = $"{lines[^1]}, {name}";
+            if (longer.Length < ColumnsMax)
+            {
+                lines[^1] = longer;
+            }
+            else
+            {
+                lines[^1] += ",";
+                lines.Add(Indent + name);
+            }
+        }
+
+        if (names.Length > RoutesMax)
+        {
+            lines.Add($"{Indent}and {names.Length - RoutesMax} more, which --junit lists");
+        }
+
+        return lines;
     }
 }

@@ -259,6 +259,19 @@ test('a finding shows its requests, the rows that differ, and its code', () => i
     assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));
 }));
 
+test('a file name that wraps does not split its line number', () => inPage(report, async page => {
+    await page.click('.routes a');
+    const place = page.locator('.place').first();
+    const linesOfNumber = await place.evaluate(button => {
+        button.style.width = '20px';
+        const range = button.ownerDocument.createRange();
+        range.selectNodeContents(button.querySelector('.line-number'));
+        return range.getClientRects().length;
+    });
+    assert.match(await place.textContent(), /^BoxOffice.cs:13/);
+    assert.equal(linesOfNumber, 1);
+}));
+
 test('the threads of a finding are one click deeper, and the way back works', () => inPage(report, async page => {
     await page.click('#findings a >> text=lost update');
     for (const leave of [() => page.click('text=Back to the finding'), () => page.goBack()]) {

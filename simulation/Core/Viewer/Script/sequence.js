@@ -16,7 +16,7 @@ export function sequenceDiagram(steps, showSource) {
         return head;
     });
     const rows = steps.map((step, i) => {
-        const place = element('button', 'place', step.place ?? '');
+        const place = element('button', 'place', ...withWholeLineNumbers(step.place ?? ''));
         place.title = step.frames ?? '';
         place.addEventListener('click', () => showSource(i + 1));
         const lifelines = [...lanes.values()].map(lane => indented(element('span', 'lifeline'), lane.center));
@@ -24,6 +24,11 @@ export function sequenceDiagram(steps, showSource) {
         return element('li', '', element('span', 'mark', String(i + 1)), drawing, step.place ? place : '');
     });
     return element('div', 'sequence', element('header', '', element('div', '', ...heads)), element('ol', '', ...rows));
+}
+
+/** A long file name wraps anywhere, but a break inside `:139` would read as line 1. @param {string} place */
+function withWholeLineNumbers(place) {
+    return place.split(/(:\d+)/).map((part, i) => (i % 2 === 1 ? element('span', 'line-number', part) : part));
 }
 
 /** @param {?import('./data.js').Lane} lane */

@@ -26,6 +26,20 @@ public sealed class RouteStateTests
         Assert.Contains("orders.id", routes.Elements().First().Value, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_long_list_of_routes_is_wrapped_between_routes()
+    {
+        string[] routes = [.. Enumerable.Range(100, 128).Select(static number => $"GET /orders/{number}")];
+        var search = new RouteTotals { Coverage = [.. routes.Select(static route => new RouteCoverage(route))] };
+
+        List<string> lines = RouteText.Lines(ReportWith(GapKind.NotTried) with { Search = search });
+
+        string[] list = [.. lines.SkipWhile(static line => line != "No test reaches (128 routes):").Skip(1)];
+        Assert.All(lines, static line => Assert.InRange(line.Length, 1, 120));
+        Assert.Equal(routes[..40], list[..^1].SelectMany(static line => line.Trim(' ', ',').Split(", ")));
+        Assert.Equal("    and 88 more, which --junit lists", list[^1]);
+    }
+
     [Theory]
     [InlineData(nameof(GapKind.NotCompared), "incomplete", 0, "1 test")]
     [InlineData(nameof(GapKind.Unreadable), "error", 7, "Inconclusive: the rows of 2 routes")]

@@ -16,6 +16,9 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     public const string UseCompose = "Describe that server in a Compose file, and pass it with --compose";
 
     private const string UseStub = $"{UseCompose}, or replace its client with a stub";
+    private const string UseSimulatedEngine = "The variable DOCKER_HOST has the address of the simulated engine. Docker.DotNet does not "
+        + "read it, so pass that address to DockerClientConfiguration. Testcontainers reads it, unless you set an endpoint";
+
     private const int PortsMax = 1000;
 
     private readonly List<int> _connected = [];
@@ -41,9 +44,11 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}. {UseStub}");
 
-    public void OnMissingSocket(string path) => _first ??= ("socket", $"it connects to the Unix socket {path}"
-        + (Path.GetFileName(path) == "docker.sock" ? ". The simulated engine is at DOCKER_HOST, so set no endpoint"
-            : ". Let it connect to a port of localhost instead"));
+    public void OnMissingSocket(string path)
+    {
+        string remedy = Path.GetFileName(path) == "docker.sock" ? UseSimulatedEngine : "Let it connect to a port of localhost instead";
+        _first ??= ("socket", $"it connects to the Unix socket {path}. {remedy}");
+    }
 
     /// <summary>Called when a server cannot start, or the container engine cannot do what a real one would.</summary>
     public void OnRefused(string reason) => _first = _first is ("container", _) ? _first : ("container", reason);

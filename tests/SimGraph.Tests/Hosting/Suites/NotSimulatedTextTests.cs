@@ -1,0 +1,36 @@
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Guest.Tests.Suites.Observations;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Reports;
+using SimGraph.Soak.TestSuites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class NotSimulatedTextTests
+{
+    [Fact]
+    public void The_title_has_no_frequency()
+    {
+        var run = new TestRun([new TestMethod("Cart", "Pays")], TestRun.QuietSeed);
+        var result = new TestRunResult { Verdict = TestVerdict.NotSimulated, Test = "Cart.Pays" };
+
+        string title = FindingText.TitleOf(new TestFinding(FindingRank.NotSimulated, "Shop", run, result) { Runs = 1 });
+
+        Assert.Equal("Cart.Pays cannot be simulated", title);
+    }
+
+    [Theory]
+    [InlineData("/var/run/docker.sock", "Docker.DotNet does not read it, so pass that address to DockerClientConfiguration")]
+    [InlineData("/run/shop.sock", "Let it connect to a port of localhost instead")]
+    public void A_missing_socket_gets_the_advice_for_its_client(string path, string advice)
+    {
+        var outside = new OutsideCalls(isPublished: static _ => false);
+
+        outside.OnMissingSocket(path);
+        TestRunResult result = outside.Judge(new TestRunResult { Verdict = TestVerdict.Failed });
+
+        Assert.Equal(TestVerdict.NotSimulated, result.Verdict);
+        Assert.Contains(advice, result.Message, StringComparison.Ordinal);
+    }
+}
