@@ -193,7 +193,7 @@ internal static class FindingText
     {
         if (finding.Run.Requests is { Trial: { } trial } plan)
         {
-            yield return $"{plan.Route} {(trial.Kind == TrialKind.Overlap ? "overlaps with a second request" : "meets a fault")}";
+            yield return $"{plan.Route} {(trial.Kind is OverlapTrial ? "overlaps with a second request" : "meets a fault")}";
         }
 
         string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Except([finding.Test])];

@@ -23,7 +23,7 @@ internal sealed class Evidence
             return;
         }
 
-        if (trial.Trial.Kind != TrialKind.Overlap)
+        if (trial.Trial.Kind is not OverlapTrial)
         {
             Fault = new FaultEvidence(this);
         }
@@ -60,13 +60,13 @@ internal sealed class Evidence
     public bool IsBackground => Trial.Trial.IsBackground;
 
     /// <summary>Whether the fault has hit a cache or another service, without which many applications deliberately continue.</summary>
-    public bool MayBeOptional => !Trial.Trial.ReplacesHost && Struck?.Protocol.Role is ServerRole.Cache or ServerRole.Service;
+    public bool MayBeOptional => !Trial.Trial.Kind.ReplacesHost && Struck?.Protocol.Role is ServerRole.Cache or ServerRole.Service;
 
     /// <summary>Whether each execution without a fault has an answer, and leaves the host running.</summary>
     public bool UsuallyEnds => !Expected.Includes(static usual => usual.IsFatal);
 
     /// <summary>Whether the client of a crashed request has repeated it for an hour without success.</summary>
-    public bool StaysRefused => Trial is { Trial.Kind: TrialKind.Crash, HasWaited: true, Second: { } retry }
+    public bool StaysRefused => Trial is { Trial.Kind: CrashTrial, HasWaited: true, Second: { } retry }
         && !Trial.Later.Append(retry).Any(static one => Statuses.IsSuccess(one.Status));
 
     public IEnumerable<RequestError> Errors => Expectation.OutcomesOf(Trial).SelectMany(static outcome => outcome.Errors);

@@ -20,7 +20,7 @@ internal sealed class Expectation
         TrialResult[] references = [.. plan.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)];
         TrialResult[] sequences = Array.FindAll(references, one => one.Trial.Partner == partner && one.Second is not null);
         ILookup<bool, RequestOutcome> firsts =
-            references.ToLookup(static one => one.Trial.Kind == TrialKind.PartnerFirst, static one => one.First);
+            references.ToLookup(static one => one.Trial.Kind == Reference.PartnerFirst, static one => one.First);
         RequestOutcome[] alone = [.. firsts[false]], partnerAlone = [.. firsts[true]];
         IEnumerable<IEnumerable<RequestOutcome>> seconds = sequences.GroupBy(static one => one.Trial.Kind, static one => one.Second!);
 
@@ -74,7 +74,7 @@ internal sealed class Expectation
     public bool Includes(Predicate<RequestOutcome> condition) => Array.Exists(_all, condition);
 
     public AnswerKind SecondAnswerOf(TrialResult order) =>
-        (order.Trial.Kind == TrialKind.PartnerFirst ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
+        (order.Trial.Kind == Reference.PartnerFirst ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
 
     /// <summary>Another flag in an answer is no refusal if the request has changed existing data, as a toggle does.</summary>
     public bool AcceptsSecond(TrialResult order)

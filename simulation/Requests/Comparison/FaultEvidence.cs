@@ -73,7 +73,7 @@ internal sealed class FaultEvidence
 
     // A request may not notice its cancellation, so its later calls need not be those of a handler.
     private bool IsOfErrorHandler(ObservedCall call) =>
-        (MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Trial.Trial.Kind != TrialKind.Cancellation)
+        (MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Trial.Trial.Kind is not CancellationTrial)
         || !_evidence.Expected.Alone.Calls.Any(usual => usual.Name == call.Name);
 
     private bool MayBeNote(EffectPart part) =>

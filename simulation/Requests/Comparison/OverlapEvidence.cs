@@ -17,8 +17,8 @@ internal sealed class OverlapEvidence
         _evidence = evidence;
         RequestOutcome outcome = evidence.Trial.First;
         AnswerKind other = Expected.OtherAnswers.KindOf(outcome.OtherStatus ?? outcome.Status, outcome.OtherAnswer);
-        _own = MeaningOf(evidence.Answer, IsPair ? TrialKind.PartnerFirst : TrialKind.Sequence);
-        _other = MeaningOf(other, TrialKind.Sequence);
+        _own = MeaningOf(evidence.Answer, IsPair ? Reference.PartnerFirst : Reference.Sequence);
+        _other = MeaningOf(other, Reference.Sequence);
 
         Nearest = AllowedEffects(refusal: AnswerKind.OtherFlag).MinBy(allowed => DifferenceTo(allowed).Parts.Count)!;
         Difference = DifferenceTo(Nearest);
@@ -87,7 +87,7 @@ internal sealed class OverlapEvidence
         foreach (TrialResult order in Expected.Orders)
         {
             yield return Expected.Reader.Read(order.Second!);
-            bool isSecondRefused = order.Trial.Kind == TrialKind.PartnerFirst ? isRefused : isOtherRefused;
+            bool isSecondRefused = order.Trial.Kind == Reference.PartnerFirst ? isRefused : isOtherRefused;
             if (isSecondRefused || (!IsPair && isRefused))
             {
                 yield return Expected.Reader.Read(order.First);

@@ -20,7 +20,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
     public bool IsIgnored(TrialResult trial)
     {
-        return trial.Trial is { IsBackground: false, ReplacesHost: false }
+        return trial.Trial is { IsBackground: false, Kind.ReplacesHost: false }
             && trial.First.Calls.Any(static call => call.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
             && trial.First.Status == Expected.Alone.Status
             && Count(trial.First) <= Count(Expected.Alone);
@@ -44,9 +44,9 @@ internal sealed class RequestJudge(RequestPlan plan)
             return null;
         }
 
-        if (trial.Trial.HasBacklog)
+        if (trial.Trial.Kind.QueuesSecondCopy)
         {
-            return OfBacklog()?.Judge(trial with { Trial = trial.Trial with { HasBacklog = false } });
+            return OfBacklog()?.Judge(trial with { Trial = new(new RestartTrial()) { IsBackground = true } });
         }
 
         RequestVerdict? verdict = JudgeMoment(trial, testFailure);
@@ -61,13 +61,13 @@ internal sealed class RequestJudge(RequestPlan plan)
             .. from usual in plan.References
                where usual is { Trial.Partner: null, Second: not null } && usual.Second.Status == usual.First.Status
                let second = usual.Second!
-               select new TrialResult(new(TrialKind.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
+               select new TrialResult(new(Reference.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
         ];
         return both is [] ? null : new RequestJudge(plan with { References = both });
     }
 
     /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
-    public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.StartsHost ? outcome : outcome with
+    public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.Kind.StartsHost ? outcome : outcome with
     {
         Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table)).Select(WithUsualIds)],
         Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect!))],

@@ -53,11 +53,11 @@ internal sealed class VerdictText(Evidence evidence)
             Cause = judgement.SharedCause ?? ownCause + worker,
             Site = judgement.SharedCause is null ? SiteOf(rule) : null,
             WiderCause = judgement.WiderCause,
-            MayRise = Trial is { Trial.Kind: TrialKind.Crash, Later: [], Second: { } retry } && !Statuses.IsSuccess(retry.Status),
+            MayRise = Trial is { Trial.Kind: CrashTrial, Later: [], Second: { } retry } && !Statuses.IsSuccess(retry.Status),
             NeedsTime = !evidence.IsDirect
                 && (!judgement.Difference.IsEmpty || (rule is NoRecovery && (!judgement.IsError || Trial.HasWaited))),
             OtherCauses = worker is null || judgement.SharedCause is not null ? others : [.. others.Union([ownCause])],
-            Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {TrialText.ConditionOf(Trial.Trial, evidence.Struck, other)}",
+            Title = $"{judgement.Subject ?? subject} {rule.Predicate} if {Trial.Trial.Kind.Condition(evidence.Struck, Trial.Trial.Partner is null ? null : other)}",
             Explanation = string.Join('\n', lines.OfType<string>()),
             Rows = CompareRows(rule, judgement),
             IncompleteTables = Expected.CanCompare(Trial) ? Expected.Once.Without(Committed).Tables : [],
@@ -95,7 +95,7 @@ internal sealed class VerdictText(Evidence evidence)
         {
             { OtherStatus: { } other } => $"The answers are {own} and {Describe(other, outcome.OtherAnswer, Expected.OtherAnswers)}.",
             { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.PatienceSeconds} s.",
-            { Status: RequestOutcome.Dropped } when Trial.Trial.ReplacesHost => "The client gets no answer.",
+            { Status: RequestOutcome.Dropped } when Trial.Trial.Kind.ReplacesHost => "The client gets no answer.",
             { Status: RequestOutcome.Cancelled } => "The request is cancelled.",
             _ when evidence.IsDirect => outcome.Status == RequestOutcome.Returned ? "The method returns." : "The method throws.",
             _ => $"The answer is {own}.",
@@ -181,7 +181,7 @@ internal sealed class VerdictText(Evidence evidence)
     {
         RequestOutcome second = order.Second!;
         Effect effect = Expected.Reader.Read(second);
-        string answers = order.Trial.Kind == TrialKind.PartnerFirst
+        string answers = order.Trial.Kind == Reference.PartnerFirst
             ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
             : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
         string changes = effect.Is(Committed) ? "the same effect" : DescribeRest(effect, Committed, shared);

@@ -75,5 +75,14 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>Whether a request has no answer, or the host has stopped.</summary>
     public bool IsFatal => HasHostStopped || Status == Hung || OtherStatus == Hung;
 
+    /// <summary>Whether it has changed a row or another server.</summary>
+    public bool HasEffect => Rows.Count + Effects.Count > 0;
+
+    /// <summary>See <see cref="ObservedCall.LacksGuard"/>.</summary>
+    public bool LacksGuard => Calls.Any(static call => call.LacksGuard);
+
+    /// <summary>The call that has got the fault of its trial.</summary>
+    public ObservedCall? FaultedCall => Calls.FirstOrDefault(static call => call.Fault is not null);
+
     public bool HasUnknownRows => Rows.Any(static row => row.Kind == RowChangeKind.Unknown);
 }

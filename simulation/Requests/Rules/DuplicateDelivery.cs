@@ -25,7 +25,7 @@ internal sealed class DuplicateDelivery : RequestRule
             return Judgement.Sound;
         }
 
-        bool isInjected = evidence.Trial.Trial.Kind == TrialKind.Redelivery;
+        bool isInjected = evidence.Trial.Trial.Kind is RedeliveryTrial;
         Effect repeated = fault.Duplicates.Plus(fault.Doubled);
         if (repeated.IsEmpty && isInjected && !fault.Missing.Beyond(fault.Notes).IsEmpty)
         {

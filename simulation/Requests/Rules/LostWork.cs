@@ -16,7 +16,7 @@ internal sealed class LostWork : RequestRule
     public override string Repair => "Drain the queue in StopAsync, or store the work before answering and resume it after a start.";
 
     /// <summary>One worker that leaves work unfinished is one finding, however it is interrupted.</summary>
-    public static string CauseOf(Evidence evidence) => $"unfinished {LaterWork.PlaceOf(evidence)}";
+    public static string CauseOf(Evidence evidence) => $"unfinished {Workers.PlaceOf(evidence)}";
 
     /// <summary>Tests often give a package or an interface a queue in memory, in place of the durable one.</summary>
     public static Judgement Weigh(Judgement judgement, Evidence evidence)
@@ -33,5 +33,5 @@ internal sealed class LostWork : RequestRule
     }
 
     public override Judgement Check(Evidence evidence) =>
-        evidence.Trial.Trial.Kind == TrialKind.Restart ? Weigh(LostWrite.FindMissing(evidence), evidence) : Judgement.Sound;
+        evidence.Trial.Trial.Kind is RestartTrial ? Weigh(LostWrite.FindMissing(evidence), evidence) : Judgement.Sound;
 }

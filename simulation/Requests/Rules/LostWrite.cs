@@ -18,7 +18,7 @@ internal sealed class LostWrite : RequestRule
 
     public override string FamilyOf(Evidence evidence) => "lost";
 
-    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.ReplacesHost ? Judgement.Sound : FindMissing(evidence);
+    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.Kind.ReplacesHost ? Judgement.Sound : FindMissing(evidence);
 
     public static Judgement FindMissing(Evidence evidence)
     {
@@ -41,11 +41,11 @@ internal sealed class LostWrite : RequestRule
 
         Effect difference = missing.Plus(fault.Unusual);
         bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(evidence.Expected.IsAmount);
-        bool isAbandoned = LaterWork.IsAbandoned(evidence, difference.Tables);
-        bool isFinal = evidence.Trial.Trial.ReplacesHost || (isAbandoned && evidence.Trial.HasWaited);
+        bool isAbandoned = Workers.HaveAbandoned(evidence, difference.Tables);
+        bool isFinal = evidence.Trial.Trial.Kind.ReplacesHost || (isAbandoned && evidence.Trial.HasWaited);
         bool mayBeCompleted = !isFinal && MayBeCompletedLater(evidence, fault, missing);
         bool looksDone = fault is { Unusual.IsEmpty: true, Notes.IsEmpty: true, Effect.IsEmpty: false };
-        string? wider = isAbandoned && !fault.Effect.IsEmpty && !evidence.Trial.Trial.ReplacesHost ? LostWork.CauseOf(evidence) : null;
+        string? wider = isAbandoned && !fault.Effect.IsEmpty && !evidence.Trial.Trial.Kind.ReplacesHost ? LostWork.CauseOf(evidence) : null;
         return (Judgement.Error(difference) with { WiderCause = wider })
             .Unless(evidence.Trial.IsResumed && !looksDone, "this later state is a valid end of the work")
             .Unless(mayBeCompleted, "later background work completes it")
@@ -55,7 +55,7 @@ internal sealed class LostWrite : RequestRule
             .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
             .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
             .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
-            .UnlessLog(!evidence.Trial.Trial.ReplacesHost && !fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
+            .UnlessLog(!evidence.Trial.Trial.Kind.ReplacesHost && !fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
     }
 
     // An answer that merely shows the amounts as they are stored reports no failure.

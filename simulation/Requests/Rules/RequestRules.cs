@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -45,9 +46,9 @@ internal static class RequestRules
     public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches];
 
     public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
-        evidence.Trial.Trial.HasReplica ? (OfReplicas, OfReplicas.Check(evidence)) : CheckOneHost(evidence);
+        evidence.Trial.Trial.Kind.UsesReplica ? (OfReplicas, OfReplicas.Check(evidence)) : CheckOneHost(evidence);
 
-    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) => evidence.Trial.Trial.ChecksCache
+    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) => evidence.Trial.Trial.Kind is CachedReadTrial
         ? (OfCaches, OfCaches.Check(evidence))
         : OfOneHost.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
             .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound, one.Judgement.IsMinor));
@@ -71,7 +72,7 @@ internal static class RequestRules
 
     // An error handler that compensates is work in memory. Only a client that is refused for good shows more than its loss.
     private static Judgement WeighCrash(Judgement judgement, Evidence evidence) => judgement.Unless(
-        evidence.Trial is { Trial.Kind: TrialKind.Crash, Second: not null }
+        evidence.Trial is { Trial.Kind: CrashTrial, Second: not null }
             && (!evidence.StaysRefused || evidence.Expected.Alone.MissingGuard is not null),
         "a crash may leave these changes");
 

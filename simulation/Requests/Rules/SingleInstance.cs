@@ -29,7 +29,7 @@ internal sealed class SingleInstance : RequestRule
         {
             Exception = wrong.Exception,
             Observation = wrong.Observation,
-            SharedCause = evidence.IsBackground ? $"{Name} {LaterWork.PlaceOf(evidence)}" : null,
+            SharedCause = evidence.IsBackground ? $"{Name} {Workers.PlaceOf(evidence)}" : null,
         };
     }
 }

@@ -20,7 +20,7 @@ internal sealed class SlowCall : RequestRule
 
     public override Judgement Check(Evidence evidence)
     {
-        if (evidence is not { Trial.Trial.Kind: TrialKind.Delay, IsBackground: false, Expected.Repeats: true })
+        if (evidence is not { Trial.Trial.Kind: DelayTrial, IsBackground: false, Expected.Repeats: true })
         {
             return Judgement.Sound;
         }

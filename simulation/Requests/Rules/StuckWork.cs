@@ -21,7 +21,7 @@ internal sealed class StuckWork : RequestRule
     public static bool IsStored(Evidence evidence) =>
         evidence.Trial.First.Calls.Any(static call => call.IsDelivery()) || IsClaimed(evidence);
 
-    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.Kind == TrialKind.Crash && IsStored(evidence)
+    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.Kind is CrashTrial && IsStored(evidence)
         ? LostWork.Weigh(LostWrite.FindMissing(evidence), evidence) : Judgement.Sound;
 
     // The new host repeats the statement with which the old one has found the work.

@@ -18,14 +18,14 @@ internal sealed class VolatileWork : RequestRule
 
     public override Judgement Check(Evidence evidence)
     {
-        if (evidence.Trial.Trial.Kind != TrialKind.Crash || StuckWork.IsStored(evidence))
+        if (evidence.Trial.Trial.Kind is not CrashTrial || StuckWork.IsStored(evidence))
         {
             return Judgement.Sound;
         }
 
         return LostWrite.FindMissing(evidence).Unless(isDoubtful: true, "a crash may lose this work") with
         {
-            SharedCause = $"volatile {LaterWork.PlaceOf(evidence)}",
+            SharedCause = $"volatile {Workers.PlaceOf(evidence)}",
             WiderCause = LostWork.CauseOf(evidence),
         };
     }

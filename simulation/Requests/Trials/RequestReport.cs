@@ -13,7 +13,7 @@ internal sealed record RequestReport
     public IReadOnlyList<ObservedRequest> Requests { get; init; } = [];
 
     /// <summary>
-    /// From screening: <see cref="TrialKind.Once"/>, and twice each: <see cref="TrialKind.Sequence"/>, and both orders with each partner
+    /// From screening: <see cref="Reference.Once"/>, and twice each: <see cref="Reference.Sequence"/>, and both orders with each partner
     /// that has trials. The rows are restored in between, and sequences are not. A direct request has a single execution.
     /// </summary>
     public IReadOnlyList<TrialResult> References { get; init; } = [];

@@ -1,41 +1,53 @@
+using System.Text.Json;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Simulation.Faults;
+
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>How a trial executes its request. The "other" request is the trial's partner, or else a second copy.</summary>
-internal enum TrialKind
+// A trial executes a request once more, and disturbs it in one way. Each way is one class: it selects the calls at which it is worth
+// trying, says what it does in the words of a report, and acts on the guest. It judges nothing. The rules compare the result with the
+// references, which are executions without a fault, so a new kind of trial is checked by all rules at once.
+//
+// A kind has no state, and TrialKinds lists one object of each. A RequestTrial adds the call at which it is tried. Most new kinds derive
+// from HeldCallTrial, which holds that call back while something else happens.
+/// <summary>One way to execute a request in a trial.</summary>
+internal abstract class TrialKind
 {
-    /// <summary>A reference: the request alone.</summary>
-    Once,
+    /// <summary>Its name in recordings, such as <c>Overlap</c>. It never changes.</summary>
+    public abstract string Name { get; }
 
-    /// <summary>A reference: the request, and then the other.</summary>
-    Sequence,
+    /// <summary>Its column in the table of routes and faults, such as "answer lost" for the name <c>AnswerLost</c>.</summary>
+    public virtual string Title => JsonNamingPolicy.KebabCaseLower.ConvertName(Name).Replace('-', ' ');
 
-    /// <summary>A reference: the partner alone, and then the request.</summary>
-    PartnerFirst,
+    /// <summary>The fault that the selected call gets; null if no call gets one.</summary>
+    public abstract MachineFaultKind? Fault { get; }
 
-    /// <summary>The call suffers the <see cref="RequestTrial.Fault"/>, and nothing else happens.</summary>
-    Failure,
+    /// <summary>How long that fault lasts; null if the trial ends it.</summary>
+    public virtual TimeSpan? FaultDuration => null;
 
-    /// <summary>The client cancels the request while the call is under way.</summary>
-    Cancellation,
+    /// <summary>Whether the host ends, and a new one takes its place.</summary>
+    public virtual bool ReplacesHost => false;
 
-    /// <summary>The call is held until the other request has ended, or waits for this one.</summary>
-    Overlap,
+    /// <summary>Whether a second host runs beside the first. It receives the second request, if there is one.</summary>
+    public virtual bool UsesReplica => false;
 
-    /// <summary>No call fails, but a consumer receives its message twice.</summary>
-    Redelivery,
+    /// <summary>Whether it starts any host. That is expensive, and not every test's factory allows it.</summary>
+    public virtual bool StartsHost => ReplacesHost || UsesReplica;
 
-    /// <summary>No call fails, but copies run at the same time, for the race detector.</summary>
-    Simultaneous,
+    /// <summary>Whether a second copy waits in a queue, so that the expected effect is that of two requests.</summary>
+    public virtual bool QueuesSecondCopy => false;
 
-    /// <summary>The call is held for less than a usual timeout.</summary>
-    Delay,
+    /// <summary>Whether a fault in background work has the same result for all routes, so that one route can try it for all.</summary>
+    public virtual bool IsSharedByRoutes => !StartsHost;
 
-    /// <summary>The call is held until its caller gives up.</summary>
-    Timeout,
+    /// <summary>Returns the trials of this kind that are worth a try for one request.</summary>
+    public abstract IEnumerable<RequestTrial> Select(TrialSelection selection);
 
-    /// <summary>The host is stopped gracefully during the call, and a new one starts.</summary>
-    Restart,
+    /// <summary>Returns the end of a finding's title, which follows "if", such as "the host crashes".</summary>
+    /// <param name="call">The call that has got the fault, if any.</param>
+    /// <param name="partner">The route of the second request; null if that is a copy, or if there is none.</param>
+    public abstract string Condition(ObservedCall? call, string? partner);
 
-    /// <summary>The host ends at once before the call, and a new one starts.</summary>
-    Crash,
+    /// <summary>Returns the line after <c>FAULT</c> in the calls of a finding.</summary>
+    public virtual string Story(RequestTrial trial, ObservedCall call) => CallFault.Of(Fault!.Value).Story(call.Server);
 }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 
@@ -23,7 +24,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private Lane First => new(HasOther ? "first request" : "request", LaneRole.Host);
 
-    private Lane Second => new("second request", result.Trial.HasReplica ? LaneRole.Replica : LaneRole.Host);
+    private Lane Second => new("second request", result.Trial.Kind.UsesReplica ? LaneRole.Replica : LaneRole.Host);
 
     public List<SequenceStep> Steps(RequestVerdict verdict)
     {
@@ -49,7 +50,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
         List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
         steps.AddRange(verdict.Rows is null || HasOther ? [] : MissingWrites(verdict));
-        return (verdict.Rule.ShowsRetry || result.Trial.ChecksCache) && result.Second is { } next
+        return (verdict.Rule.ShowsRetry || result.Trial.Kind is CachedReadTrial) && result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 
@@ -94,7 +95,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {
         CallOwners.Request => !result.AnswersEarly || call.Step < Outcome.Calls.FirstOrDefault(static one => one.Fault is not null)?.Step,
-        CallOwners.Other => result.Trial is { Kind: TrialKind.Overlap or TrialKind.Delay, IsBackground: false },
+        CallOwners.Other => result.Trial is { Kind: OverlapTrial or WriteDuringReadTrial, IsBackground: false },
         _ => false,
     };
 
@@ -114,7 +115,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private IEnumerable<SequenceStep> StepsOfNext(RequestOutcome next)
     {
-        var lane = new Lane(result.Trial.ChecksCache ? "next request" : "retry", LaneRole.Host);
+        var lane = new Lane(result.Trial.Kind is CachedReadTrial ? "next request" : "retry", LaneRole.Host);
         ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
         var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
@@ -132,7 +133,7 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
     private SequenceStep AnswerOf(Lane lane, int status)
     {
         bool isLost = status is RequestOutcome.Hung or RequestOutcome.Cancelled
-            || (status == RequestOutcome.Dropped && result.Trial.ReplacesHost);
+            || (status == RequestOutcome.Dropped && result.Trial.Kind.ReplacesHost);
         string ofMethod = Statuses.IsSuccess(status) ? "returns" : "throws";
         string text = plan.IsDirect || plan.IsHandler ? ofMethod : $"{status}";
         return new(isLost ? "no answer" : text, lane, _client) { IsAnswer = true, IsLost = isLost, IsError = !Statuses.IsSuccess(status) };

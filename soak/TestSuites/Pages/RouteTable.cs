@@ -13,8 +13,8 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
 {
     private const string Passed = "passed";
 
-    private static readonly string Overlap = TrialText.NameOf(new(TrialKind.Overlap));
-    private static readonly string Replica = TrialText.NameOf(new(TrialKind.Overlap) { HasReplica = true });
+    private static readonly string Overlap = new OverlapTrial().Title;
+    private static readonly string Replica = new ReplicaOverlapTrial().Title;
 
     /// <summary>The rows with the worst findings come first.</summary>
     public PageRoute[] Rows() =>
@@ -48,7 +48,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         if (search.SimultaneousRoutes.Contains(route.Route))
         {
             cells.Add(CellOf(
-                TrialText.NameOf(new(TrialKind.Simultaneous)), one => one.Run.IsSimultaneous && one.Routes.Contains(route.Route),
+                new SimultaneousTrial().Title, one => one.Run.IsSimultaneous && one.Routes.Contains(route.Route),
                 hasPassed: !route.Gaps.Contains(RequestGaps.Unfinished)));
         }
 

@@ -22,7 +22,7 @@ public sealed class BrokerFaultTests(PatchingFixture fixture)
         Assert.Equal(
             ["RequestLost: 500, 0 messages", "AnswerLost: 500, 1 messages", "TransientError: 500, 0 messages"],
             from one in result.Requests.Trials
-            where one.Trial.Kind == TrialKind.Failure
-            select $"{one.Trial.Fault}: {one.First.Status}, {one.First.Effects.Count} messages");
+            where one.Trial.Kind is CallFailureTrial
+            select $"{one.Trial.Kind.Fault}: {one.First.Status}, {one.First.Effects.Count} messages");
     }
 }

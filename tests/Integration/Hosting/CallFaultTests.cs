@@ -62,14 +62,14 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
         Assert.Equal("RequestLost 0, AnswerLost 1, TransientError 0", RowsAfterFailures(multiplexed));
         Assert.Equal(
             [(CallOwners.Request, "SqlRoute.cs"), (CallOwners.Other, "SqlRoute.cs")],
-            multiplexed.Trials.First(static one => one.Trial.Kind == TrialKind.Overlap).First.Calls
+            multiplexed.Trials.First(static one => one.Trial.Kind is OverlapTrial).First.Calls
                 .Select(static call => (call.Owner, call.File)));
 
         RequestReport Screen(string method) => Run(method, new() { Target = 0 });
 
         static string RowsAfterFailures(RequestReport report) => string.Join(", ", report.Trials
-            .Where(static one => one.Trial.Kind == TrialKind.Failure)
-            .Select(static one => one.First.Status == 500 ? $"{one.Trial.Fault} {one.First.Rows.Count}" : $"status {one.First.Status}"));
+            .Where(static one => one.Trial.Kind is CallFailureTrial)
+            .Select(static one => one.First.Status == 500 ? $"{one.Trial.Kind.Fault} {one.First.Rows.Count}" : $"status {one.First.Status}"));
     }
 
     [Fact]

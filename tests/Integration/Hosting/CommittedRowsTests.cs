@@ -94,7 +94,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         Assert.All(report.References, reference => Assert.Equal(expected.Rows, reference.First.Rows.Select(Describe)));
         if (expected == Awkward)
         {
-            Assert.Empty(report.Trials.First(static one => one.Trial.Fault == MachineFaultKind.TransientError).First.Rows);
+            Assert.Empty(report.Trials.First(static one => one.Trial.Kind.Fault == MachineFaultKind.TransientError).First.Rows);
         }
     }
 

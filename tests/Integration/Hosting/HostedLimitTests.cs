@@ -13,7 +13,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class HostedLimitTests(PatchingFixture fixture)
 {
     private static readonly RequestPlan References = new() { Target = 0, OmitsTrials = true };
-    private static readonly RequestPlan Copies = new() { Target = 0, Trial = new(TrialKind.Simultaneous) };
+    private static readonly RequestPlan Copies = new() { Target = 0, Trial = new(new SimultaneousTrial()) };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -23,7 +23,7 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         var run = new TestRun([new("SimGraph.DatabaseTests.WalletTests", "Sends")], TestRun.QuietSeed);
 
         RequestReport fee = Screen(0);
-        Assert.Equal([(TrialKind.Overlap, 0, "lost-update"), (TrialKind.Cancellation, null, "no-recovery")], Judge(fee));
+        Assert.Equal([("Overlap", 0, "lost-update"), ("Cancellation", null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
         // A host with a further timer or an earlier request gets a survey of its own.
@@ -33,7 +33,7 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         Assert.NotNull(deposit.Survey);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
-        Assert.Equal([(TrialKind.Failure, null, "host-stops")], Judge(deposit));
+        Assert.Equal([("RequestLost", null, "host-stops")], Judge(deposit));
 
         RequestReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);
@@ -46,9 +46,9 @@ public sealed class ScreeningTests(PatchingFixture fixture)
             assembly.Run(run with { Requests = Plan with { Target = target, Survey = survey } }, cancellation).Requests!;
     }
 
-    private static IEnumerable<(TrialKind Kind, int? Partner, string Rule)> Judge(RequestReport report) =>
+    private static IEnumerable<(string Kind, int? Partner, string Rule)> Judge(RequestReport report) =>
         from result in report.Trials
         let verdict = new RequestJudge(Plan with { References = report.References }).Judge(result)
         where verdict is not null
-        select (result.Trial.Kind, result.Trial.Partner, verdict.Rule.Name);
+        select (result.Trial.Kind.Name, result.Trial.Partner, verdict.Rule.Name);
 }

@@ -34,7 +34,7 @@ public sealed class EvidenceTests
     {
         var request = new JudgedRequest($"200 ~true {One}") { Twice = $"200 ~{inSequence} {Two}" };
 
-        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 ~true ~{inOverlap} {One}", kind: TrialKind.Overlap)));
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 ~true ~{inOverlap} {One}", kind: new OverlapTrial())));
     }
 
     [Theory]
@@ -175,7 +175,7 @@ public sealed class EvidenceTests
         const string Until = "t#1:c=2020-01-01T00:00:00>2030-01-01T";
         var request = new JudgedRequest($"200 {Until}12:00:00") { Again = $"200 {Until}12:00:01", Twice = $"200 {Until}14:00:01" };
 
-        Assert.Equal(verdict, request.VerdictOf(Trial($"{status} {Until}{time}", kind: status == "200" ? null : TrialKind.Overlap)));
+        Assert.Equal(verdict, request.VerdictOf(Trial($"{status} {Until}{time}", kind: status == "200" ? null : new OverlapTrial())));
     }
 
     [Fact]
@@ -206,7 +206,7 @@ public sealed class EvidenceTests
     {
         var request = new JudgedRequest($"200 {once}") { Again = $"200 {again ?? once}", Twice = twice, Calls = [Call("UPDATE t")] };
 
-        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 {overlap}", kind: TrialKind.Overlap)));
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 {overlap}", kind: new OverlapTrial())));
     }
 
     [Fact]
@@ -215,8 +215,8 @@ public sealed class EvidenceTests
         var request = new JudgedRequest($"200 {Row(2, 1)}") { Twice = $"200 {Row(3, 1)} {Row(4, 3)}" };
         request = request with { TwiceAgain = $"200 {Row(5, 1)} {Row(6, 5)}" };
 
-        Assert.Equal("sound", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 7)}", kind: TrialKind.Overlap)));
-        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 1)}", kind: TrialKind.Overlap)));
+        Assert.Equal("sound", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 7)}", kind: new OverlapTrial())));
+        Assert.Equal("duplicate-row", request.VerdictOf(Trial($"200/200 {Row(7, 1)} {Row(8, 1)}", kind: new OverlapTrial())));
 
         static string Row(int id, int parent) => $"+t#{id}:id={id},parent={parent}";
     }
@@ -242,7 +242,7 @@ public sealed class EvidenceTests
     {
         var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call("SELECT * FROM t WHERE c = ***")] };
 
-        Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Trial($"200/200 {rows}", kind: TrialKind.Overlap)));
+        Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Trial($"200/200 {rows}", kind: new OverlapTrial())));
     }
 
     [Fact]
@@ -250,8 +250,8 @@ public sealed class EvidenceTests
     {
         var request = new JudgedRequest("200 t#1:n=10>11") { Route = "GET /package", Twice = "200 t#1:n=10>11" };
 
-        Assert.True(request.Judge.Judge(Trial("200/200 t#1:n=10>12", kind: TrialKind.Overlap))!.IsMinor);
-        Assert.Equal("unhandled-conflict?", request.VerdictOf(Trial("404/200 t#1:n=10>12", kind: TrialKind.Overlap)));
+        Assert.True(request.Judge.Judge(Trial("200/200 t#1:n=10>12", kind: new OverlapTrial()))!.IsMinor);
+        Assert.Equal("unhandled-conflict?", request.VerdictOf(Trial("404/200 t#1:n=10>12", kind: new OverlapTrial())));
     }
 
     [Fact]
@@ -260,6 +260,6 @@ public sealed class EvidenceTests
         const string Rows = "u#1:name=a>b +t:format_version=3";
         var request = new JudgedRequest($"200 {Rows}") { Twice = $"200 {Rows}" };
 
-        Assert.Equal("table t", request.Judge.Judge(Trial($"200/200 {Rows} +t:format_version=3", kind: TrialKind.Overlap))!.Cause);
+        Assert.Equal("table t", request.Judge.Judge(Trial($"200/200 {Rows} +t:format_version=3", kind: new OverlapTrial()))!.Cause);
     }
 }

@@ -132,7 +132,7 @@ public sealed class FaultVerdictTests
         RequestJudge judge = new JudgedRequest($"200 {Paid} /charges") { Twice = $"409 {Paid} /charges" }.Judge;
 
         Assert.All(
-            [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Trial($"200/200 {Double}", kind: TrialKind.Overlap)],
+            [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Trial($"200/200 {Double}", kind: new OverlapTrial())],
             trial => Assert.True(judge.Judge(trial) is { IsError: true, Cause: "resent POST /checkout" }));
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
@@ -41,8 +42,8 @@ internal sealed record JudgedRequest(string Once)
     {
         get
         {
-            var once = new TrialResult(new(TrialKind.Once), Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous });
-            var twice = new TrialResult(new(TrialKind.Sequence), Outcome(Again ?? Once))
+            var once = new TrialResult(new(Reference.Once), Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous });
+            var twice = new TrialResult(new(Reference.Sequence), Outcome(Again ?? Once))
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
             };

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
 
@@ -21,7 +22,7 @@ public sealed class LaterVerdictTests
     [InlineData("sound", "done", null)]
     public void Work_is_lost_only_if_time_has_passed_in_vain(string verdict, string state, string? frozen)
     {
-        TrialResult restart = Then(Trial("200 +jobs:state=new +nodes:n=2", kind: TrialKind.Restart), $"200 +jobs:state={state}");
+        TrialResult restart = Then(Trial("200 +jobs:state=new +nodes:n=2", kind: new RestartTrial()), $"200 +jobs:state={state}");
 
         Assert.Equal(verdict, Job.VerdictOf(restart with { FrozenClock = frozen }));
     }
@@ -32,7 +33,7 @@ public sealed class LaterVerdictTests
     [InlineData("lost-work", "200 +jobs:state=done")]
     public void Only_its_other_changes_show_that_a_job_was_done(string verdict, string later)
     {
-        TrialResult restart = Then(Trial("200 +jobs:state=running", kind: TrialKind.Restart), later);
+        TrialResult restart = Then(Trial("200 +jobs:state=running", kind: new RestartTrial()), later);
 
         Assert.Equal(verdict, (Job with { Once = "200 +jobs:state=done +bills:sum=20" }).VerdictOf(restart));
     }
@@ -41,7 +42,7 @@ public sealed class LaterVerdictTests
     public void A_claim_that_refuses_every_retry_is_an_error_only_after_the_wait()
     {
         const string Refused = "409 +jobs:state=running";
-        TrialResult crash = Trial("502 +jobs:state=running", Refused, TrialKind.Crash);
+        TrialResult crash = Trial("502 +jobs:state=running", Refused, new CrashTrial());
 
         Assert.True(Job.Judge.Judge(crash) is { IsError: false, MayRise: true });
         Assert.Equal("partial-write", Job.VerdictOf(Then(crash, Refused)));
@@ -49,34 +50,34 @@ public sealed class LaterVerdictTests
 
     [Fact]
     public void Work_that_only_a_crash_loses_is_a_warning() =>
-        Assert.Equal("volatile-work?", Job.VerdictOf(Then(Trial("200", kind: TrialKind.Crash), "200")));
+        Assert.Equal("volatile-work?", Job.VerdictOf(Then(Trial("200", kind: new CrashTrial()), "200")));
 
     [Fact]
     public void The_queue_of_a_package_may_be_durable_outside_of_tests()
     {
         ObservedCall consumed = Job.Calls[1] with { Dispatcher = "Bus" };
 
-        Assert.Equal("lost-work?", (Job with { Calls = [consumed] }).VerdictOf(Trial("200", kind: TrialKind.Restart)));
+        Assert.Equal("lost-work?", (Job with { Calls = [consumed] }).VerdictOf(Trial("200", kind: new RestartTrial())));
     }
 
     [Theory]
     [InlineData("no-recovery", "409")]
     [InlineData("sound", "200 +jobs:state=done")]
     public void The_lock_of_a_crashed_request_must_expire(string verdict, string later) =>
-        Assert.Equal(verdict, Job.VerdictOf(Then(Trial("502", "409", TrialKind.Crash), later)));
+        Assert.Equal(verdict, Job.VerdictOf(Then(Trial("502", "409", new CrashTrial()), later)));
 
     [Theory]
     [InlineData("unclean-stop", true)]
     [InlineData("unclean-stop?", false)]
     public void A_stop_that_times_out_is_an_error(string verdict, bool timesOut) =>
-        Assert.Equal(verdict, Job.VerdictOf(Trial(Job.Once, kind: TrialKind.Restart) with { Stop = new("Worker", timesOut) }));
+        Assert.Equal(verdict, Job.VerdictOf(Trial(Job.Once, kind: new RestartTrial()) with { Stop = new("Worker", timesOut) }));
 
     [Theory]
     [InlineData("slow-call", true)]
     [InlineData("sound", false)]
     public void A_slow_call_may_time_out_but_not_collide(string verdict, bool collides)
     {
-        TrialResult slow = Trial("500", Job.Once, TrialKind.Delay);
+        TrialResult slow = Trial("500", Job.Once, new DelayTrial());
         var error = new RequestError([], "Save", "failed") { IsInvalidUse = collides };
 
         Assert.Equal(verdict, Job.VerdictOf(slow with { First = slow.First with { Errors = [error] } }));
@@ -90,7 +91,7 @@ public sealed class LaterVerdictTests
     {
         TrialResult read = Then(Trial("200 ~10", $"200 ~{next}"), $"200 ~{later}") with
         {
-            Trial = new(TrialKind.Sequence) { ChecksCache = true, Partner = 0 },
+            Trial = new(new WriteAfterReadTrial()) { Partner = 0 },
             Fresh = Trial("200 ~12.0").First,
         };
 

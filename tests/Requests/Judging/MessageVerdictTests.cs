@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
@@ -35,7 +36,7 @@ public sealed class MessageVerdictTests
     [InlineData("duplicate-row", $"200 {Order} {Order} @paid @paid stock#1:items=9>7", false)]
     public void A_second_delivery_changes_nothing(string verdict, string first, bool isInjected)
     {
-        TrialResult trial = isInjected ? At(Trial(first, kind: TrialKind.Redelivery), Deliver) : At(Trial(first), Publish);
+        TrialResult trial = isInjected ? At(Trial(first, kind: new RedeliveryTrial()), Deliver) : At(Trial(first), Publish);
 
         Assert.Equal(verdict, Request.VerdictOf(Followed(trial, Deliver, Deliver)));
     }

@@ -30,7 +30,7 @@ public sealed class OverlapVerdictTests
     [InlineData("sound", "204 -users#1", "404 -users#1", "204/204 -users#1")]
     [InlineData("duplicate-row?", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
     public void Two_copies_equal_a_sequence(string verdict, string once, string twice, string overlap) =>
-        Assert.Equal(verdict, new JudgedRequest(once) { Twice = twice }.VerdictOf(Trial(overlap, kind: TrialKind.Overlap)));
+        Assert.Equal(verdict, new JudgedRequest(once) { Twice = twice }.VerdictOf(Trial(overlap, kind: new OverlapTrial())));
 
     [Theory]
     [InlineData("sound", "40001")]
@@ -40,7 +40,7 @@ public sealed class OverlapVerdictTests
         ObservedCall commit = Call("COMMIT") with { IsError = true, IsSerializationFailure = code == "40001" };
         var request = new JudgedRequest($"200 {One}") { Twice = $"200 {Two}" };
 
-        Assert.Equal(verdict, request.VerdictOf(At(Trial($"500/200 {One}", kind: TrialKind.Overlap), commit)));
+        Assert.Equal(verdict, request.VerdictOf(At(Trial($"500/200 {One}", kind: new OverlapTrial()), commit)));
     }
 
     [Theory]
@@ -52,7 +52,7 @@ public sealed class OverlapVerdictTests
     {
         JudgedRequest request = Pair($"200 {Shipped}", $"409 {Shipped}", $"200 {Cancelled} /refunds", $"409 {Cancelled} /refunds");
 
-        Assert.Equal(verdict, request.VerdictOf(Trial(overlap, kind: TrialKind.Overlap, partner: 0)));
+        Assert.Equal(verdict, request.VerdictOf(Trial(overlap, kind: new OverlapTrial(), partner: 0)));
     }
 
     [Theory]
@@ -64,10 +64,10 @@ public sealed class OverlapVerdictTests
     {
         const string Both = "200 stock#1:count=5>14";
         JudgedRequest request = Pair($"200 {One}", $"{Both} +lots:code=a", "200 stock#1:count=5>15 +lots:code=b", $"{Both} +lots:code=b");
-        TrialResult again = Trial($"200 {One}", $"{Both} +lots:code=c", TrialKind.Sequence, partner: 0);
+        TrialResult again = Trial($"200 {One}", $"{Both} +lots:code=c", Reference.Sequence, partner: 0);
         request = request with { Orders = [.. request.Orders, again] };
 
-        Assert.Equal(cause, request.Judge.Judge(Trial(overlap, kind: TrialKind.Overlap, partner: 0))?.Cause);
+        Assert.Equal(cause, request.Judge.Judge(Trial(overlap, kind: new OverlapTrial(), partner: 0))?.Cause);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class OverlapVerdictTests
 
         Assert.Equal(
             "POST /cancel has an unhandled conflict if it overlaps with POST /checkout",
-            request.Judge.Judge(Trial($"200/500 {Shipped}", kind: TrialKind.Overlap, partner: 0))?.Title);
+            request.Judge.Judge(Trial($"200/500 {Shipped}", kind: new OverlapTrial(), partner: 0))?.Title);
     }
 
     [Fact]
@@ -87,11 +87,11 @@ public sealed class OverlapVerdictTests
 
         Assert.Matches(
             "Committed: only the common changes.\nIn sequence: .*new prizes.*\nCommon to all: stock 1 count 5 → 3",
-            request.Judge.Judge(Trial($"200/200 {Two}", kind: TrialKind.Overlap))!.Explanation);
+            request.Judge.Judge(Trial($"200/200 {Two}", kind: new OverlapTrial()))!.Explanation);
     }
 
     private static JudgedRequest Pair(string own, string thenPartner, string partner, string thenOwn) => new(own)
     {
-        Orders = [Trial(own, thenPartner, TrialKind.Sequence, partner: 0), Trial(partner, thenOwn, TrialKind.PartnerFirst, partner: 0)],
+        Orders = [Trial(own, thenPartner, Reference.Sequence, partner: 0), Trial(partner, thenOwn, Reference.PartnerFirst, partner: 0)],
     };
 }

@@ -96,7 +96,7 @@ public sealed class SchemaProperties
             };
             string first = Outcome(trial.Status, index => trial.Times[index]);
             string? retry = trial.Status == "500" ? Outcome("200", index => trial.Times[index] + 1) : null;
-            return request.Judge.Judge(trial.Status.Contains('/') ? Trial(first, kind: TrialKind.Overlap) : Trial(first, retry));
+            return request.Judge.Judge(trial.Status.Contains('/') ? Trial(first, kind: new OverlapTrial()) : Trial(first, retry));
 
             string Outcome(string status, Func<int, int> times)
             {

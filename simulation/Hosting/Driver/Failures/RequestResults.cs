@@ -27,7 +27,7 @@ internal static class RequestResults
     /// <summary>Replaces the verdict of the test with that of its request. The result of any other run is returned unchanged.</summary>
     public static TestRunResult Judge(TestRun run, TestRunResult result)
     {
-        if (run.Requests is not { Trial.Kind: not TrialKind.Once } plan
+        if (run.Requests is not { Trial.Kind: not Reference } plan
             || result.Verdict is TestVerdict.NotSimulated or TestVerdict.CollectionRace)
         {
             return result;

@@ -46,7 +46,7 @@ internal sealed record FindingContext
         return new FindingContext
         {
             Routes = partner is null ? [plan.Route] : [plan.Route, partner.Route],
-            IsOverlap = trial.Kind == TrialKind.Overlap,
+            IsOverlap = trial.Kind is OverlapTrial,
             IsSimultaneous = run.IsSimultaneous,
             NeedsOtherTests = run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null },
         };

@@ -26,7 +26,7 @@ public sealed class CallFaultTableTests
     {
         var trial = (RequestTrial)PlanText.Read(Recorded(name), typeof(RequestTrial));
 
-        Assert.Equal((fault, Recorded(name)), (trial.Fault, PlanText.Write(trial)));
+        Assert.Equal((fault, Recorded(name)), (trial.Kind.Fault, PlanText.Write(trial)));
     }
 
     [Theory]

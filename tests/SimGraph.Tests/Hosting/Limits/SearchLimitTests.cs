@@ -121,8 +121,8 @@ public sealed class SearchLimitTests
         var usual = new RequestOutcome(200) { Calls = [Update] };
         var screening = new RequestReport
         {
-            References = [new(new(TrialKind.Once), usual), new(new(TrialKind.Sequence), usual) { Second = usual }],
-            Trials = [new(new(TrialKind.Overlap) { Call = Update.Name }, usual) { HasStruck = true }],
+            References = [new(new(Reference.Once), usual), new(new(Reference.Sequence), usual) { Second = usual }],
+            Trials = [new(new(new OverlapTrial()) { Call = Update.Name }, usual) { HasStruck = true }],
         };
         var suite = new ScriptedSuite([Test], run => run.Requests switch
         {

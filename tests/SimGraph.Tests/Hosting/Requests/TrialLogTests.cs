@@ -15,8 +15,8 @@ public sealed class TrialLogTests
     public void What_does_not_repeat_leaves_a_gap(int secondStatus, string reason)
     {
         var paid = new RowChange("orders", "1") { Kind = RowChangeKind.Updated, Columns = [new("paid", "f", "t")] };
-        TrialResult first = new(new(TrialKind.Once), new RequestOutcome(200) { Rows = [paid] });
-        TrialResult second = new(new(TrialKind.Sequence), new RequestOutcome(secondStatus));
+        TrialResult first = new(new(Reference.Once), new RequestOutcome(200) { Rows = [paid] });
+        TrialResult second = new(new(Reference.Sequence), new RequestOutcome(secondStatus));
         var log = new TrialLog("POST /pay") { IsFinished = true };
 
         log.AddOmissions(new RequestJudge(new RequestPlan { References = [first, second] }).Expected, idle: []);

@@ -54,7 +54,7 @@ public sealed class RequestSearchTests
     public void An_assertion_after_an_ignored_fault_counts_only_if_it_holds_without_the_fault(bool failsAnyway, int findings)
     {
         RequestOutcome ignored = Whole with { Calls = [Lost(Read), Update, Update] };
-        ScriptedSuite suite = Suite(ignored, ignored, trial => failsAnyway || trial.Kind != TrialKind.Once);
+        ScriptedSuite suite = Suite(ignored, ignored, trial => failsAnyway || trial.Kind != Reference.Once);
         Assert.Equal(findings, suite.Explore(Default).Findings.Count);
     }
 
@@ -142,7 +142,7 @@ public sealed class RequestSearchTests
 
     private static RequestReport Screening(RequestOutcome outcome) => new()
     {
-        References = [new(new(TrialKind.Once), Whole), new(new(TrialKind.Once), Whole)],
+        References = [new(new(Reference.Once), Whole), new(new(Reference.Once), Whole)],
         Trials =
         [
             new(new(MachineFaultKind.RequestLost) { Call = Update.Name }, outcome) { HasStruck = true },

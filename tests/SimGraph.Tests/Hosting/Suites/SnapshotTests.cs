@@ -20,7 +20,7 @@ public sealed class SnapshotTests
     {
         TestRun[] runs =
         [
-            Screening, Screening with { Requests = new() { Target = 0, Trial = new(TrialKind.Overlap) } },
+            Screening, Screening with { Requests = new() { Target = 0, Trial = new(new OverlapTrial()) } },
             Screening with { Requests = new() { Target = 1 } },
             Screening with { Tests = [ScriptedSuite.Test("A.C")] },
             Screening with { SeesRealPaths = true },
@@ -74,7 +74,7 @@ public sealed class SnapshotTests
         Assert.Contains("other answers or rows", Assert.Single(notes), StringComparison.Ordinal);
 
         static RunResult Answering(int status) => ScriptedScenario.WorldOf(
-            Screening, ScriptedSuite.Passed with { Requests = new() { Trials = [new(new(TrialKind.Once), new(status))] } });
+            Screening, ScriptedSuite.Passed with { Requests = new() { Trials = [new(new(Reference.Once), new(status))] } });
     }
 
     [Theory]

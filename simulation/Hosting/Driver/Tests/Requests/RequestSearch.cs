@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
@@ -105,14 +106,10 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
     private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
-        .Any(static trial => trial.Kind == TrialKind.Overlap || trial.ChecksCache);
+        .Any(static trial => trial.Kind is OverlapTrial or CachedReadTrial);
 
-    // Another request may send another kind of message through the same queue.
     private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
-    [
-        .. report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
-            .Where(static one => one is { IsBackground: true, Kind: not TrialKind.Redelivery, StartsHost: false }),
-    ];
+        [.. report.Trials.Select(static one => one.Trial).Concat(report.Remaining).Where(static one => one.IsShared)];
 
     private static RequestPlan NextPlan(RequestPlan plan, RequestReport report, RequestTrial[] unscreened) => plan with
     {
@@ -160,7 +157,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         // The wait for background work can fail an assertion too, so the test must pass after that wait without the fault.
         if (verdict.Rule is IgnoredFailure)
         {
-            var control = new TrialRun(_tests, suspect.Plan with { Trial = new(TrialKind.Once) });
+            var control = new TrialRun(_tests, suspect.Plan with { Trial = new(Reference.Once) });
             yield return control;
             if (!control.Result.HasPassed)
             {
@@ -191,14 +188,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     // A request that is wrong on one host is wrong on two.
     private static bool Explains(TrialRun wider, TrialRun run) => (wider.IsError || !run.IsError)
         && (wider.Result.Signature == run.Result.RequestVerdict?.WiderCause
-            || (run.Plan.Trial is { IsBackground: false, HasReplica: true } && wider.Plan.Route == run.Plan.Route
-                && wider is { Plan.Trial: { HasReplica: false } single, Result.RequestVerdict.IsMinor: false }
-                && single.Kind == run.Plan.Trial.Kind));
+            || (run.Plan.Trial is { IsBackground: false, Kind.UsesReplica: true } && wider.Plan.Route == run.Plan.Route
+                && wider is { Plan.Trial: { Kind.UsesReplica: false } single, Result.RequestVerdict.IsMinor: false }
+                && (single.Kind, run.Plan.Trial.Kind) is (OverlapTrial, OverlapTrial) or (WriteAfterReadTrial, WriteOnReplicaTrial)));
 
     // A request that loses the update of its own copy also loses that of any other request.
     private static bool Implies(TrialRun copies, TrialRun pair) =>
         pair is { Plan.Trial.Partner: { } partner, Result.RequestVerdict: { } verdict }
-        && copies is { Plan.Trial: { Kind: TrialKind.Overlap, Partner: null }, Result.RequestVerdict: { } own }
+        && copies is { Plan.Trial: { Kind: OverlapTrial, Partner: null }, Result.RequestVerdict: { } own }
         && (copies.Plan.Route == pair.Plan.Route || copies.Plan.Route == pair.Plan.Partners[partner].Route)
         && (own.IsError || !verdict.IsError)
         && own.Name == verdict.Name

@@ -42,17 +42,17 @@ internal sealed partial class RequestStory
         }
 
         AddGap(_calls[(previous + 1)..]);
-        if (_trial.ReplacesHost && fault < 0)
+        if (_trial.Kind is HeldCallTrial && fault < 0)
         {
             var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
             _lines.Add((answer, AnswerLabel, $"{result.First.Status}"));
-            _lines.Add((answer, FaultLabel, FaultAt(answer, CallFault.Of(_trial.Fault!.Value))));
+            _lines.Add((answer, FaultLabel, _trial.Kind.Story(_trial, answer)));
         }
-        else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind == TrialKind.Overlap || IsHeldForReplica))
+        else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind is OverlapTrial || IsHeldForReplica))
         {
             MoveToArrival(_calls[fault]);
         }
-        else if (_trial.Kind == TrialKind.Redelivery && fault >= 0)
+        else if (_trial.Kind is RedeliveryTrial && fault >= 0)
         {
             MoveFaultToRedelivery(_calls[fault]);
         }
@@ -62,7 +62,7 @@ internal sealed partial class RequestStory
 
     public IReadOnlyList<(ObservedCall Call, string Label, string Text)> Entries => _lines;
 
-    private bool IsHeldForReplica => _trial is { Kind: TrialKind.Delay, HasReplica: true };
+    private bool IsHeldForReplica => _trial.Kind is ReplicaWorkerTrial;
 
     [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
     private static partial Regex Columns { get; }
@@ -129,8 +129,8 @@ internal sealed partial class RequestStory
         _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
         if (fault is not null)
         {
-            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind == TrialKind.Crash;
-            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, FaultAt(call, fault)));
+            bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind is CrashTrial;
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, _trial.Kind.Story(_trial, call)));
         }
     }
 
@@ -139,20 +139,6 @@ internal sealed partial class RequestStory
         _ when call.IsOfReplica => "replica",
         CallOwners.Background => "background",
         CallOwners.Other => "second",
-        _ => _trial.Kind == TrialKind.Overlap ? "first" : "api",
-    };
-
-    private string FaultAt(ObservedCall call, CallFault fault) => _trial.Kind switch
-    {
-        TrialKind.Cancellation => "the client cancels its request during the next call",
-        TrialKind.Restart when _trial.HasBacklog => "a second request is accepted, the host is stopped, and a new one starts",
-        TrialKind.Restart => "the host is stopped, and a new one starts",
-        TrialKind.Crash => "the host crashes, and a new one starts",
-        TrialKind.Timeout => $"the {(_trial.Part == CallPart.Answer ? "answer" : "next call")} arrives after the caller's timeout",
-        TrialKind.Delay when _trial.ChecksCache => "the answer is delayed, and the second request begins",
-        TrialKind.Delay when _trial.HasReplica => "a call is delayed, and a second replica starts",
-        TrialKind.Overlap when _trial.Part == CallPart.Commit => "the statement has not yet committed, and the second request begins",
-        TrialKind.Overlap => "a call of the first request is delayed, and the second request begins",
-        _ => fault.Story(call.Server),
+        _ => _trial.Kind is OverlapTrial ? "first" : "api",
     };
 }

@@ -39,7 +39,7 @@ internal sealed class TrialLog(string route)
         IsReached = true,
         Trials = _causes.Count,
         Outcomes =
-            [.. _causes.Select(static one => new TrialOutcome(TrialText.NameOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
+            [.. _causes.Select(static one => new TrialOutcome(one.Key.Kind.Title, one.Key.IsBackground, one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && _causes.Count == 0 ? [RequestGaps.NoCalls] : _gaps,
         Generated = [.. _generated],
     };

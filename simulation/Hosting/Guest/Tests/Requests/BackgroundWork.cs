@@ -58,7 +58,7 @@ internal sealed class BackgroundWork(RequestRun run)
         AwaitQuiet();
 
         // The client of a broker reconnects only after some seconds.
-        if (run.Plan.Trial is not null || trial.IsBackground || trial.ReplacesHost || _hasReacted
+        if (run.Plan.Trial is not null || trial.IsBackground || trial.Kind.ReplacesHost || _hasReacted
             || Array.Exists(run.Calls.Calls, static call => call is { Protocol.Role: ServerRole.Broker, Fault: not null }))
         {
             Settle();

@@ -8,6 +8,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -15,7 +16,6 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
-    private static readonly TimeSpan ExecutionTime = TimeSpan.FromMilliseconds(50);
 
     // An entry that outlasts the last of these waits counts as permanent.
     private static readonly int[] WaitMinutes = [1, 9, 51, 24 * 60, 31 * 24 * 60];
@@ -29,7 +29,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
     public TrialResult Execute()
     {
         _databases = run.Rows.Databases;
-        if (trial.HasReplica)
+        if (trial.Kind.UsesReplica)
         {
             AddReplica();
         }
@@ -39,7 +39,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         ArmedFault? fault = run.Arm(trial);
         Task<WebAnswer> read = copies.SendAsync(trial, CallOwners.Request, CancellationToken.None);
         run.Wait(() => read.IsCompleted || fault is { HasStruck: true }, Patience);
-        run.Sleep(ExecutionTime);
+        run.Sleep(IHeldCall.ExecutionTime);
         Task<WebAnswer> write = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None);
         run.Wait(() => write.IsCompleted, read.IsCompleted ? Patience : RequestTrial.HoldTime);
         run.Calls.Disarm();
@@ -58,7 +58,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         }
 
         List<RequestOutcome> later = [];
-        foreach (int minutes in WaitMinutes.TakeWhile(_ => !trial.HasReplica && later.LastOrDefault(next).Answer != fresh.Answer))
+        foreach (int minutes in WaitMinutes.TakeWhile(_ => !trial.Kind.UsesReplica && later.LastOrDefault(next).Answer != fresh.Answer))
         {
             copies.Background.Skip(TimeSpan.FromMinutes(minutes));
             later.Add(copies.Complete(trial, CallOwners.Request));
@@ -80,14 +80,14 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         WatchedConnection[] caches = Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
         Array.ForEach(caches, Swap);
         AddReplica();
-        RequestTrial onReplica = trial with { HasReplica = true, Partner = null };
+        RequestTrial onReplica = new(new WriteOnReplicaTrial());
         RequestOutcome cold = copies.Complete(onReplica, CallOwners.Other), warm = copies.Complete(onReplica, CallOwners.Other);
         Array.ForEach(caches, Swap);
         bool hasSameData = run.Rows.Databases == _databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
         bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status == Statuses.NotFound;
 
         // A replica that has made the change may have filled its cache with it.
-        bool isFresh = trial.HasReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
+        bool isFresh = trial.Kind.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
         bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
         run.HostGap = isValid ? null : RequestGaps.CacheNotChecked;
         return isValid ? warm : null;

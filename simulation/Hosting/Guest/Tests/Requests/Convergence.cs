@@ -31,7 +31,8 @@ internal sealed class Convergence(RequestRun run, RequestCopies copies)
         Result = Result with { HasWaited = Result.FrozenClock is null };
 
         // A worker may look for abandoned work only in every hundredth round, or at night.
-        if (Result is { Second: null, Trial: { IsBackground: true, HasReplica: false } or { ReplacesHost: true } } && ObserveAfter(Poll))
+        bool hasInterruptedWorker = Result.Trial is { IsBackground: true, Kind.UsesReplica: false } or { Kind.ReplacesHost: true };
+        if (hasInterruptedWorker && Result.Second is null && ObserveAfter(Poll))
         {
             ObserveAfter(() => copies.Background.Skip(Day));
         }

@@ -1,5 +1,7 @@
+using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -15,7 +17,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     public TrialResult? ExecutePlan()
     {
         run.Session.Branch();
-        if (run.Plan.Trial is { Kind: TrialKind.Simultaneous })
+        if (run.Plan.Trial is { Kind: SimultaneousTrial })
         {
             new SimultaneousCopies(run, owner => copies.SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
             return null;
@@ -28,7 +30,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             return null;
         }
 
-        run.Trials.Add(trial.ChecksCache ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
+        run.Trials.Add(trial.Kind is CachedReadTrial ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
         if (run.Plan.Waits)
         {
             new Convergence(run, copies).Await();
@@ -39,7 +41,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     public TrialResult Execute(RequestTrial trial)
     {
-        if (trial is { HasReplica: true, Kind: TrialKind.Overlap })
+        if (trial.Kind is HeldCallTrial { StartsWithReplica: true })
         {
             copies.Hosts.AddReplica();
         }
@@ -51,21 +53,33 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         run.Calls.Begin();
         run.Errors.Clear();
         run.Resources.Mark();
-        string[] workers = (trial.IsBackground || trial.ReplacesHost) && !copies.HasHostStopped ? copies.Hosts.Workers(false) : [];
-        TrialResult result = run.Arm(trial) is { } fault ? new InjectedTrial(run, copies, trial, fault).Execute() : Reference(trial);
+        bool mayEndWorker = trial.IsBackground || trial.Kind.ReplacesHost;
+        string[] workers = mayEndWorker && !copies.HasHostStopped ? copies.Hosts.Workers(haveEnded: false) : [];
+        TrialResult result = run.Arm(trial) is { } fault ? ExecuteWith(fault, trial) : ExecuteReference(trial);
         if (copies.Hosts.HasFailed)
         {
             return result with { HasStruck = false };
         }
 
-        return trial.StartsHost || result.First.IsFatal ? result : result with { Leak = FindLeak(), EndedWorker = Ended(workers, result) };
+        if (trial.Kind.StartsHost || result.First.IsFatal)
+        {
+            return result;
+        }
+
+        return result with { Leak = FindLeak(), EndedWorker = Ended(workers, result) };
     }
 
-    private TrialResult Reference(RequestTrial trial)
+    private TrialResult ExecuteWith(ArmedFault fault, RequestTrial trial)
     {
-        bool isReversed = trial.Kind == TrialKind.PartnerFirst;
+        using var injected = new InjectedTrial(run, copies, trial, fault);
+        return injected.Execute();
+    }
+
+    private TrialResult ExecuteReference(RequestTrial trial)
+    {
+        bool isReversed = trial.Kind == Reference.PartnerFirst;
         RequestOutcome first = copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
-        bool hasSecond = trial.Kind != TrialKind.Once && Statuses.IsSuccess(first.Status);
+        bool hasSecond = trial.Kind != Reference.Once && Statuses.IsSuccess(first.Status);
         return new(trial, first) { Second = hasSecond ? copies.Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null };
     }
 
@@ -82,7 +96,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     // Another worker may have a single job, and end by itself.
     private string? Ended(string[] workers, TrialResult result)
     {
-        string? stack = result.First.Calls.FirstOrDefault(static call => call.Fault is not null)?.Stack;
+        string? stack = result.First.FaultedCall?.Stack;
         string[] ended = workers is [] ? [] : Array.FindAll(copies.Hosts.Workers(haveEnded: true), worker => workers.Contains(worker));
         return Array.Find(ended, worker => stack?.Contains(worker, StringComparison.Ordinal) == true);
     }

@@ -15,7 +15,7 @@ internal sealed class DirectTrial
     public DirectTrial(RequestRun run)
     {
         run.Session.Branch();
-        (_run, _trial) = (run, run.Plan.Trial ?? new RequestTrial(TrialKind.Once));
+        (_run, _trial) = (run, run.Plan.Trial ?? new RequestTrial(Reference.Once));
         run.Rows.Mark();
         run.Calls.Begin();
         _fault = run.Arm(_trial);
@@ -35,7 +35,7 @@ internal sealed class DirectTrial
         if (_run.Plan.Trial is null)
         {
             _run.References.Add(result);
-            _run.Remaining.AddRange(TrialList.Failures(outcome, CallOwners.Request).Where(trial => !_run.Plan.Skipped.Contains(trial)));
+            _run.Remaining.AddRange(TrialList.OfDirectCall(outcome).Where(trial => !_run.Plan.Skipped.Contains(trial)));
         }
         else
         {

@@ -1,95 +1,101 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Tests.Hosts;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
-/// <summary>One execution of a copy with a fault, and all that happens while its call is held. It blocks the calling thread.</summary>
-internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, RequestTrial trial, ArmedFault fault)
+/// <summary>
+/// Executes one trial with a fault: it sends a copy of the request, lets the trial's kind act while the call is held, observes the
+/// outcome, and repeats a request that has failed. It blocks the calling thread.
+/// </summary>
+internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, RequestTrial trial, ArmedFault fault) : IHeldCall, IDisposable
 {
     private const int ClientErrors = 400;
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
-    private static readonly TimeSpan ExecutionTime = TimeSpan.FromMilliseconds(50);
-
-    // Just beyond and below the default timeout of ADO.NET.
-    private static readonly TimeSpan BeyondTimeout = TimeSpan.FromSeconds(35);
-    private static readonly TimeSpan BelowTimeout = TimeSpan.FromSeconds(25);
 
     private readonly ApplicationHost _host = copies.Hosts.Current;
-    private RunningCall? _struck;
-    private bool _answersEarly;
+    private readonly CancellationTokenSource _cancellation = new();
+    private Task<WebAnswer>? _request;
     private Task<WebAnswer>? _other;
+    private RunningCall? _struck;
     private UnfinishedStop? _stop;
+    private bool _hasStopBegun;
+    private bool _answersEarly;
+    private bool _repeatsSuccess;
+
+    public RequestTrial Trial => trial;
+
+    public ObservedCall Call => _struck!.Call;
+
+    public bool IsAnswered => _request!.IsCompleted;
+
+    public bool IsSentAgain => run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == Call.Owner;
+
+    public bool HasHostStopped => copies.HasHostStopped;
+
+    public TimeSpan PollPeriod => copies.Background.Period;
 
     private bool HasStruck => fault.HasStruck || trial.Call is [];
 
-    private bool IsSentAgain =>
-        run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == _struck!.Call.Owner;
-
     public TrialResult Execute()
     {
-        using var cancellation = new CancellationTokenSource();
         long step = run.World.Scheduler.Steps;
         fault.Struck += OnStruck;
-        Task<WebAnswer> request = copies.SendAsync(trial, CallOwners.Request, cancellation.Token);
-        if (trial.Fault == MachineFaultKind.Hold && trial.Kind != TrialKind.Failure)
+        _request = copies.SendAsync(trial, CallOwners.Request, _cancellation.Token);
+        if (trial.Kind is HeldCallTrial kind)
         {
-            AwaitMoment(request);
-            if (HasStruck)
-            {
-                Disturb(request, cancellation);
-            }
-
-            run.Calls.Disarm();
+            HoldCall(kind);
         }
 
         int? otherStatus = _other is null ? null : copies.StatusOf(_other);
         AnswerContent otherAnswer = _other is null ? default : RequestCopies.ContentOf(copies.LatestAnswer);
-        int status = _host.Life.Ended is not null && !request.IsCompleted ? copies.Drop() : copies.StatusOf(request);
+        int status = _host.Life.Ended is not null && !IsAnswered ? copies.Drop() : copies.StatusOf(_request);
         long answerStep = run.World.Scheduler.Steps;
-
-        // A task that the request has started may meet the error after the answer.
-        bool mayOutlastAnswer = trial.Fault == MachineFaultKind.TransientError && Statuses.IsSuccess(status);
-        if (mayOutlastAnswer || (trial.IsBackground && trial.Fault != MachineFaultKind.Hold))
-        {
-            run.Wait(() => fault.HasStruck, run.Settling);
-            AwaitUnlocking();
-        }
-
+        AwaitLateFault(status);
         RequestOutcome first = copies.Observe(trial, status, otherStatus, step, earlierCalls: 0);
         first = first with { OtherAnswer = otherAnswer, AnswerStep = answerStep };
         run.Calls.Disarm();
-        bool isCancelled = cancellation.IsCancellationRequested && status != RequestOutcome.Hung;
-        bool retries = HasStruck && _other is null && !first.HasHostStopped && (status >= ClientErrors || run.Plan.Retries);
-        return new TrialResult(trial, isCancelled ? first with { Status = RequestOutcome.Cancelled } : first)
+        if (_cancellation.IsCancellationRequested && status != RequestOutcome.Hung)
+        {
+            first = first with { Status = RequestOutcome.Cancelled };
+        }
+
+        bool canRepeat = HasStruck && _other is null && !first.HasHostStopped && !copies.Hosts.HasFailed;
+        bool wantsToRepeat = status >= ClientErrors || run.Plan.Retries || _repeatsSuccess;
+        return new TrialResult(trial, first)
         {
             HasStruck = HasStruck,
             AnswersEarly = _answersEarly,
-            Second = retries && !copies.Hosts.HasFailed ? copies.Retry(trial, CallOwners.Request) : null,
-            Stop = _stop ?? (trial.Kind == TrialKind.Restart && _host.Survivor is { } work ? new(work, HasTimedOut: false) : null),
+            Second = canRepeat && wantsToRepeat ? copies.Retry(trial, CallOwners.Request) : null,
+            Stop = _stop ?? FindSurvivor(),
         };
     }
 
-    private void OnStruck(RunningCall call)
-    {
-        _struck = call;
-        if (trial.Kind == TrialKind.Crash)
-        {
-            LoseCall();
-            run.Hosts.End(_host);
-        }
-    }
+    public void Dispose() => _cancellation.Dispose();
 
-    private void LoseCall() => _struck?.Call = _struck.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
+    public void Wait(Func<bool> until, TimeSpan limit) => run.Wait(until, limit);
 
-    private void Stop(Task request)
+    public void Sleep(TimeSpan time) => run.Sleep(time);
+
+    public void SendSecondRequest() => HoldDuring(_other = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None));
+
+    // A callback of the token may block until the held call has ended.
+    public void CancelRequest() => HoldDuring(_cancellation.CancelAsync());
+
+    public void RepeatRequest() => _repeatsSuccess = true;
+
+    public void AddReplica() => copies.Hosts.AddReplica();
+
+    public void StopHost()
     {
         bool isAwaited = false;
-        _stop = copies.Hosts.Stop(request, () =>
+        _hasStopBegun = true;
+        _stop = copies.Hosts.Stop(_request!, () =>
         {
             isAwaited = true;
             fault.Release();
@@ -100,78 +106,68 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         }
     }
 
-    private void AwaitMoment(Task request)
+    public void KillHost()
     {
-        run.Wait(() => fault.HasStruck || request.IsCompleted, Patience);
+        LoseCall();
+        run.Hosts.End(_host);
+    }
+
+    public void ReplaceHost() => copies.Hosts.Replace();
+
+    private void OnStruck(RunningCall call)
+    {
+        _struck = call;
+        (trial.Kind as HeldCallTrial)?.OnCall(this);
+    }
+
+    private void HoldCall(HeldCallTrial kind)
+    {
+        run.Wait(() => fault.HasStruck || IsAnswered, Patience);
         if (trial == RequestTrial.IdleRestart)
         {
             copies.Background.Await(trial);
         }
-        else if (trial.IsBackground || trial.Kind is not (TrialKind.Overlap or TrialKind.Cancellation))
+        else if (trial.IsBackground || !kind.NeedsOpenRequest)
         {
             run.Wait(() => HasStruck, run.Settling);
         }
 
+        // If only the answer or the commit is held, the server first executes the rest.
         if (trial.Part != CallPart.Request)
         {
-            run.Sleep(ExecutionTime);
-        }
-    }
-
-    private void Disturb(Task request, CancellationTokenSource cancellation)
-    {
-        if (trial.HasBacklog)
-        {
-            run.Wait(() => request.IsCompleted, RequestTrial.HoldTime);
-            HoldDuring(_other = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None));
+            run.Sleep(IHeldCall.ExecutionTime);
         }
 
-        switch (trial.Kind)
+        if (HasStruck)
         {
-            case TrialKind.Cancellation:
-                // A callback of the token may block until the held call has ended.
-                HoldDuring(cancellation.CancelAsync());
-                break;
-            case TrialKind.Overlap:
-                HoldDuring(_other = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None));
-                break;
-            case TrialKind.Delay when trial.HasReplica:
-                HoldForReplica();
-                break;
-            case TrialKind.Delay:
-                run.Sleep(RequestTrial.HoldTime);
-                _answersEarly = request.IsCompleted;
-                break;
-            case TrialKind.Timeout:
-                TimeSpan limit = _struck!.Call.Protocol.Role == ServerRole.Service ? Patience : BeyondTimeout;
-                run.Wait(() => (request.IsCompleted && !trial.IsBackground) || IsSentAgain || copies.HasHostStopped, limit);
-                run.Sleep(ExecutionTime);
-                break;
-            case TrialKind.Restart:
-                Stop(request);
-                break;
+            kind.Disturb(this);
+            _answersEarly = IsAnswered;
         }
 
-        if (trial.ReplacesHost)
-        {
-            copies.Hosts.Replace();
-        }
+        run.Calls.Disarm();
     }
 
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 
-    // A worker polls when it starts, or one period later.
-    private void HoldForReplica()
-    {
-        copies.Hosts.AddReplica();
-        TimeSpan poll = copies.Background.Period + RequestTrial.HoldTime;
-        run.Wait(() => IsSentAgain, poll < BelowTimeout ? poll : BelowTimeout);
-        run.Sleep(ExecutionTime);
-    }
+    private void LoseCall() => _struck?.Call = _struck.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
 
-    // A client of SQLite repeats a refused statement until its timeout, and only then throws.
-    private void AwaitUnlocking()
+    private UnfinishedStop? FindSurvivor() =>
+        _hasStopBegun && _host.Survivor is { } work ? new UnfinishedStop(work, HasTimedOut: false) : null;
+
+    // Background work, or a task that the request has started, may meet the fault only after the answer.
+    private void AwaitLateFault(int status)
     {
+        MachineFaultKind? kind = trial.Kind.Fault;
+        bool mayOutlastAnswer = kind == MachineFaultKind.TransientError && Statuses.IsSuccess(status);
+        bool failsInBackground = trial.IsBackground && kind != MachineFaultKind.Hold;
+        if (!mayOutlastAnswer && !failsInBackground)
+        {
+            return;
+        }
+
+        run.Wait(() => fault.HasStruck, run.Settling);
+
+        // A client of SQLite repeats a refused statement until its timeout, and only then throws.
         if (Array.Exists(run.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))
         {
             run.Sleep(SqliteCalls.LockTime);

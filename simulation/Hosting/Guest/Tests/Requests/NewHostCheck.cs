@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
@@ -36,7 +35,7 @@ internal sealed class NewHostCheck(RequestRun run, Deployment hosts, Func<Reques
             return null;
         }
 
-        RequestOutcome? next = Caller.Unsimulated(() => KeepsRows(restart)) ? execute(new RequestTrial(TrialKind.Once)).First : null;
+        RequestOutcome? next = Caller.Unsimulated(() => KeepsRows(restart)) ? execute(new RequestTrial(Reference.Once)).First : null;
         if (next is null || run.Rows.Databases != databases)
         {
             run.HostGap = RequestGaps.StartChangesData;
@@ -56,7 +55,7 @@ internal sealed class NewHostCheck(RequestRun run, Deployment hosts, Func<Reques
     /// <summary>Whether the worker does the work of two waiting copies separately. It may also combine or refuse them.</summary>
     public bool AllowsBacklog(RequestTrial trial) =>
         Caller.Unsimulated(_judge.OfBacklog) is { } twice && Caller.Unsimulated(() => !twice.Expected.Once.Is(_judge.Expected.Once))
-        && execute(new RequestTrial(TrialKind.Delay) { Call = trial.Call, IsBackground = true, HasBacklog = true }).First is var both
+        && execute(new RequestTrial(new BacklogDelayTrial()) { Call = trial.Call, IsBackground = true }).First is var both
         && both.OtherStatus == both.Status && Caller.Unsimulated(() => IsUsual(twice, both));
 
     private static Effect EffectOf(RequestJudge judge, RequestOutcome outcome) =>

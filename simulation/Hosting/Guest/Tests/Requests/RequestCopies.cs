@@ -56,7 +56,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
         RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
-        ApplicationHost host = owner == CallOwners.Other && trial.HasReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
+        ApplicationHost host = owner == CallOwners.Other && trial.Kind.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
         return send(host == Hosts.Original ? null : host.Parts, partner, Enter, cancellation);
 
         void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
@@ -95,6 +96,8 @@ internal sealed class RequestRun
     public static void Attach(
         TestSession session, RequestPlan plan, CallInjector faults, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
     {
+        // The first use of the kinds formats their names, which must not happen in a thread of the program.
+        _ = TrialKinds.All;
         var run = new RequestRun(session, faults, variablesOf);
         run.Hosts.Watch();
         session.Starting += new WebRequests(run).Watch;
@@ -152,16 +155,17 @@ internal sealed class RequestRun
         int owner = trial switch
         {
             { IsBackground: true } => CallOwners.Background,
-            { ChecksCache: true, Kind: TrialKind.Failure } => CallOwners.Other,
+            { Kind: CachedReadTrial cached } => cached.FaultedOwner,
             _ => CallOwners.Request,
         };
         SharedContexts.Trial++;
         _armed.Step = World.Scheduler.Steps;
 
         // The trials are listed from such an execution.
-        Calls.ProbesWrites = trial.Kind == TrialKind.Once && Plan.Trial is null;
-        TimeSpan? duration = trial is { Kind: TrialKind.Failure, Fault: { } failure } ? CallFault.Of(failure).Duration : null;
-        _armed.Fault = trial.Fault is { } fault ? Calls.Arm(owner, trial.Call, trial.Occurrence, fault, duration) : null;
+        Calls.ProbesWrites = trial.Kind == Reference.Once && Plan.Trial is null;
+        _armed.Fault = trial.Kind.Fault is { } fault
+            ? Calls.Arm(owner, trial.Call, trial.Occurrence, fault, trial.Kind.FaultDuration)
+            : null;
         _armed.Fault?.Struck = trial.Part == CallPart.Request ? null : call => call.MoveFault(trial.Part);
         return _armed.Fault;
     }
@@ -198,7 +202,7 @@ internal sealed class RequestRun
     // The trial of the plan has hung the test or crashed the process.
     private TestRunResult AddUnfinishedTrial(TestRunResult result)
     {
-        if (Plan.Trial is { StartsHost: false } trial && Trials is [] && _armed.Fault is { HasStruck: true }
+        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && _armed.Fault is { HasStruck: true }
             && result is { Verdict: TestVerdict.Hung } or { Verdict: TestVerdict.Failed, ExceptionType: not null })
         {
             RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)

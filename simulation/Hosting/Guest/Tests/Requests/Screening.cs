@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -25,7 +26,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
     public void Execute()
     {
-        AddReferences([TrialKind.Once, TrialKind.Sequence], partner: null);
+        AddReferences([Reference.Once, Reference.Sequence], partner: null);
 
         // A request that creates a table may fail if the table exists.
         if (run.References is [var first, var second] && first.First.Status != second.First.Status && run.Rows.DropCreatedTables())
@@ -34,7 +35,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
 
         run.Statics.Watch();
-        AddReferences([TrialKind.Sequence], partner: null);
+        AddReferences([Reference.Sequence], partner: null);
 
         // Npgsql sends BEGIN with the first statement, so only a later execution shows this.
         if (ContinuesTransaction(run.References[^1].First))
@@ -53,8 +54,9 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         RevealRandomChoices(reference);
         int[] partners = [.. Enumerable.Range(0, run.Plan.Partners.Count).Where(index => !_isDamaged && AddPartner(index, reference))];
         RequestOutcome lasting = WithoutSetUp(reference);
-        Plan(() => TrialList.OfRequest(lasting, partners));
-        if (Caller.Unsimulated(() => new HostTrialList(lasting).List([])) is not [])
+        var selection = new TrialSelection(lasting) { Plan = run.Plan, Partners = partners };
+        Plan(() => TrialList.WithOneHost(selection));
+        if (Caller.Unsimulated(() => TrialList.WithNewHosts(selection)) is not [])
         {
             run.Remaining.Add(RequestTrial.IdleRestart);
         }
@@ -62,21 +64,21 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         if (!run.Plan.OmitsTrials)
         {
             ListCacheTrials(lasting);
-            TryRemaining(lasting);
+            TryRemaining(selection);
         }
     }
 
     private void Plan(Func<IEnumerable<RequestTrial>> list) =>
         run.Remaining.AddRange(Caller.Unsimulated(() => list().Where(trial => !run.Plan.Skipped.Contains(trial)).ToArray()));
 
-    private void TryRemaining(RequestOutcome reference)
+    private void TryRemaining(TrialSelection selection)
     {
         while (!_isDamaged && run.Remaining is [var next, ..])
         {
             if (next == RequestTrial.IdleRestart)
             {
                 run.Remaining.Clear();
-                PlanHostTrials(reference);
+                PlanHostTrials(selection);
                 continue;
             }
 
@@ -97,15 +99,16 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         (!result.HasStruck || result.Trial.Call is []) && run.Trials.Count > 0 && !copies.Hosts.HasFailed
         && Repeats && !Statuses.IsSuccess(result.First.Status);
 
-    private void PlanHostTrials(RequestOutcome reference)
+    private void PlanHostTrials(TrialSelection selection)
     {
-        List<RequestTrial> list = Caller.Unsimulated(() => new HostTrialList(reference).List([.. run.Plan.Earlier, .. run.Trials]));
+        List<RequestTrial> list =
+            Caller.Unsimulated(() => TrialList.WithNewHosts(selection with { Earlier = [.. run.Plan.Earlier, .. run.Trials] }));
         if (list.TrueForAll(run.Plan.Skipped.Contains))
         {
             return;
         }
 
-        if ((run.Plan.DefersHosts && run.Trials is not []) || IsRefusedWithoutFault(Try(new RequestTrial(TrialKind.Once))))
+        if ((run.Plan.DefersHosts && run.Trials is not []) || IsRefusedWithoutFault(Try(new RequestTrial(Reference.Once))))
         {
             _isDamaged = true;
             run.Remaining.Add(RequestTrial.IdleRestart);
@@ -115,8 +118,12 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         var check = new NewHostCheck(run, copies.Hosts, Try);
         if (check.Execute() is { } restart)
         {
-            run.Trials.AddRange(run.Plan.Skipped.Contains(restart.Trial) ? [] : [restart]);
-            list.RemoveAll(trial => trial.HasBacklog && !check.AllowsBacklog(trial));
+            if (!run.Plan.Skipped.Contains(restart.Trial))
+            {
+                run.Trials.Add(restart);
+            }
+
+            list.RemoveAll(trial => trial.Kind.QueuesSecondCopy && !check.AllowsBacklog(trial));
             Plan(() => list);
         }
     }
@@ -127,14 +134,15 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         IReadOnlyList<ObservedCall> warm = run.References[^1].First.Calls;
         ObservedCall[] cached = Caller.Unsimulated(() =>
             Array.FindAll(CacheTrial.LoadsOf(cold), call => TableNames.ReadBy(call).Any() && !warm.Any(again => again.Name == call.Name)));
-        if (!run.Plan.IsQuery || cached is [] || cold.Rows is not [] || run.Plan.Skipped.Any(static trial => trial.ChecksCache))
+        bool isCachedQuery = run.Plan.IsQuery && cached is not [] && cold.Rows is [];
+        if (!isCachedQuery || run.Plan.Skipped.Any(static trial => trial.Kind is CachedReadTrial))
         {
             return;
         }
 
         for (int index = 0, found = 0; index < run.Plan.Partners.Count && !_isDamaged; index++)
         {
-            RequestOutcome write = Reference(TrialKind.PartnerFirst, index).First;
+            RequestOutcome write = TryReference(Reference.PartnerFirst, index).First;
             if (Caller.Unsimulated(() => Array.Find(cached, call => write.Rows.Any(row => TableNames.IsRead(row.Table, call)))) is { } load)
             {
                 if (!CheckLimits.CachePartners.Allows(++found, gap => run.HostGap = gap))
@@ -142,8 +150,8 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
                     return;
                 }
 
-                run.Trials.AddRange(Caller.Unsimulated(() => TrialList.OfCache(cold, load, write))
-                    .Select(trial => new TrialResult(trial with { ChecksCache = true, Partner = index }, cold)));
+                run.Trials.AddRange(Caller.Unsimulated(() => TrialList.OfCache(new CachedLoad(cold, load, write), index))
+                    .Select(trial => new TrialResult(trial, cold)));
             }
         }
 
@@ -172,13 +180,13 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     /// <summary>Adds the references of a partner, if both requests change the same row, or one influences the other.</summary>
     private bool AddPartner(int index, RequestOutcome alone)
     {
-        if (alone.Rows is [] || Reference(TrialKind.PartnerFirst, index) is not { First.Rows: [_, ..], Second: not null } before
-            || _isDamaged || TrialList.LacksGuard(before.First))
+        if (alone.Rows is [] || TryReference(Reference.PartnerFirst, index) is not { First.Rows: [_, ..], Second: not null } before
+            || _isDamaged || before.First.LacksGuard)
         {
             return false;
         }
 
-        TrialResult after = Reference(TrialKind.Sequence, index);
+        TrialResult after = TryReference(Reference.Sequence, index);
         bool interferes = Intersect(alone.Rows, before.First.Rows) || IsInfluenced(alone, before) || IsInfluenced(before.First, after);
         if (after.Second is null || !interferes)
         {
@@ -186,7 +194,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
 
         run.References.AddRange(after, before);
-        AddReferences([TrialKind.Sequence, TrialKind.PartnerFirst], index);
+        AddReferences([Reference.Sequence, Reference.PartnerFirst], index);
         return true;
     }
 
@@ -195,7 +203,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     {
         for (int round = 0; round < FurtherSequences && alone.Rows is not [] && !_isDamaged; round++)
         {
-            TrialResult further = Reference(TrialKind.Sequence, partner: null);
+            TrialResult further = TryReference(Reference.Sequence, partner: null);
             if (further.First.Status == alone.Status && further.Second?.Status == run.References[^1].Second?.Status)
             {
                 run.References.Add(further);
@@ -207,11 +215,11 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     {
         foreach (TrialKind kind in kinds.TakeWhile(_ => !_isDamaged))
         {
-            run.References.Add(Reference(kind, partner));
+            run.References.Add(TryReference(kind, partner));
         }
     }
 
-    private TrialResult Reference(TrialKind kind, int? partner)
+    private TrialResult TryReference(TrialKind kind, int? partner)
     {
         run.Sleep(ReferencePause);
         return Try(new RequestTrial(kind) { Partner = partner });
@@ -224,7 +232,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             && result is { HasStruck: true, First.Rows: [], Second: { } again } && !Statuses.IsSuccess(again.Status);
 
         // A lock of a crashed host may remain in a cache.
-        staysBroken |= trial.ReplacesHost && result.Second is { } retry && !Statuses.IsSuccess(retry.Status);
+        staysBroken |= trial.Kind.ReplacesHost && result.Second is { } retry && !Statuses.IsSuccess(retry.Status);
         bool isWorn = result.EndedWorker is not null || copies.Hosts.HasFailed || copies.Hosts.Starts >= HostsMax;
         _isDamaged = result.First.IsFatal || result.Second is { IsFatal: true } || staysBroken || isWorn || !run.Rows.Restore();
         if (!_isDamaged && run.Calls.IsBusy)

@@ -52,7 +52,7 @@ internal sealed class RequestSearches
         // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
         foreach (TrialRun run in Logs.SelectMany(static log => log.Confirmed))
         {
-            if (run.Plan.Trial is { Kind: TrialKind.Overlap, Partner: { } partner })
+            if (run.Plan.Trial is { Kind: OverlapTrial, Partner: { } partner })
             {
                 _schedule.Add(run.Plan.Partners[partner].Route);
             }

@@ -133,7 +133,7 @@ internal sealed class SimultaneousSeries : RunSeries
             IsHandler = target.Request.IsHandler,
             SeesHandlers = target.Request.IsHandler,
             Route = target.Request.Route,
-            Trial = new RequestTrial(TrialKind.Simultaneous),
+            Trial = new RequestTrial(new SimultaneousTrial()),
         },
     };
 

@@ -1,0 +1,53 @@
+namespace SimGraph.Hosting.Requests.Calls;
+
+/// <summary>Tells when the changes of calls become visible to others.</summary>
+internal static class Transactions
+{
+    /// <summary>Whether others can see the change of a call as soon as it has been executed.</summary>
+    public static bool Commits(ObservedCall call)
+    {
+        if (!call.Writes)
+        {
+            return false;
+        }
+
+        return !call.IsInTransaction || call.Statements.Any(SqlText.Commits);
+    }
+
+    /// <summary>Whether a call writes. In SQLite, <c>BEGIN</c> counts too, because it locks the whole database.</summary>
+    public static bool Changes(ObservedCall call)
+    {
+        if (call.Writes)
+        {
+            return true;
+        }
+
+        return call.Protocol == CallProtocol.Sqlite && call.Statements.Any(SqlText.BeginsOrEndsTransaction);
+    }
+
+    /// <summary>SQLite is a library inside the test process, so its transaction would not end with a host.</summary>
+    public static bool IsOpenInSqlite(ObservedCall call) => call.IsInTransaction && call.Protocol == CallProtocol.Sqlite;
+
+    /// <summary>
+    /// Whether a call is the first write after a commit of the same owner. A host that ends between two commits always leaves the same
+    /// rows, so this one moment stands for all of them.
+    /// </summary>
+    public static bool FollowsCommit(ObservedCall call, IEnumerable<ObservedCall> all)
+    {
+        ObservedCall[] writes = [.. all.Where(one => one.Owner == call.Owner).Where(Changes)];
+        int index = Array.FindIndex(writes, one => ReferenceEquals(one, call));
+        if (index <= 0 || !Commits(writes[index - 1]))
+        {
+            return false;
+        }
+
+        if (writes.Skip(index).FirstOrDefault(static one => one.Protocol.HasRows) is not { IsInTransaction: true } next)
+        {
+            return true;
+        }
+
+        // Npgsql sends BEGIN together with the first statement, which then only looks like a commit.
+        bool hasBegun = writes[index - 1].Statements.Aggregate(false, SqlText.IsInTransactionAfter);
+        return !hasBegun && !IsOpenInSqlite(next);
+    }
+}

@@ -1,0 +1,31 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>One call fails, and nothing else happens. For example, the connection breaks before an INSERT arrives.</summary>
+internal sealed class CallFailureTrial(CallFault fault) : TrialKind
+{
+    public override string Name { get; } = fault.Kind.ToString();
+
+    public override MachineFaultKind? Fault => fault.Kind;
+
+    public override TimeSpan? FaultDuration => fault.Duration;
+
+    /// <summary>A redelivery fails no call, and has a <see cref="RedeliveryTrial">kind of its own</see>.</summary>
+    public static IEnumerable<CallFailureTrial> ForEachFault() =>
+        from fault in CallFault.All where fault.Kind != MachineFaultKind.Redelivery select new CallFailureTrial(fault);
+
+    public override IEnumerable<RequestTrial> Select(TrialSelection selection)
+    {
+        if (!fault.IsTriedByDefault)
+        {
+            return [];
+        }
+
+        // A worker repeats its calls in every round, so the first of each suffices.
+        return selection.AtCalls(this).Concat(selection.AtBackgroundCalls(this).Where(static trial => trial.Occurrence == 0));
+    }
+
+    public override string Condition(ObservedCall? call, string? partner) => fault.Condition(call?.Protocol);
+}

@@ -1,0 +1,51 @@
+using SimGraph.Hosting.Requests.Calls;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>What a <see cref="HeldCallTrial"/> can see and do while the guest holds its call. All methods block in virtual time.</summary>
+internal interface IHeldCall
+{
+    /// <summary>How long a server needs for a call that has been released.</summary>
+    static TimeSpan ExecutionTime => TimeSpan.FromMilliseconds(50);
+
+    RequestTrial Trial { get; }
+
+    /// <summary>The held call. A trial without a <see cref="RequestTrial.Call"/> has none, and must not read it.</summary>
+    ObservedCall Call { get; }
+
+    /// <summary>Whether the client has got the answer to its request.</summary>
+    bool IsAnswered { get; }
+
+    /// <summary>Whether the application has sent the same call again, as it does after its own timeout.</summary>
+    bool IsSentAgain { get; }
+
+    bool HasHostStopped { get; }
+
+    /// <summary>The longest pause between two polls of the host's workers.</summary>
+    TimeSpan PollPeriod { get; }
+
+    void Wait(Func<bool> until, TimeSpan limit);
+
+    void Sleep(TimeSpan time);
+
+    /// <summary>Sends the partner or a second copy, and waits for its answer for at most <see cref="RequestTrial.HoldTime"/>.</summary>
+    void SendSecondRequest();
+
+    /// <summary>Cancels the request, as a client does that closes its connection.</summary>
+    void CancelRequest();
+
+    /// <summary>Lets the client repeat its request after the trial, even if it succeeds. After a failure, it always does.</summary>
+    void RepeatRequest();
+
+    /// <summary>Starts a second host on the same servers.</summary>
+    void AddReplica();
+
+    /// <summary>Stops the host as SIGTERM does. The call continues only if the stop waits for it.</summary>
+    void StopHost();
+
+    /// <summary>Ends the host at once, as SIGKILL does. The call never arrives.</summary>
+    void KillHost();
+
+    /// <summary>Starts a new host in place of the one that has ended. Only a kind that <see cref="TrialKind.ReplacesHost"/> may.</summary>
+    void ReplaceHost();
+}

@@ -1,0 +1,47 @@
+using SimGraph.Hosting.Requests.Trials.Caches;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>All kinds of trials.</summary>
+internal static class TrialKinds
+{
+    /// <summary>In the order in which they are tried. Those that most often damage the process come last.</summary>
+    public static IReadOnlyList<TrialKind> All { get; } =
+    [
+        Reference.Once,
+        Reference.Sequence,
+        Reference.PartnerFirst,
+        new RedeliveryTrial(),
+        new OverlapTrial(),
+        .. CallFailureTrial.ForEachFault(),
+        new CancellationTrial(),
+        new DelayTrial(),
+        new TimeoutTrial(),
+        new ReplicaOverlapTrial(),
+        new ReplicaWorkerTrial(),
+        new RestartTrial(),
+        new BacklogRestartTrial(),
+        new BacklogDelayTrial(),
+        new CrashTrial(),
+        new WriteAfterReadTrial(),
+        new WriteOnReplicaTrial(),
+        new WriteDuringReadTrial(),
+        new UnconfirmedWriteTrial(),
+        new FailedInvalidationTrial(),
+        new SimultaneousTrial(),
+    ];
+
+    /// <exception cref="NotSupportedException">No kind has this name.</exception>
+    public static TrialKind Named(string name)
+    {
+        for (int index = 0; index < All.Count; index++)
+        {
+            if (All[index].Name == name)
+            {
+                return All[index];
+            }
+        }
+
+        throw new NotSupportedException($"There is no trial '{name}'. A new kind must be listed in {nameof(TrialKinds)}.");
+    }
+}

@@ -1,0 +1,74 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>What a <see cref="TrialKind"/> looks at in order to select its trials, and the means to aim them at calls.</summary>
+/// <param name="Usual">An execution of the request without a fault.</param>
+internal sealed record TrialSelection(RequestOutcome Usual)
+{
+    public RequestPlan Plan { get; init; } = new();
+
+    /// <summary>The <see cref="RequestPlan.Partners"/> that change the same rows, as indexes.</summary>
+    public IReadOnlyList<int> Partners { get; init; } = [];
+
+    /// <summary>The results of the trials with one host. Only the kinds that start a host receive them.</summary>
+    public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
+
+    /// <summary>The writes that complete the request after its answer, such as those of an outbox.</summary>
+    public ObservedCall[] LaterWrites => LaterWork.WritesOf(Usual);
+
+    /// <summary>Returns a trial for each matching call of the request that can get its fault.</summary>
+    public List<RequestTrial> AtCalls(TrialKind kind, Predicate<ObservedCall>? matches = null) => At(CallOwners.Request, kind, matches);
+
+    /// <summary>Returns a trial for each matching call of background work that can get its fault.</summary>
+    public List<RequestTrial> AtBackgroundCalls(TrialKind kind, Predicate<ObservedCall>? matches = null) =>
+        At(CallOwners.Background, kind, matches);
+
+    /// <summary>Returns a trial for each matching step of the workers that complete the request.</summary>
+    public IEnumerable<RequestTrial> AtStepsOfWorkers(TrialKind kind, Predicate<ObservedCall>? matches = null)
+    {
+        ObservedCall[] writes = LaterWrites;
+        return AtBackgroundCalls(kind, IsStep).Where(trial => trial.Occurrence == 0 || !IsPoll(trial.Call));
+
+        bool IsStep(ObservedCall call)
+        {
+            bool acts = Transactions.Changes(call) || call.Protocol.Role == ServerRole.Service;
+            return acts && writes.Any(write => write.Worker == call.Worker) && matches?.Invoke(call) != false;
+        }
+
+        // The later rounds of a poll find no work.
+        bool IsPoll(string name) => Usual.Calls.Count(call => call.Name == name) >= LaterWork.PollsMin;
+    }
+
+    /// <param name="owner">One of the <see cref="CallOwners"/>.</param>
+    /// <param name="kind">The kind of the trials.</param>
+    /// <param name="matches">Null for all calls.</param>
+    public List<RequestTrial> At(int owner, TrialKind kind, Predicate<ObservedCall>? matches = null)
+    {
+        List<RequestTrial> trials = [];
+        Dictionary<string, int> occurrences = [];
+        foreach (ObservedCall call in Usual.Calls.Where(call => call.Owner == owner))
+        {
+            int occurrence = occurrences.GetValueOrDefault(call.Name);
+            occurrences[call.Name] = occurrence + 1;
+
+            // The later rounds of a loop are usually like the earlier ones. The search reports that gap.
+            if (occurrence >= CheckLimits.LoopRounds.Max)
+            {
+                continue;
+            }
+
+            if (call.Faults.Contains(kind.Fault!.Value) && matches?.Invoke(call) != false)
+            {
+                trials.Add(new(kind) { Call = call.Name, Occurrence = occurrence, IsBackground = owner == CallOwners.Background });
+            }
+        }
+
+        return trials;
+    }
+
+    /// <summary>Whether the request waits for this call before it answers.</summary>
+    public bool IsAwaited(ObservedCall call) => !LaterWork.IsLater(call, Usual);
+}

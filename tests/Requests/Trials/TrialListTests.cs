@@ -1,0 +1,91 @@
+using System.Text.Json;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+using Xunit;
+
+namespace SimGraph.Tests.Requests.Trials;
+
+public sealed class TrialListTests
+{
+    private static readonly ObservedCall Update = new("UPDATE", "UPDATE")
+    {
+        Owner = CallOwners.Request,
+        Faults = [MachineFaultKind.AnswerLost, MachineFaultKind.Hold],
+    };
+
+    [Fact]
+    public void Each_call_gets_only_its_possible_faults_and_overlaps_with_each_partner()
+    {
+        ObservedCall poll = Update with { Name = "SELECT", Owner = CallOwners.Background };
+        var usual = new RequestOutcome(200) { Calls = [poll, Update, poll], Effects = [new("POST /charges", "")] };
+
+        Assert.Equal(
+            [
+                "Overlap UPDATE", "Overlap UPDATE with 2", "AnswerLost UPDATE", "Cancellation UPDATE", "Delay UPDATE",
+                "AnswerLost SELECT in background",
+            ],
+            TrialList.WithOneHost(new(usual) { Partners = [2] }).Select(Describe));
+    }
+
+    [Fact]
+    public void A_request_without_an_effect_is_not_overlapped() => Assert.Equal(
+        ["AnswerLost UPDATE", "Cancellation UPDATE", "Delay UPDATE"],
+        TrialList.WithOneHost(new(new(200) { Calls = [Update] })).Select(Describe));
+
+    [Fact]
+    public void Only_the_first_rounds_of_a_loop_are_tried() => Assert.Equal(
+        [0, 1, 2],
+        TrialList.OfDirectCall(new(200) { Calls = [.. Enumerable.Repeat(Update, 50)] }).Select(static trial => trial.Occurrence));
+
+    [Fact]
+    public void Replicas_are_tried_before_the_host_is_replaced()
+    {
+        ObservedCall insert = Write("INSERT INTO jobs", CallOwners.Request);
+        ObservedCall claim = Write("UPDATE jobs SET a", CallOwners.Background), finish = Write("UPDATE jobs SET b", CallOwners.Background);
+        var usual = new RequestOutcome(202) { Calls = [insert, claim, finish], Rows = [new("jobs", "1")] };
+
+        Assert.Equal(
+            [
+                "ReplicaOverlap INSERT INTO jobs",
+                "ReplicaWorker UPDATE jobs SET a in background", "ReplicaWorker UPDATE jobs SET b in background",
+                "Restart", "Crash", "Restart INSERT INTO jobs",
+                "Restart UPDATE jobs SET a in background", "Restart UPDATE jobs SET b in background",
+                "BacklogRestart UPDATE jobs SET a in background", "Crash UPDATE jobs SET b in background",
+            ],
+            TrialList.WithNewHosts(new(usual)).Select(Describe));
+
+        static ObservedCall Write(string name, int owner) =>
+            new(name, name) { Owner = owner, Writes = true, Faults = [MachineFaultKind.Hold] };
+    }
+
+    [Fact]
+    public void Each_kind_is_listed_and_survives_a_recording()
+    {
+        IEnumerable<Type> declared = typeof(TrialKind).Assembly.GetTypes()
+            .Where(static type => type.IsSubclassOf(typeof(TrialKind)) && !type.IsAbstract);
+        Assert.Empty(declared.Except(TrialKinds.All.Select(static kind => kind.GetType())));
+
+        Assert.All(TrialKinds.All, static kind =>
+        {
+            var trial = new RequestTrial(kind) { Call = "SELECT", Occurrence = 2, Partner = 1, Part = CallPart.Answer };
+            Assert.Same(kind, JsonSerializer.Deserialize<RequestTrial>(JsonSerializer.Serialize(trial))!.Kind);
+            Assert.Equal(trial, JsonSerializer.Deserialize<RequestTrial>(JsonSerializer.Serialize(trial)));
+        });
+    }
+
+    [Theory]
+    [InlineData("""{"Kind":"Overlap","HasReplica":true}""", "ReplicaOverlap")]
+    [InlineData("""{"Kind":"Restart","IsBackground":true,"HasBacklog":true}""", "BacklogRestart")]
+    [InlineData("""{"Kind":"AnswerLost","Partner":0,"ChecksCache":true}""", "UnconfirmedWrite")]
+    [InlineData("""{"Kind":"AnswerLost","Call":"COMMIT"}""", "AnswerLost")]
+    public void A_recording_names_some_kinds_by_flags(string json, string kind) =>
+        Assert.Equal(kind, JsonSerializer.Deserialize<RequestTrial>(json)!.Kind.Name);
+
+    private static string Describe(RequestTrial trial)
+    {
+        string? partner = trial.Partner is { } index ? $" with {index}" : null;
+        return $"{trial.Kind.Name} {trial.Call}{partner}{(trial.IsBackground ? " in background" : null)}".TrimEnd();
+    }
+}

@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Guest.Tests.Requests;
+using SimGraph.Hosting.Requests.Calls;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Requests;
+
+public sealed class CallPatternTests
+{
+    private static readonly ObservedCall Update = new("UPDATE", "UPDATE");
+
+    [Fact]
+    public void A_fast_poll_does_not_hide_a_slow_one()
+    {
+        IEnumerable<ObservedCall> calls = Enumerable.Range(1, 60)
+            .Select(static second => Update with { Name = second % 20 == 5 ? "outbox" : "queue", At = TimeSpan.FromSeconds(second) });
+
+        Assert.Equal(TimeSpan.FromSeconds(20), BackgroundWork.LongestPeriod(calls, TimeSpan.Zero));
+    }
+
+    [Fact]
+    public void Equal_statements_from_different_lines_are_no_loop()
+    {
+        ObservedCall debit = Update with { Stack = "Bank.cs:21" }, credit = Update with { Stack = "Bank.cs:22" };
+
+        Assert.False(DirectRequests.MayBeLoop([debit, credit]));
+        Assert.True(DirectRequests.MayBeLoop([debit, credit, debit, credit]));
+        Assert.True(DirectRequests.MayBeLoop([debit, debit, credit, credit]));
+    }
+}
