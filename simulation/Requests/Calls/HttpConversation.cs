@@ -42,7 +42,14 @@ internal sealed partial class HttpConversation : Conversation
 
         var body = new CallBody();
         body.Add(content.Body);
-        return call with
+        string text = $"{HeadOf(request)}\n{Encoding.UTF8.GetString(body.Head)}";
+        HttpQueue? queue = method == "POST" ? HttpQueue.Of(text) : null;
+        if (queue is not null && !queue.Sends(text))
+        {
+            return call;
+        }
+
+        call = call with
         {
             Writes = true,
             Effect = call.IsError ? null : name,
@@ -52,6 +59,15 @@ internal sealed partial class HttpConversation : Conversation
             IsIdempotent = method is "PUT" or "DELETE",
             IdempotencyKey = method is "PUT" or "DELETE" ? $"{target} {body.Hash}" : KeyIn(request),
         };
+        if (queue is null)
+        {
+            return call;
+        }
+
+        // The query has no part of the message, but may have a signature.
+        string receiver = queue.ReceiverIn(text) ?? target.Split('?')[0];
+        string? key = queue.IdentifierIn(text) is { } identifier ? $"{receiver} {identifier}" : call.IdempotencyKey;
+        return call with { IsQueued = true, Address = receiver, IdempotencyKey = key };
     }
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
@@ -77,10 +93,15 @@ internal sealed partial class HttpConversation : Conversation
         return body.ToString();
     }
 
-    private static string? KeyIn(ReadOnlySpan<byte> request)
+    private static string HeadOf(ReadOnlySpan<byte> request)
     {
         int end = request.IndexOf("\r\n\r\n"u8);
-        Match key = KeyHeader.Match(Encoding.Latin1.GetString(end < 0 ? request : request[..end]));
+        return Encoding.Latin1.GetString(end < 0 ? request : request[..end]);
+    }
+
+    private static string? KeyIn(ReadOnlySpan<byte> request)
+    {
+        Match key = KeyHeader.Match(HeadOf(request));
         return key.Success ? key.Groups[1].Value : null;
     }
 

@@ -97,6 +97,18 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Calls with the same effect and key count once.</summary>
     public string? IdempotencyKey { get; init; }
 
+    /// <summary>Whether it sends messages to an <see cref="HttpQueue"/>.</summary>
+    public bool IsQueued { get; init; }
+
+    /// <summary>Whether it carries a message that is delivered at least once, so that its consumer must expect copies.</summary>
+    public bool IsMessage() => IsQueued || Protocol.Role == ServerRole.Broker;
+
+    /// <summary>
+    /// Returns what its copies have in common; null if each repetition counts. Without an identifier, only the same work can send a copy
+    /// of a message: the same text from a second request is a second message.
+    /// </summary>
+    public string? KeyOfCopies() => IdempotencyKey ?? (IsMessage() ? $"{Owner} {Address} {Body}" : null);
+
     /// <summary>Whether it is a message that a broker has sent to the application.</summary>
     public bool IsDelivery() => Protocol.Role == ServerRole.Broker && !Writes;
 

@@ -19,7 +19,7 @@ internal sealed record EffectPart(string Subject, string Place, IReadOnlyList<Ce
 
     public bool IsCall => Call is not null;
 
-    public bool IsMessage => Call?.Protocol.Role == ServerRole.Broker;
+    public bool IsMessage => Call?.IsMessage() == true;
 
     public bool IsInsertion => Row?.Kind == RowChangeKind.Inserted;
 

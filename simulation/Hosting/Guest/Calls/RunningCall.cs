@@ -92,6 +92,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Body = whole.Body,
         Result = whole.Result,
         IdempotencyKey = whole.IdempotencyKey,
+        IsQueued = whole.IsQueued,
     };
 
     private sealed class Expiry(RunningCall held) : ScheduledEvent

@@ -39,15 +39,12 @@ internal static partial class AmqpCalls
         return call with { Faults = isAnswered ? CallFault.OfRoundTrip(canBeRefused) : CallFault.With(CallPart.Request, CallAction.Lose) };
     }
 
-    /// <summary>
-    /// Adds the effect of a message that the broker accepts. A copy is no further effect, because consumers must expect redeliveries.
-    /// Without an identifier, only the same work can publish a copy.
-    /// </summary>
+    /// <summary>Adds the effect of a message that the broker accepts. For its copies, see <see cref="ObservedCall.KeyOfCopies"/>.</summary>
     public static ObservedCall Accept(ObservedCall call, AmqpContent content) => call with
     {
         Effect = call.Name,
         Body = content.Body.ToString(),
-        IdempotencyKey = content.Id ?? $"{call.Owner} {call.Address} {content.Body.Hash}",
+        IdempotencyKey = content.Id,
     };
 
     /// <summary>A name that the broker has chosen, or a part of a name with a digit, unless it is a version.</summary>
