@@ -13,7 +13,7 @@ internal static partial class SqlText
 
     /// <summary>
     /// Omits leading comments and long lists of columns, which would leave no room for the table and the condition. A column with a secret
-    /// remains, because it hides the values of the statement.
+    /// remains, which explains the masks in the result.
     /// </summary>
     public static string Shorten(string sql) => Columns.Replace(LeadingComments.Replace(sql, string.Empty), static list =>
         Array.Find(list.Value["SELECT".Length..].Split(','), static column => Secrets.AreMentionedIn(column)) is { } secret
@@ -43,9 +43,6 @@ internal static partial class SqlText
         request.Detail.Length == 0 ? request.Text : MessageText.Line(request.Detail, LineMax);
 
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
-
-    /// <summary>Hides all texts if the statement or one of its values mentions a secret, as the name of a setting does.</summary>
-    public static string HideSecrets(string sql) => Secrets.AreMentionedIn(sql) ? HideLiterals(sql) : sql;
 
     public static bool Changes(string shape) => Change.IsMatch(shape);
 
@@ -121,10 +118,10 @@ internal static partial class SqlText
     [GeneratedRegex(@"^(?:WITH\b.*[()] ?)?(?:INSERT|UPDATE|DELETE|MERGE|REPLACE INTO|TRUNCATE|CALL|DO|COPY .* FROM STDIN)\b", Options)]
     private static partial Regex Change { get; }
 
-    [GeneratedRegex(@"^(?:(?<begin>BEGIN|START TRANSACTION|XA START)|(?:XA )?(?:COMMIT|ROLLBACK)(?!.* TO ))\b", Options)]
+    [GeneratedRegex(@"^(?:(?<begin>BEGIN|START TRANSACTION|XA START|XA BEGIN)|(?:XA )?(?:COMMIT|ROLLBACK)(?!.* TO ))\b", Options)]
     private static partial Regex Boundary { get; }
 
-    [GeneratedRegex(@"^(?:COMMIT|END)\b", Options)]
+    [GeneratedRegex(@"^(?:COMMIT|END|XA COMMIT)\b", Options)]
     private static partial Regex Commit { get; }
 
     [GeneratedRegex(

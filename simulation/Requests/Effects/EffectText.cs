@@ -1,19 +1,16 @@
-using System.Globalization;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Requests.Effects;
 
-/// <summary>Describes an effect in a part of a sentence. Only here are its values shortened, and its secrets hidden.</summary>
+/// <summary>Describes an effect in a part of a sentence. Only here and in <see cref="CellText"/> are secrets hidden.</summary>
 internal static class EffectText
 {
     private const int PartsMax = 5;
     private const int CellsMax = 3;
-    private const int ValueLengthMax = 24;
     private const int KeyEndLength = 8;
-    private const int ContextLength = 10;
-    private const int SecretLengthMin = 6;
 
     /// <param name="effect">The effect.</param>
     /// <param name="other">What it is compared with. Where text is omitted, the differences remain.</param>
@@ -32,8 +29,8 @@ internal static class EffectText
     }
 
     /// <summary>Lists cells in parentheses, after a space. Those that differ from the others come first.</summary>
-    public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others, bool hidesText = false) =>
-        Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => Describe(cell, others, hidesText)));
+    public static string Of(IEnumerable<Cell> cells, IReadOnlyList<Cell> others, SecretScope secrecy = SecretScope.None) =>
+        Listed(cells.OrderBy(cell => IsAmong(cell, others)).Select(cell => $"{cell.Path} {new CellText(cell, others, secrecy).Value()}"));
 
     /// <summary>Describes one place at which two effects differ.</summary>
     public static RowTable.Row RowOf(EffectPart place, Effect actual, Effect expected)
@@ -45,7 +42,7 @@ internal static class EffectText
         {
             [] when place.IsUpdate && effect.Has(one => one.IsDeletion && IsSameRow(one.Row!, place.Row!)) => "deleted",
             [] => place.IsUpdate ? "unchanged" : place.IsDeletion ? "kept" : "none",
-            [{ IsUpdate: true } part] => ChangeOf(part.Cells[0], CellsAt(part, other), MentionsSecret(part)),
+            [{ IsUpdate: true } part] => UpdateOf(part, other),
             [{ IsDeletion: true }] => "deleted",
             var parts => Of(new Effect(parts), other),
         };
@@ -67,29 +64,41 @@ internal static class EffectText
     {
         EffectPart part = parts[0];
         Cell[] others = CellsAt(part, other);
-        bool hidesText = MentionsSecret(part);
+        SecretScope secrecy = SecrecyOf(part);
         if (part.Call is { } call)
         {
             string name = part.IsMessage ? $"a message to {MessageText.Line(call.Address ?? call.Name)}" : $"the call {part.Subject}";
-            return name + Of(part.Cells.Where(cell => others is not [] && !IsAmong(cell, others)), others, hidesText);
+            IEnumerable<Cell> unnamed = part.Cells.Where(cell => !part.IsMessage || cell.Name != "address");
+            return name + Of(unnamed.Where(cell => others is not [] && !IsAmong(cell, others)), others, secrecy);
         }
 
         if (part.IsInsertion)
         {
             bool IsShown(Cell cell) => cell.Mask == Mask.None || (others is not [] && !IsAmong(cell, others));
-            return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others, hidesText)}";
+            return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others, secrecy)}";
         }
 
         string row = $"{part.Subject} {KeyOf(part.Row!)}".TrimEnd();
         IEnumerable<string> updates = parts.OrderBy(one => parts.Length > CellsMax && other.Contains(one))
-            .Select(one => Describe(one.Cells[0], CellsAt(one, other), hidesText));
+            .Select(one => $"{one.Cells[0].Path} {UpdateOf(one, other)}");
         return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
     }
 
-    // In a table of settings, one value is the name of another.
-    private static bool MentionsSecret(EffectPart part) =>
-        Secrets.AreMentionedIn(part.Subject) || Secrets.AreMentionedIn(part.Row?.Key)
-        || part.Cells.Any(static cell => Secrets.AreMentionedIn(cell.New));
+    private static string UpdateOf(EffectPart part, Effect other) =>
+        new CellText(part.Cells[0], CellsAt(part, other), SecrecyOf(part)).Update();
+
+    private static SecretScope SecrecyOf(EffectPart part)
+    {
+        if (Secrets.AreMentionedIn(part.Subject) || Secrets.AreMentionedIn(part.Row?.Key))
+        {
+            return SecretScope.Row;
+        }
+
+        IEnumerable<(string, string?)> values = part.Row is { } row
+            ? row.Columns.SelectMany(static column => new[] { (column.Name, column.Old), (column.Name, column.New) })
+            : part.Cells.Select(static cell => (cell.Name, cell.New));
+        return (SecretScope)Math.Max((int)SecretColumns.ScopeOf(values), (int)(part.Row?.Secrecy ?? SecretScope.None));
+    }
 
     private static Cell[] CellsAt(EffectPart part, Effect other) => [.. other.At(part).Take(PartsMax).SelectMany(static one => one.Cells)];
 
@@ -97,45 +106,8 @@ internal static class EffectText
     private static string KeyOf(RowChange row) => row switch
     {
         _ when Secrets.AreMentionedIn(row.KeyName) => Secrets.Mask,
-        { Key.Length: >= SecretLengthMin } when Secrets.AreMentionedIn(row.Table) => Secrets.Mask,
-        { Key.Length: > ValueLengthMax } => $"…{MessageText.Line(row.Key[^KeyEndLength..])}",
+        { Key.Length: >= CellText.SecretLengthMin } when Secrets.AreMentionedIn(row.Table) => Secrets.Mask,
+        { Key.Length: > CellText.LengthMax } => $"…{MessageText.Line(row.Key[^KeyEndLength..])}",
         _ => MessageText.Line(row.Key),
     };
-
-    private static string Describe(Cell cell, IReadOnlyList<Cell> others, bool hidesText) =>
-        $"{cell.Path} {ChangeOf(cell, others, hidesText)}";
-
-    private static string ChangeOf(Cell cell, IReadOnlyList<Cell> others, bool hidesText)
-    {
-        if (cell.New is not { } value)
-        {
-            return "cleared";
-        }
-
-        // The growth of a secret number reveals it only if it began at zero.
-        bool isSecret = Secrets.AreMentionedIn(cell.Name) || (hidesText && value.Length >= SecretLengthMin);
-        bool revealsSecret = isSecret && Values.NumberOf(cell.Old) == 0 && value.Length > CellsMax;
-        if (Values.NumberOf(value) is not null && Values.GrowthOf(cell) is { } growth && !revealsSecret)
-        {
-            return isSecret
-                ? string.Create(CultureInfo.InvariantCulture, $"{(growth < 0 ? null : "+")}{growth}")
-                : $"{cell.Old} → {value}";
-        }
-
-        if (isSecret || cell.Compared == Masks.Apply(Mask.All, value))
-        {
-            return "set";
-        }
-
-        Cell? other = others.FirstOrDefault(one => one.Path == cell.Path && one.Compared != cell.Compared);
-        return $"= {Excerpt(Secrets.Hide(cell.Compared!), Secrets.Hide(other?.Compared ?? string.Empty))}";
-    }
-
-    /// <summary>Shortens a value to the part in which it begins to differ from another.</summary>
-    private static string Excerpt(string value, string other)
-    {
-        int start = value.AsSpan().CommonPrefixLength(other) - ContextLength;
-        return value.Length <= ValueLengthMax || start <= 0 ? MessageText.Line(value, ValueLengthMax)
-            : $"…{MessageText.Line(value[start..], ValueLengthMax)}";
-    }
 }

@@ -8,4 +8,10 @@ internal sealed record ColumnChange(string Name, string? Old, string? New)
 
     /// <summary>The <see cref="RowChange.Table"/> to which a foreign key of this column refers.</summary>
     public string? References { get; init; }
+
+    /// <summary>The name of <see cref="Old"/> in the enum that the column stores. Only the output may use it.</summary>
+    public string? OldName { get; init; }
+
+    /// <summary>Like <see cref="OldName"/>, for <see cref="New"/>.</summary>
+    public string? NewName { get; init; }
 }

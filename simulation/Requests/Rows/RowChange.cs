@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Requests.Calls;
+
 namespace SimGraph.Hosting.Requests.Rows;
 
 /// <summary>A committed change of one row.</summary>
@@ -15,4 +17,7 @@ internal sealed record RowChange(string Table, string Key)
 
     /// <summary>Whether a foreign key refers to the table.</summary>
     public bool IsReferenced { get; init; }
+
+    /// <summary>What the whole row says about secrets, with its unchanged columns. Only the output may use it.</summary>
+    public SecretScope Secrecy { get; init; }
 }

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Requests.Calls;
+
 namespace SimGraph.Hosting.Requests.Rows;
 
 /// <summary>A table, with the columns that can be written.</summary>
@@ -49,6 +51,7 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
             Kind = kind,
             KeyName = string.Join('/', Columns.Where(static column => column.IsKey).Select(static column => column.Name)),
             IsReferenced = IsReferenced,
+            Secrecy = SecretColumns.ScopeOf(columns.Select(static column => (column.Name, column.New ?? column.Old))),
             Columns = [.. columns.Where(column => kind != RowChangeKind.Updated || column.Old != column.New)],
         };
     }

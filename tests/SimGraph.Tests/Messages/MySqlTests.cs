@@ -35,6 +35,21 @@ public sealed class MySqlTests
     }
 
     [Fact]
+    public void A_statement_with_a_secret_keeps_its_other_values()
+    {
+        Conversation talk = new Conversation().Server(Greeting).Client(Login(false)).Server(Ok)
+            .Client(Query("INSERT INTO `u` (`a`, `pwd`) VALUES (\"it's\", 'a\\'hunter2')")).Server(Ok)
+            .Client(Packet(0, "\u0016INSERT INTO u (pwd, a) VALUES (?, ?)"))
+            .Server(Packet(1, Hex("00 01000000 0000 0200 00 0000")) + Columns + Packet(4, Hex("FE 0000 0200")))
+            .Client(Packet(0, Hex("17 01000000 00 01000000 00 01 FD00 FD00") + "\ahunter2\u0004it's")).Server(Ok);
+
+        Assert.Equal(
+            ["INSERT INTO u (a, pwd) VALUES ('it''s', '***') => INSERT 1", "INSERT INTO u (pwd, a) VALUES ('***', 'it''s') => INSERT 1"],
+            talk.Answers);
+        talk.AssertSafe("hunter2");
+    }
+
+    [Fact]
     public void With_TLS_a_statement_has_an_encrypted_answer()
     {
         string handshake = Hex("16 0303 0001 00 14 0303 0001 01 16 0303 0001 00"), record = Hex("17 0303 0050") + new string('x', 80);

@@ -48,10 +48,10 @@ internal sealed class SqliteCalls(CallWatch watch)
         return execution is null ? result : Record(execution, result);
     }
 
-    private static ObservedCall? Describe(string sql, string expanded)
+    private static ObservedCall? Describe(string sql, SqlSecrets secrets)
     {
         string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
-        string text = SqlText.Shorten(SqlText.HideSecrets(expanded));
+        string text = SqlText.Shorten(secrets.Text);
         string[] statements = SqlText.WholeShapesOf(sql);
         bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
             || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !statements.Any(SqlText.ReadsTable));
@@ -112,7 +112,8 @@ internal sealed class SqliteCalls(CallWatch watch)
             return retried;
         }
 
-        ObservedCall? call = watch.Origins.MayOwn && Expand(statement) is { } text ? Caller.Unsimulated(() => Describe(sql, text)) : null;
+        SqlSecrets? secrets = watch.Origins.MayOwn && Expand(statement) is { } text ? Caller.Unsimulated(() => new SqlSecrets(text)) : null;
+        ObservedCall? call = secrets is null ? null : Caller.Unsimulated(() => Describe(sql, secrets));
         call = call is null ? null : call with { IsInTransaction = !Is("sqlite3_get_autocommit", connection) };
         if (call is null || watch.Add(call with { Faults = FaultsOf(call, statement, connection) }) is not { } entry)
         {
@@ -143,7 +144,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             _running.RemoveAt(0);
         }
 
-        _running.Add(new(entry, sql, owner) { Statement = statement, Refusal = isHeld ? null : fault });
+        _running.Add(new(entry, sql, secrets!, owner) { Statement = statement, Refusal = isHeld ? null : fault });
         return _running[^1];
     }
 
@@ -233,11 +234,12 @@ internal sealed class SqliteCalls(CallWatch watch)
 
         return Caller.Unsimulated(() =>
         {
+            values = execution.Secrets.HideRow(names, values);
+
             // The name of a computed column is its whole expression, which the statement shows already.
             IEnumerable<string> columns = names.Zip(values, static (name, value) => IsIdentifier(name) ? $"{name} = {value}" : value);
             string row = values is [var only] ? $": {only}" : $": ({string.Join(", ", columns)}{(count > ColumnsMax ? ", ..." : null)})";
-            bool hasSecrets = Secrets.AreMentionedIn(string.Join(' ', names.Prepend(execution.Sql)));
-            return MessageText.Line(hasSecrets ? SqlText.HideLiterals(row) : row, MessageText.ValueMax);
+            return MessageText.Line(row, MessageText.ValueMax);
         });
 
         static bool IsIdentifier(string name) =>
@@ -257,11 +259,13 @@ internal sealed class SqliteCalls(CallWatch watch)
     private string Text(string function, nint subject, int column = 0) =>
         Marshal.PtrToStringUTF8(Sqlite.Call(function, subject, column)) ?? string.Empty;
 
-    private sealed class Execution(RunningCall entry, string sql, int owner)
+    private sealed class Execution(RunningCall entry, string sql, SqlSecrets secrets, int owner)
     {
         public RunningCall Entry => entry;
 
         public string Sql => sql;
+
+        public SqlSecrets Secrets => secrets;
 
         public int Owner => owner;
 

@@ -19,11 +19,13 @@ internal sealed class CommittedRows
     private readonly CallWatch _calls;
     private readonly UsedDatabases _used;
     private readonly RowBudget _budget;
+    private readonly string _program;
     private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables;
 
     public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
     {
         _calls = calls;
+        _program = process.Command.Program;
         _used = new UsedDatabases(process, calls, variablesOf, _gaps);
         _budget = new RowBudget(_gaps);
         _sqlite = process.Assemblies.Sqlite;
@@ -63,7 +65,7 @@ internal sealed class CommittedRows
         }
 
         _hasCompared = true;
-        return changes;
+        return Caller.Unsimulated(() => EnumColumns.AddNames(changes, _program));
     }
 
     /// <summary>Undoes the changes since <see cref="Mark"/>. Returns false if that fails, for example because of a leaked lock.</summary>

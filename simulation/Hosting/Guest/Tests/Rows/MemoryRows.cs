@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Guest.Tests.Rows;
@@ -53,6 +54,7 @@ internal sealed class MemoryRows(object store, List<MemoryEntity> entities) : IM
         KeyName = string.Join(", ", entity.Columns.Where(static column => column.IsKey).Select(static column => column.Name)),
         Kind = old is null ? RowChangeKind.Inserted : current is null ? RowChangeKind.Deleted : RowChangeKind.Updated,
         IsReferenced = entity.IsReferenced,
+        Secrecy = SecretColumns.ScopeOf(entity.Columns.Select(static column => column.Name).Zip((current ?? old)!)),
         Columns =
         [
             .. from column in entity.Columns.Index()

@@ -88,7 +88,7 @@ internal sealed class MySqlDecoder
                 (long attributes, _) = hasAttributes ? (body.Length(), body.Length()) : default;
                 new MySqlStatement([]).Bind(ref body, attributes, hasNames: true);
                 statement = new MySqlStatement(body.Rest);
-                return (statement.Sql, statement);
+                return (statement.Text, statement);
             case Prepare:
                 statement = new MySqlStatement(body.Rest);
                 if (!_unnumbered.Exists(IsSame) && CheckLimits.PreparedStatements.Allows(_unnumbered.Count + 1, NoteGap))
@@ -96,7 +96,7 @@ internal sealed class MySqlDecoder
                     _unnumbered.Add(statement);
                 }
 
-                return ($"prepare {statement.Sql}", statement);
+                return ($"prepare {statement.Text}", statement);
             case Execute:
                 statement = Find(body.LittleEndian(4));
                 body.Take(5);
@@ -104,7 +104,7 @@ internal sealed class MySqlDecoder
                     statement);
             case BulkExecute:
                 statement = Find(body.LittleEndian(4));
-                return (statement.Sql, statement);
+                return (statement.Text, statement);
             case ResetStatement:
                 Find(body.LittleEndian(4)).LongParameters.Clear();
                 return ("reset a statement", null);
@@ -175,7 +175,7 @@ internal sealed class MySqlDecoder
         for (int i = 0; MySqlResult.Read(ref server, statement?.Columns ?? [], command == Fetch) is var result && !server.IsCut; i++)
         {
             string verb = shapes.ElementAtOrDefault(i)?.Split(' ')[0].ToUpperInvariant() ?? string.Empty;
-            Add(result.ToMessage(server.Position, verb, isBinary: command != Query, statement is { HasSecrets: true }));
+            Add(result.ToMessage(server.Position, verb, isBinary: command != Query, statement?.Hidden ?? SqlSecrets.None));
             statement?.Columns = result.Columns is [] ? statement.Columns : result.Columns;
             statement?.LongParameters.Clear();
             if (!result.HasSuccessor)

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
@@ -18,7 +19,7 @@ internal sealed class MySqlProtocol : IProtocol
         if (client.IsEmpty && server is [_, _, 0, 0, MySqlPackets.Error, ..])
         {
             var refusal = MySqlResult.Read(ref answers, []);
-            return [refusal.ToMessage(answers.Position, verb: string.Empty, isBinary: false, hasSecrets: false)];
+            return [refusal.ToMessage(answers.Position, verb: string.Empty, isBinary: false, SqlSecrets.None)];
         }
 
         // The plaintext of a connection with TLS has no greeting.

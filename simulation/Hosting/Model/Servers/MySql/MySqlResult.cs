@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 
@@ -71,12 +72,12 @@ internal sealed class MySqlResult
         reader.Rest is [OldEofBytes, 0, 0, _, Eof, ..] ? reader.Packet() : [];
 
     /// <summary>Uses the words of PostgreSQL, such as <c>UPDATE 1</c>, which reports understand.</summary>
-    public ProtocolMessage ToMessage(int end, string verb, bool isBinary, bool hasSecrets)
+    public ProtocolMessage ToMessage(int end, string verb, bool isBinary, SqlSecrets hidden)
     {
         if (Failure is not null)
         {
             // The message may quote values of the statement.
-            string message = hasSecrets ? Failure.Split('\'', '"')[0] : Failure;
+            string message = hidden.Scope != SecretScope.None ? Failure.Split('\'', '"')[0] : Failure;
             return new(false, end, MessageText.Line(message)) { IsError = true, SqlState = _state };
         }
 
@@ -85,7 +86,7 @@ internal sealed class MySqlResult
             return new(false, end, verb is "INSERT" or "UPDATE" or "DELETE" or "REPLACE" ? $"{verb} {_changed}" : "OK");
         }
 
-        List<string>[] rows = [.. Rows.Take(ShownRowsMax).Select(row => Show(row, isBinary, hasSecrets))];
+        List<string>[] rows = [.. Rows.Take(ShownRowsMax).Select(row => Show(row, isBinary, hidden))];
         string list = string.Join(", ", rows.Select(static row => row is [var only] ? only : $"({string.Join(", ", row)})"));
         string text = MessageText.Count(Rows.Count, "row") + (rows is [] ? null : $": {list}{(Rows.Count > rows.Length ? ", ..." : null)}");
         IEnumerable<string> named = rows.Select(row => string.Join(", ", row.Select((value, i) => $"{Columns[i].Name} = {value}")));
@@ -128,20 +129,20 @@ internal sealed class MySqlResult
         _status = body.LittleEndian(2);
     }
 
-    private List<string> Show(byte[] row, bool isBinary, bool hasSecrets)
+    private List<string> Show(byte[] row, bool isBinary, SqlSecrets hidden)
     {
         // A binary row begins with a zero byte and two unused bits.
         const int FirstBit = 10;
         var reader = new ByteReader(row);
         ReadOnlySpan<byte> nulls = reader.Take(isBinary ? (FirstBit + Columns.Count + 7) / 8 : 0);
-        List<string> values = [];
+        List<string> values = [], names = Columns.ConvertAll(static column => column.Name);
         foreach ((string name, int type) in Columns.Take(ShownColumnsMax))
         {
-            bool isSecret = hasSecrets || Secrets.AreMentionedIn(name);
+            bool isSecret = hidden.HidesResult(name, names);
             values.Add(MySqlValue.IsNull(nulls, FirstBit + values.Count) ? "NULL"
                 : isBinary ? MySqlValue.ReadBinary(ref reader, type, isSecret) : MySqlValue.ReadText(ref reader, type, isSecret));
         }
 
-        return values;
+        return hidden.HideRow(names, values);
     }
 }

@@ -5,24 +5,36 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 
-/// <summary>The text of a query or a prepared statement. If it mentions a secret, none of its text values are shown.</summary>
+/// <summary>The text of a query or a prepared statement.</summary>
 internal sealed partial class MySqlStatement
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline;
 
     private readonly List<int> _types = [];
+    private readonly SqlSecrets _ofText;
 
     public MySqlStatement(ReadOnlySpan<byte> bytes)
     {
         string sql = Encoding.UTF8.GetString(bytes);
-        HasSecrets = Secrets.AreMentionedIn(sql) || sql.Contains("IDENTIFIED", StringComparison.OrdinalIgnoreCase);
-        Sql = SqlText.Shorten(Token.Replace(sql, Standardize));
+        bool hasPassword = sql.Contains("IDENTIFIED", StringComparison.OrdinalIgnoreCase);
+        bool mentionsSecret = hasPassword || Secrets.AreMentionedIn(sql);
+        ParameterCount = sql.Contains('?', StringComparison.Ordinal) ? Token.Matches(sql).Count(static token => token.Value == "?") : 0;
+        Sql = SqlText.Shorten(Token.Replace(sql, token => Standardize(token, hidesTexts: mentionsSecret)));
+        string whole = mentionsSecret ? Token.Replace(sql, token => Standardize(token, hidesTexts: hasPassword)) : Sql;
+        _ofText = Hidden = new SqlSecrets(whole, hasPassword ? SecretScope.Row : SecretScope.None);
+        Text = mentionsSecret ? SqlText.Shorten(Hidden.Text) : Sql;
     }
 
-    /// <summary>The text in standard SQL: without backticks, and with each string in single quotes.</summary>
+    /// <summary>
+    /// The text in standard SQL: without backticks, and with each string in single quotes. If it mentions a secret, all strings are masked.
+    /// </summary>
     public string Sql { get; }
 
-    public bool HasSecrets { get; }
+    /// <summary>Like <see cref="Sql"/>, but with the harmless strings.</summary>
+    public string Text { get; }
+
+    /// <summary>The secrets of the statement with its latest parameters.</summary>
+    public SqlSecrets Hidden { get; private set; }
 
     public bool IsRoutine => Housekeeping.IsMatch(Sql);
 
@@ -51,22 +63,23 @@ internal sealed partial class MySqlStatement
         foreach ((int index, int type) in _types.Index())
         {
             values.Enqueue(MySqlValue.IsNull(nulls, index) ? "NULL"
-                : LongParameters.Contains(index) ? "..." : MySqlValue.ReadBinary(ref body, type, HasSecrets));
+                : LongParameters.Contains(index) ? "..." : MySqlValue.ReadBinary(ref body, type, _ofText.HidesParameter(index)));
         }
 
-        string text = body.IsCut ? Sql : Parameter.Replace(Sql, one => one.Value == "?" && values.Count > 0 ? values.Dequeue() : one.Value);
-        return HasSecrets ? text : SqlText.HideSecrets(text);
+        string text = body.IsCut ? Text
+            : Parameter.Replace(Text, one => one.Value == "?" && values.Count > 0 ? values.Dequeue() : one.Value);
+        Hidden = _ofText.With(text);
+        return Hidden.Text;
     }
 
-    private string Standardize(Match token)
+    private static string Standardize(Match token, bool hidesTexts)
     {
         string inner = token.Groups["inner"].Value;
-        ParameterCount += token.Value == "?" ? 1 : 0;
         return token.Value[0] switch
         {
             '`' => inner,
             '-' or '/' or '#' => " ",
-            '\'' or '"' or '0' when HasSecrets => $"'{Secrets.Mask}'",
+            '\'' or '"' or '0' when hidesTexts => $"'{Secrets.Mask}'",
             '\'' or '"' => $"'{Escape.Replace(inner, static one => one.Value[^1] == '\'' ? "''" : one.Value[1..])}'",
             '0' => $"X'{inner}'",
             _ => token.Value,

@@ -23,7 +23,7 @@ internal static class MySqlValue
             _ when isNull => "NULL",
             null => $"({MessageText.Count(bytes.Length, "byte")})",
             var number when (type & ~Unsigned) is (>= OldDecimal and <= Double) or LongLong or Medium or Year or Decimal => number,
-            var text => $"'{(isSecret ? Secrets.Mask : MessageText.Line(text, MessageText.ValueMax))}'",
+            var text => $"'{(isSecret ? Secrets.Mask : Quoted(text))}'",
         };
     }
 
@@ -40,6 +40,8 @@ internal static class MySqlValue
         Time => Duration(new ByteReader(reader.Field())),
         _ => ReadText(ref reader, type, isSecret),
     };
+
+    private static string Quoted(string text) => MessageText.Line(text, MessageText.ValueMax).Replace("'", "''", StringComparison.Ordinal);
 
     private static string Integer(ref ByteReader reader, int size, int type)
     {

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -87,14 +88,16 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
             return;
         }
 
+        List<string> names = request.Statement.Columns.ConvertAll(static column => column.Name);
         var values = new List<string>();
         for (long count = Math.Min(body.Number(2), ColumnsMax); values.Count < count && !body.IsCut;)
         {
             (string? name, long type) = request.Statement.Columns.ElementAtOrDefault(values.Count);
-            bool isSecret = request.Statement.HasSecrets || Secrets.AreMentionedIn(name);
+            bool isSecret = request.Hidden.HidesResult(name, names);
             values.Add(PostgresValue.Read(ref body, type, PostgresValue.IsBinary(request.Formats, values.Count), isSecret));
         }
 
+        values = request.Hidden.HideRow(names, values);
         _rows.Add(values.Count == 1 ? values[0] : $"({string.Join(", ", values)})");
         _namedRows.Add(string.Join(", ", values.Select((value, i) =>
             request.Statement.Columns.ElementAtOrDefault(i).Name is { } name ? $"{name} = {value}" : value)));
@@ -124,7 +127,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         }
 
         // The message and the detail may quote values of the statement.
-        bool hasSecrets = Request?.Statement.HasSecrets == true;
+        bool hasSecrets = Request is { Hidden.Scope: not SecretScope.None };
         string message = fields.GetValueOrDefault('M', string.Empty);
         string text = $"{fields.GetValueOrDefault('S')} {fields.GetValueOrDefault('C')}: {(hasSecrets ? message.Split('"')[0] : message)}";
         string detail = hasSecrets ? string.Empty : MessageText.Lines(fields.GetValueOrDefault('D', string.Empty));

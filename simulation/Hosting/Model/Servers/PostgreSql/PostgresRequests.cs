@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
@@ -10,7 +11,7 @@ namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
 {
     private const int ParametersMax = 100;
-    private static readonly Statement Unknown = new(new PostgresSql("(unknown statement)"));
+    private static readonly Statement Unknown = new(new PostgresSql("(unknown statement)", static sql => sql));
     private readonly Dictionary<string, (string Text, Request Request)> _portals = new(StringComparer.Ordinal);
     private (string Text, Request Request)? _unexecuted;
 
@@ -104,13 +105,14 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         {
             bool isBinary = PostgresValue.IsBinary(formats, values.Count);
             long type = statement.Types.ElementAtOrDefault(values.Count);
-            values.Add(PostgresValue.Read(ref body, type, isBinary, statement.HasSecrets || values.Count >= ParametersMax));
+            bool isSecret = values.Count >= ParametersMax || statement.Sql.Hidden.HidesParameter(values.Count);
+            values.Add(PostgresValue.Read(ref body, type, isBinary, isSecret));
         }
 
         string text = ParameterOrQuoted().Replace(statement.Sql.Text, match => match.Groups["number"] is { Success: true } number
             ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
-        text = statement.HasSecrets ? text : Texts.WithoutSecrets.Get(text);
-        _unexecuted = _portals[portal] = (text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)));
+        SqlSecrets hidden = statement.Sql.Hidden.With(text);
+        _unexecuted = _portals[portal] = (hidden.Text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)) { Hidden = hidden });
     }
 
     private Statement Execute(int end, (string Text, Request Request) portal)
@@ -155,8 +157,6 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     {
         public PostgresSql Sql => sql;
 
-        public bool HasSecrets => sql.HasSecrets;
-
         /// <summary>The types of its parameters.</summary>
         public List<long> Types { get; } = [];
 
@@ -165,7 +165,11 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     }
 
     /// <summary>An execution of a statement: the position of its message, and which columns are binary.</summary>
-    internal sealed record Request(int Position, Statement Statement, List<bool> Formats);
+    internal sealed record Request(int Position, Statement Statement, List<bool> Formats)
+    {
+        /// <summary>The secrets of the statement with its parameters.</summary>
+        public SqlSecrets Hidden { get; init; } = Statement.Sql.Hidden;
+    }
 
     /// <summary>The requests up to a Sync message, and the statements that the server was asked to describe.</summary>
     internal sealed class Batch

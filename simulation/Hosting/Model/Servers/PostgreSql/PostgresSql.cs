@@ -4,28 +4,32 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
-/// <summary>What follows from the text of a statement alone. If it mentions a secret, none of its text values are shown.</summary>
+/// <summary>What follows from the text of a statement alone.</summary>
 internal sealed partial class PostgresSql
 {
     private readonly string _whole;
+    private readonly string _withoutTexts;
     private bool? _mayWrite;
 
-    public PostgresSql(string whole)
+    /// <param name="sql">The statement as it was sent.</param>
+    /// <param name="shorten">Rewrites it before it is cut off.</param>
+    public PostgresSql(string sql, Func<string, string> shorten)
     {
-        _whole = whole;
-        string start = whole[..Math.Min(whole.Length, MessageText.ExaminedMax)];
-        HasSecrets = Secrets.AreMentionedIn(start);
-        Text = HasSecrets ? Literal().Replace(start, $"'{Secrets.Mask}'") : start;
-        IsRoutine = Housekeeping().IsMatch(Text);
+        _whole = shorten(sql);
+        Hidden = new SqlSecrets(sql);
+        string start = StartOf(_whole);
+        _withoutTexts = Secrets.AreMentionedIn(start) ? Literal().Replace(start, $"'{Secrets.Mask}'") : start;
+        Text = ReferenceEquals(Hidden.Text, sql) ? start : StartOf(shorten(Hidden.Text));
+        IsRoutine = Housekeeping().IsMatch(_withoutTexts);
     }
 
     public string Text { get; }
 
-    public bool HasSecrets { get; }
+    public SqlSecrets Hidden { get; }
 
     public bool IsRoutine { get; }
 
-    public string Name => field ??= SqlText.ShapeOf(Text);
+    public string Name => field ??= SqlText.ShapeOf(_withoutTexts);
 
     /// <summary>A simple query may have several statements. They are neither cut off nor masked, so they are not for output.</summary>
     public string[] Parts => field ??= SqlText.WholeShapesOf(_whole);
@@ -33,6 +37,8 @@ internal sealed partial class PostgresSql
     public string Shape => field ??= string.Join("; ", Parts);
 
     public bool MayWrite => _mayWrite ??= Array.Exists(Parts, SqlText.MayWrite);
+
+    private static string StartOf(string sql) => sql[..Math.Min(sql.Length, MessageText.ExaminedMax)];
 
     [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
     private static partial Regex Literal();

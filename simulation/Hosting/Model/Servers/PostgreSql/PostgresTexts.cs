@@ -10,9 +10,7 @@ internal sealed class PostgresTexts(Func<string, string> shorten)
     private const int StatementCharactersMax = 64 * 1024;
     private const int LineCharactersMax = 16 * 1024;
 
-    public TextCache<PostgresSql> Statements { get; } = new(sql => new PostgresSql(shorten(sql)), StatementCharactersMax);
-
-    public TextCache<string> WithoutSecrets { get; } = new(SqlText.HideSecrets, LineCharactersMax);
+    public TextCache<PostgresSql> Statements { get; } = new(sql => new PostgresSql(sql, shorten), StatementCharactersMax);
 
     public TextCache<(string Line, string Detail)> Lines { get; } =
         new(static text => (MessageText.Line(text), MessageText.Lines(text)), LineCharactersMax);
