@@ -57,6 +57,12 @@ internal abstract class Conversation
     /// <summary>Returns the transient error that the client receives in place of the server's answer.</summary>
     public abstract byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
 
+    /// <summary>
+    /// Whether an earlier refusal decides the answer to a request, although the server does not know that. An example is the commit of a
+    /// transaction that a real deadlock would have doomed. Such a request also passes <see cref="MakeFail"/> and <see cref="Refuse"/>.
+    /// </summary>
+    public virtual bool DependsOnRefusal(ReadOnlySpan<byte> request) => false;
+
     /// <summary>Returns a way to learn whether a call with <see cref="ObservedCall.HidesWrites"/> writes; null if there is none.</summary>
     public virtual IWriteProbe? ProbeWrites(ReadOnlySpan<byte> request) => null;
 

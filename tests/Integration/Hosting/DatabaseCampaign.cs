@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class DatabaseCampaign(PatchingFixture fixture) : IDisposable
 {
     private const string Sarif = "findings.sarif";
-    private const string Filter = "ClassName!~Localhost&ClassName!~Greeting&"
+    private const string Filter = "ClassName!~Localhost&ClassName!~Greeting&ClassName!~Doomed&ClassName!~Broken&"
         + "ClassName!~RowTests&ClassName!~CallTests&ClassName!~WalletTests&ClassName!~SchemaTests&ClassName!~LoginTests";
 
     private HostedTool? _tool;

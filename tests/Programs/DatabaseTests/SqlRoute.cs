@@ -59,6 +59,11 @@ internal static class SqlRoute
     private static async Task ExecuteAsync(DbConnection connection, string sql)
     {
         await connection.OpenAsync();
+        await RunAsync(connection, sql);
+    }
+
+    public static async Task RunAsync(DbConnection connection, string sql)
+    {
         await using DbCommand command = connection.CreateCommand();
 #pragma warning disable CA2100 // The tests provide all statements.
         command.CommandText = sql;

@@ -28,7 +28,10 @@ internal sealed class RoundTrip
     public bool MayNeedRefusal => Call is { IsLogged: true, Fault: null, Call.Protocol.HasRows: true }
         && !Call.Call.Faults.Contains(MachineFaultKind.TransientError);
 
-    public bool IsRefused => Call?.ActionOn(CallPart.Request) == CallAction.Refuse;
+    /// <summary>See <see cref="Conversation.DependsOnRefusal"/>.</summary>
+    public bool DependsOnRefusal { get; set; }
+
+    public bool IsRefused => DependsOnRefusal || Call?.ActionOn(CallPart.Request) == CallAction.Refuse;
 
     public bool LosesAnswer => Call?.ActionOn(CallPart.Answer) == CallAction.Lose;
 

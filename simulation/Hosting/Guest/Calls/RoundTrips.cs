@@ -16,6 +16,9 @@ internal sealed class RoundTrips
     private byte[] _plaintext = [];
     private bool _isReset;
 
+    // The latest call whose own fault was a refusal.
+    private RunningCall? _refused;
+
     public RoundTrips(WatchedConnection connection, Conversation conversation)
     {
         (_connection, _conversation) = (connection, conversation);
@@ -112,9 +115,16 @@ internal sealed class RoundTrips
                 return true;
             case CallAction.Hold when isFirst:
                 _connection.Hold(trip.Call, _connection.ServerEnd);
-                return false;
+                return trip.DependsOnRefusal && Refuse(trip, bytes);
             case CallAction.Refuse:
-                return Refuse(trip, bytes, isFirst);
+                if (isFirst)
+                {
+                    _connection.Client.Report(_refused = trip.Call);
+                }
+
+                return Refuse(trip, bytes);
+            case var _ when trip.DependsOnRefusal:
+                return Refuse(trip, bytes);
             default:
                 return TryHoldCommit(trip, bytes) || TryProbe(trip, bytes);
         }
@@ -149,6 +159,8 @@ internal sealed class RoundTrips
             }
         }
 
+        trip.DependsOnRefusal = _refused is not null && trip is { IsSent: true, FollowsOthers: false }
+            && Caller.Unsimulated(() => _conversation.DependsOnRefusal(trip.Sent));
         _unanswered.Add(trip);
     }
 
@@ -212,13 +224,8 @@ internal sealed class RoundTrips
         return true;
     }
 
-    private bool Refuse(RoundTrip trip, ReadOnlySpan<byte> bytes, bool isFirst)
+    private bool Refuse(RoundTrip trip, ReadOnlySpan<byte> bytes)
     {
-        if (isFirst)
-        {
-            _connection.Client.Report(trip.Call!);
-        }
-
         if (trip.FailsInServer)
         {
             return false;
@@ -304,9 +311,10 @@ internal sealed class RoundTrips
         _unanswered.Remove(trip);
         byte[] delivered = Caller.Unsimulated(() => trip.Complete(_conversation, answer));
         FollowProtocol();
-        if (trip.IsRefused)
+        bool keepsAnswer = trip.DependsOnRefusal && delivered.AsSpan().SequenceEqual(answer);
+        if (trip.IsRefused && !keepsAnswer)
         {
-            _connection.OnRefusing(trip.Call!);
+            _connection.OnRefusing(_refused!);
         }
 
         // The search for the cause of a failure omits a fault by the step of its event.

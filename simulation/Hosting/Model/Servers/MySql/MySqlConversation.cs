@@ -1,15 +1,21 @@
+using System.Text;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 
-/// <summary>A connection to MySQL or MariaDB. A refused call gets a deadlock, so the server rolls its whole transaction back.</summary>
+/// <summary>
+/// A connection to MySQL or MariaDB. A refused call gets a deadlock, so the server rolls its whole transaction back. For a transaction of
+/// XA, see <see cref="MySqlXa"/>.
+/// </summary>
 internal sealed class MySqlConversation : Conversation
 {
-    private const ushort Deadlock = 1213;
-
     private readonly MySqlDecoder _decoder = new();
+    private readonly MySqlXa _xa = new();
     private bool _isInTransaction;
+
+    // The server answers each of the commands that have replaced a refused one.
+    private int _replacements;
 
     public static CallProtocol Traits { get; } = new("MySQL", ServerRole.Database) { HasRows = true };
 
@@ -35,50 +41,94 @@ internal sealed class MySqlConversation : Conversation
         return !reader.IsCut || (_decoder.Login is not null && (_decoder.Capabilities & MySqlPackets.Compression) != 0);
     }
 
-    public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) =>
-        IsCommand(request) && !IsEncrypted && Decode(request, answer).IsCut ? null : answer.Length;
+    public override int? EndOfAnswer(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        if (_replacements > 0)
+        {
+            return MySqlPackets.PayloadsIn(answer).Count < _replacements ? null : answer.Length;
+        }
+
+        return IsCommand(request) && !IsEncrypted && Decode(request, answer).IsCut ? null : answer.Length;
+    }
 
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         (List<ProtocolMessage> messages, int[] positions, string[] statements, _) = Decode(request, answer);
-        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf)];
+        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf).Select(AsQuery)];
         bool isReplaceable = !IsEncrypted && messages.Count(static message => message.IsFromClient) == 1 && IsComplete(request);
         return shapes is [] ? null : Combine(statements.SelectMany(SqlText.ShapesOf), messages, positions) with
         {
             Statements = shapes,
             Writes = Array.Exists(shapes, SqlText.MayWrite),
             IsInTransaction = _isInTransaction,
-            Faults = CallFault.OfRoundTrip(isReplaceable && CanDeadlock(shapes)),
+            Faults = CallFault.OfRoundTrip(isReplaceable && _xa.AllowsDeadlock && CanDeadlock(shapes)),
         };
     }
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        IEnumerable<string> shapes = Decode(request, answer).Statements.SelectMany(SqlText.WholeShapesOf);
+        (List<ProtocolMessage> messages, _, string[] statements, _) = Decode(request, answer);
+        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf)];
         if (_decoder.Login is not null && (_decoder.Capabilities & MySqlPackets.Compression) != 0)
         {
             Obstacle = CallGaps.Compressed;
         }
 
-        _isInTransaction = shapes.Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
-        _isInTransaction &= request is not [_, _, _, 0, MySqlPackets.ResetConnection or MySqlPackets.ChangeUser, ..]
-            && answer is not [_, _, _, 1, MySqlPackets.Error, Deadlock & 0xFF, Deadlock >> 8, ..];
+        _replacements = 0;
+        if (request is [_, _, _, 0, MySqlPackets.ResetConnection or MySqlPackets.ChangeUser, ..])
+        {
+            _isInTransaction = false;
+            _xa.End();
+            return;
+        }
+
+        int? error = MySqlPackets.ErrorIn(answer);
+        _xa.OnAnswered(request, shapes, error, hasFailed: messages.Exists(static message => message.IsError));
+        bool isStillOpen = error != MySqlPackets.Deadlock && shapes.Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
+        _isInTransaction = _xa.IsOpen || isStillOpen;
     }
+
+    public override bool DependsOnRefusal(ReadOnlySpan<byte> request) => _xa.IsDoomed
+        && request is [_, _, _, 0, MySqlPackets.Query or MySqlPackets.Prepare or MySqlPackets.Execute, ..]
+        && MySqlPackets.PayloadsIn(request) is [_];
 
     public override byte[] MakeFail(ReadOnlySpan<byte> request)
     {
-        byte[] noAttributes = (_decoder.Capabilities & MySqlPackets.QueryAttributes) != 0 ? [0, 1] : [];
-        return MySqlPackets.Create(0, [MySqlPackets.Query, .. noAttributes, .. "ROLLBACK"u8]);
+        string[] commands = _xa.IsDoomed ? _xa.InPlaceOf(ShapesIn(request)) : _xa.IsOpen ? _xa.InPlaceOfVictim() : ["ROLLBACK"];
+        _replacements = commands.Length;
+        return commands is [] ? [.. request] : [.. commands.SelectMany(QueryOf)];
     }
 
-    public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => MySqlPackets.Create(1, [
-        MySqlPackets.Error, .. BitConverter.GetBytes(Deadlock),
-        .. "#40001Deadlock found when trying to get lock; try restarting transaction"u8,
-    ]);
+    public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
+    {
+        if (_xa.IsDoomed)
+        {
+            return _xa.Translate(ShapesIn(request), answer);
+        }
+
+        if (_xa.IsOpen)
+        {
+            _xa.Doom(answer);
+        }
+
+        return MySqlPackets.ErrorOf(MySqlPackets.Deadlock, "40001", "Deadlock found when trying to get lock; try restarting transaction");
+    }
 
     protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
 
     private static bool IsCommand(ReadOnlySpan<byte> request) => request is [_, _, _, 0, not MySqlPackets.ChangeUser, ..];
+
+    // Unlike in PostgreSQL, DO is a query whose result is discarded, as in DO RELEASE_LOCK('name').
+    private static string AsQuery(string shape) =>
+        shape.StartsWith("DO ", StringComparison.OrdinalIgnoreCase) ? $"SELECT{shape[2..]}" : shape;
+
+    private byte[] QueryOf(string command)
+    {
+        byte[] noAttributes = (_decoder.Capabilities & MySqlPackets.QueryAttributes) != 0 ? [0, 1] : [];
+        return MySqlPackets.Create(0, [MySqlPackets.Query, .. noAttributes, .. Encoding.Latin1.GetBytes(command)]);
+    }
+
+    private string[] ShapesIn(ReadOnlySpan<byte> request) => [.. Decode(request, []).Statements.SelectMany(SqlText.WholeShapesOf)];
 
     // No part of the batch is executed, so none of the statements before the victim may commit.
     private bool CanDeadlock(string[] shapes) => Array.Find(shapes, static shape =>

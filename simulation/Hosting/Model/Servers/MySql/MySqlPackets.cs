@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
@@ -25,8 +26,32 @@ internal static class MySqlPackets
     /// <summary>The length of a login before the name of the user. A request for TLS ends there.</summary>
     public const int LoginHeadBytes = 32;
 
+    /// <summary>The code of an error: <c>ER_LOCK_DEADLOCK</c>, <c>ER_XAER_RMFAIL</c> and <c>ER_XA_RBDEADLOCK</c>.</summary>
+    public const ushort Deadlock = 1213, WrongXaState = 1399, XaRolledBack = 1614;
+
     public static byte[] Create(int sequence, ReadOnlySpan<byte> payload) =>
         [.. BitConverter.GetBytes(payload.Length | (sequence << 24)), .. payload];
+
+    /// <summary>Returns a whole answer that is an error.</summary>
+    public static byte[] ErrorOf(ushort code, string state, string message) =>
+        Create(1, [Error, .. BitConverter.GetBytes(code), .. Encoding.UTF8.GetBytes($"#{state}{message}")]);
+
+    /// <summary>Returns the code if an answer begins with an error.</summary>
+    public static int? ErrorIn(ReadOnlySpan<byte> answer) =>
+        answer is [_, _, _, 1, Error, var low, var high, ..] ? low | (high << 8) : null;
+
+    /// <summary>Returns the payloads of the complete packets.</summary>
+    public static List<byte[]> PayloadsIn(ReadOnlySpan<byte> bytes)
+    {
+        var reader = new ByteReader(bytes);
+        List<byte[]> payloads = [];
+        while (reader.HasMore && reader.Packet() is var payload && !reader.IsCut)
+        {
+            payloads.Add([.. payload]);
+        }
+
+        return payloads;
+    }
 
     public static bool IsLogin(ReadOnlySpan<byte> client) => client is [_, _, 0, 1 or 2, _, var flags, ..]
         && ((flags << 8) & Version41) != 0 && client.Length >= HeaderBytes + LoginHeadBytes && !client[14..32].ContainsAnyExcept((byte)0);

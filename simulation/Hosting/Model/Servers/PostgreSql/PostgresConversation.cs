@@ -20,6 +20,9 @@ internal sealed class PostgresConversation : Conversation
     private Transaction _transaction;
     private bool _isInTransaction;
 
+    // The statement that has got an injected serialization failure in this transaction.
+    private string? _conflicting;
+
     // The COPY whose data the server awaits.
     private Statement? _copy;
 
@@ -111,6 +114,7 @@ internal sealed class PostgresConversation : Conversation
             char status = (char)answer[end - 1];
             _isInTransaction = status != 'I';
             _transaction = _isInTransaction ? _transaction with { HasFailed = status == 'E' } : default;
+            _conflicting = _isInTransaction ? _conflicting : null;
         }
 
         if (!CheckLimits.PreparedStatements.Allows(_prepared.Count, NoteGap))
@@ -138,11 +142,15 @@ internal sealed class PostgresConversation : Conversation
             return [.. answer];
         }
 
+        _conflicting = error == Deadlock ? _conflicting : TextOfVictim(request);
         char replaced = request[victim] == 'Q' ? 'C' : 'E';
         (_, int start, int end) = PostgresFrames.In(answer).FindLast(frame => frame.Type == replaced);
         return end == 0 ? [.. answer]
             : [.. answer[..start], .. PostgresFrames.Create('E', $"SERROR\0VERROR\0{error}\0\0"), .. answer[end..]];
     }
+
+    // ROLLBACK TO SAVEPOINT keeps the snapshot of the transaction, so the same statement meets the same conflict again.
+    public override bool DependsOnRefusal(ReadOnlySpan<byte> request) => _conflicting is not null && TextOfVictim(request) == _conflicting;
 
     public override IWriteProbe? ProbeWrites(ReadOnlySpan<byte> request)
     {
@@ -205,6 +213,18 @@ internal sealed class PostgresConversation : Conversation
         }
 
         return FunctionCallsIn(statements) is [var first, ..] ? (first.Execution.Start, first.Execution.End, Deadlock) : null;
+    }
+
+    private string? TextOfVictim(ReadOnlySpan<byte> request)
+    {
+        Statement[] statements = Decode(request, [], out List<ProtocolMessage> messages);
+        if (FindVictim(statements) is not var (start, end, _))
+        {
+            return null;
+        }
+
+        Statement victim = statements.First(one => (one.Execution.Start, one.Execution.End) == (start, end));
+        return TextOf(messages[victim.Position]);
     }
 
     private List<Statement> FunctionCallsIn(Statement[] statements) =>
