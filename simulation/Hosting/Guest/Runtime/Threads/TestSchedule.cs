@@ -180,7 +180,7 @@ internal sealed class TestSchedule
         Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step
             ? step - 1 : result.Step,
         Usage = result.Usage | (_usesThreads ? TestUsage.Threads : TestUsage.None),
-        Explanation = _log?.Explain() ?? [],
+        Explanation = [.. _log?.Explain() ?? [], .. result.Explanation],
         Timeline = _log?.Timeline.ToList() ?? [],
     };
 

@@ -19,6 +19,7 @@ internal sealed class TestObserver
     private readonly TestSession _session;
     private readonly StaticFields _fields = new();
     private readonly FailedTasks _failures;
+    private readonly ServerExceptions _serverExceptions;
     private readonly TestLeaks _leaks;
     private readonly Func<bool> _hasFaults;
 
@@ -37,6 +38,7 @@ internal sealed class TestObserver
         session.Starting += _ => AppDomain.CurrentDomain.FirstChanceException += (_, raised) => Outside.OnThrown(raised.Exception);
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
+        _serverExceptions = new ServerExceptions(session, own);
         _leaks = new TestLeaks(session, threads, own, _singleton);
         if (session.Run is { Tests: [_], Requests: null or { Target: null } })
         {
@@ -48,6 +50,7 @@ internal sealed class TestObserver
         session.Began += _ =>
         {
             _hasBegun = true;
+            _serverExceptions.OnTestBegan();
             Hangs.Restart();
         };
         session.Finished += () =>
@@ -131,6 +134,9 @@ internal sealed class TestObserver
                 break;
             case ThreadCall.EndInitializer when self.Initializers == 1 && _singleton.Value == self:
                 _singleton.Value = null;
+                break;
+            case ThreadCall.CreateException or ThreadCall.Rethrow:
+                _serverExceptions.OnThrown((Exception)subject!);
                 break;
             case ThreadCall.InspectTask when subject is Task { IsFaulted: true } inspected:
                 _failures.OnInspected(inspected);
@@ -272,6 +278,7 @@ internal sealed class TestObserver
             result = _failures.Judge(result) ?? JudgeLeaks(result);
         }
 
+        result = _serverExceptions.Explain(result);
         return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with
         {
             HasFaults = _hasFaults(),
