@@ -43,11 +43,20 @@ internal sealed partial class Baseline
         return Parse(TextFile.Lines(bytes), path);
     }
 
-    /// <summary>A finding needs its own line, or lines that cover all of its routes and rules.</summary>
+    /// <summary>A finding needs its own line, or each of its routes needs lines for all of its rules or for all of its doubts.</summary>
     public bool Accepts(Finding finding)
     {
-        bool IsCovered((string Rule, string Route) breach) => _lines.Values.Any(line => line.Covers(breach.Rule, breach.Route));
-        return _lines.Values.Any(line => line.Lists(finding)) || (finding.Routes is not [] && BreachesOf(finding).All(IsCovered));
+        if (_lines.Values.Any(line => line.Lists(finding)))
+        {
+            return true;
+        }
+
+        return finding.Routes is not [] && finding.Routes.All(route => AcceptsRules(route) || AcceptsDoubts(route));
+
+        bool AcceptsRules(string route) => RulesOf(finding).All(rule => _lines.Values.Any(line => line.Covers(rule, route)));
+
+        bool AcceptsDoubts(string route) =>
+            finding.Doubts is not [] && finding.Doubts.All(doubt => _lines.Values.Any(line => line.Dispels(doubt, route)));
     }
 
     /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
@@ -69,7 +78,7 @@ internal sealed partial class Baseline
     public IEnumerable<BaselineLine> Unused(IReadOnlyList<Finding> findings, IEnumerable<string> usedTables) =>
         from line in _lines.Values
         where !usedTables.Contains(line.Table)
-        where !findings.Any(finding => line.Lists(finding) || BreachesOf(finding).Any(one => line.Covers(one.Rule, one.Route)))
+        where !findings.Any(finding => Concerns(line, finding))
         select line;
 
     /// <summary>Lines that people write come first, because they may be misspelled.</summary>
@@ -108,10 +117,10 @@ internal sealed partial class Baseline
         }
     }
 
-    private static IEnumerable<(string Rule, string Route)> BreachesOf(Finding finding) =>
-        from rule in finding.OtherRules.Prepend(finding.Rule)
-        from route in finding.Routes
-        select (rule, route);
+    private static IEnumerable<string> RulesOf(Finding finding) => finding.OtherRules.Prepend(finding.Rule);
+
+    private static bool Concerns(BaselineLine line, Finding finding) => line.Lists(finding) || finding.Routes.Any(route =>
+        RulesOf(finding).Any(rule => line.Covers(rule, route)) || finding.Doubts.Any(doubt => line.Dispels(doubt, route)));
 
     private static Baseline Parse(IEnumerable<TextLine> lines, string path)
     {
@@ -184,16 +193,22 @@ internal sealed partial class Baseline
         {
             throw new UsageException(
                 $"{place}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature; "
-                + $"or 'table NAME', 'route METHOD /PATH', 'rule NAME' or 'rule NAME METHOD /PATH'{LookAlikes.HintFor(text)}");
+                + $"or 'table NAME', 'route METHOD /PATH', 'rule NAME [METHOD /PATH]' or 'doubt NAME [METHOD /PATH]'"
+                + LookAlikes.HintFor(text));
         }
 
-        string[] rules = [.. RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal)];
-        if (line.Rule is { } name && !rules.Contains(name))
+        CheckName("rule", line.Rule, RequestRules.All.Select(static rule => rule.Name), place);
+        CheckName("doubt", line.Doubt, RequestRules.Doubts.Select(static doubt => doubt.Name), place);
+        return line;
+    }
+
+    private static void CheckName(string kind, string? name, IEnumerable<string> known, string place)
+    {
+        if (name is not null && !known.Contains(name))
         {
             throw new UsageException(
-                $"{place}: there is no rule '{SafeText.Printable(name)}'{LookAlikes.HintFor(name)}; there are: {string.Join(", ", rules)}");
+                $"{place}: there is no {kind} '{SafeText.Printable(name)}'{LookAlikes.HintFor(name)}; "
+                + $"there are: {string.Join(", ", known.Order(StringComparer.Ordinal))}");
         }
-
-        return line;
     }
 }

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
-/// <summary>One entry of a <see cref="Baseline"/>: a finding, a table, a route or a rule.</summary>
+/// <summary>One entry of a <see cref="Baseline"/>: a finding, a table, a route, a rule or a doubt.</summary>
 /// <param name="Text">The line as it was written, with its trailing comment but without indentation.</param>
 internal sealed partial record BaselineLine(string Text)
 {
@@ -22,6 +22,8 @@ internal sealed partial record BaselineLine(string Text)
     public string? Table { get; private init; }
 
     public string? Rule { get; private init; }
+
+    public string? Doubt { get; private init; }
 
     public string WithoutComment => TrailingComment.Replace(Text, string.Empty).TrimEnd();
 
@@ -51,6 +53,9 @@ internal sealed partial record BaselineLine(string Text)
             ("route", [_, .. [_, ..] route]) => line with { Route = string.Join(' ', route) },
             ("rule", [_, var rule]) => line with { Rule = rule },
             ("rule", [_, var rule, .. var route]) => line with { Rule = rule, Route = string.Join(' ', route) },
+            ("doubt", [_, var doubt]) => line with { Doubt = doubt },
+            ("doubt", [_, var doubt, .. var route]) when !SpacedFields.IsMatch(line.Text) =>
+                line with { Doubt = doubt, Route = string.Join(' ', route) },
             _ when SpacedFields.Match(line.Text) is { Success: true, Groups: var found } =>
                 line with { Suite = found["suite"].Value, Subject = found["subject"].Value, Kind = found["kind"].Value },
             _ => null,
@@ -69,13 +74,12 @@ internal sealed partial record BaselineLine(string Text)
     /// <summary>Whether it accepts that a route breaks a rule.</summary>
     public bool Covers(string rule, string route)
     {
-        if (Route is null)
-        {
-            return Rule == rule;
-        }
-
-        return (Rule is null || Rule == rule) && WithUpperMethod(Route) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
+        bool isOfWholeRoute = this is { Rule: null, Doubt: null, Route: not null };
+        return (isOfWholeRoute || Rule == rule) && Includes(route);
     }
+
+    /// <summary>Whether it accepts the warnings of a route that have a doubt.</summary>
+    public bool Dispels(string doubt, string route) => Doubt == doubt && Includes(route);
 
     /// <summary>Whether it is about this route alone.</summary>
     public bool Names(string route) =>
@@ -101,6 +105,9 @@ internal sealed partial record BaselineLine(string Text)
     };
 
     private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
+
+    private bool Includes(string route) =>
+        Route is null || WithUpperMethod(Route) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
 
     private bool ListsAs(Finding finding, FindingRank rank) => finding.Signatures.Any(signature => Is(FieldsOf(finding, rank, signature)));
 

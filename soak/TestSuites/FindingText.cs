@@ -49,6 +49,7 @@ internal static class FindingText
             Violation = violation with { Name = verdict.Cause, Detail = null },
             Rule = verdict.Rule.Name,
             OtherRules = found.OtherRules,
+            Doubts = found.Doubts,
             Routes = found.Routes,
         };
     }
@@ -152,6 +153,7 @@ internal static class FindingText
         .. TestText.Lines(verdict.Explanation, linesMax),
         .. verdict.Advice,
         .. finding.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
+        .. finding.Doubts.Except(verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
         .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding, verdict)}", 1),
         .. TestText.Lines($"Test: {finding.Test}", 1),
     ];
@@ -174,7 +176,7 @@ internal static class FindingText
 
     private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)
     {
-        if (verdict.DoubtfulTable is { } table)
+        if (verdict.AcceptableTable is { } table)
         {
             return $"table {table}";
         }

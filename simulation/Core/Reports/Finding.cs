@@ -25,6 +25,9 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>Further rules that have failed with the same signature.</summary>
     public IReadOnlyList<string> OtherRules { get; init; } = [];
 
+    /// <summary>The names of the reasons for which a finding about a request is only a warning.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
     /// <summary>Each identifies it within its subject, across runs and edits. A baseline gets the first, and accepts any.</summary>
     public IReadOnlyList<string> Signatures { get; init; } = [$"{Violation.Class} {ViolationSignature.Of(Violation)}"];
 

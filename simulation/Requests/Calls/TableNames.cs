@@ -21,6 +21,9 @@ internal static partial class TableNames
     [GeneratedRegex(Identifier + @"\s*<(?!>)", Options)]
     private static partial Regex UpperLimit { get; }
 
+    [GeneratedRegex(@"(?<=\bWHERE\b.*)" + Identifier + @"\)?\s*=\s*(?:\w*\()?\?", Options)]
+    private static partial Regex Equality { get; }
+
     [GeneratedRegex(@"^\s*(?:CREATE|ALTER|DROP|DO)\b|\bFROM\s+(?:information_schema\.|pg_|sqlite_master\b)", Options)]
     private static partial Regex Schema { get; }
 
@@ -38,6 +41,9 @@ internal static partial class TableNames
 
     /// <summary>Whether a statement asks if a column is null.</summary>
     public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));
+
+    /// <summary>Whether a condition asks if a column has a given value, as <c>WHERE code = ?</c> does.</summary>
+    public static bool IsCompared(string column, ObservedCall call) => Find(Equality, call).Any(name => Matches(name, column));
 
     /// <summary>Whether a statement asks if a column is below a value.</summary>
     public static bool IsLimited(string column, ObservedCall call) => Find(UpperLimit, call).Any(name => Matches(name, column));

@@ -1,12 +1,13 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
+// SimGraph has no specification of an application, so the application is its own reference. Screening executes each request several times
+// without a fault, and restores the rows in between: alone, twice in a row, and in both orders with each partner. What differs between
+// equal executions is generated, such as a key, and is not compared. What remains is the effect that a trial should have too.
 /// <summary>What a request does without faults: alone, and in sequence with a partner or a second copy.</summary>
 internal sealed class Expectation
 {
@@ -14,43 +15,40 @@ internal sealed class Expectation
 
     /// <param name="plan">A plan with at least one execution of the request alone.</param>
     /// <param name="partner">The index of the partner; null for a second copy.</param>
-    /// <param name="omitted">Changes that are left out, besides those of the accepted tables.</param>
-    public Expectation(RequestPlan plan, int? partner, params IReadOnlyList<Hint> omitted)
+    public Expectation(RequestPlan plan, int? partner)
     {
         TrialResult[] references = [.. plan.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)];
-        TrialResult[] sequences = Array.FindAll(references, one => one.Trial.Partner == partner && one.Second is not null);
-        ILookup<bool, RequestOutcome> firsts =
-            references.ToLookup(static one => one.Trial.Kind == Reference.PartnerFirst, static one => one.First);
+        TrialResult[] sequences = [.. references.Where(one => one.Trial.Partner == partner).Where(static one => one.Second is not null)];
+        ILookup<bool, RequestOutcome> firsts = references.ToLookup(IsPartnerFirst, static one => one.First);
         RequestOutcome[] alone = [.. firsts[false]], partnerAlone = [.. firsts[true]];
-        IEnumerable<IEnumerable<RequestOutcome>> seconds = sequences.GroupBy(static one => one.Trial.Kind, static one => one.Second!);
-
-        _all = [.. references.SelectMany(OutcomesOf)];
+        IEnumerable<IEnumerable<RequestOutcome>> seconds = sequences.GroupBy(IsPartnerFirst, static one => one.Second!);
+        _all = [.. references.SelectMany(static one => one.Outcomes())];
         (Plan, Alone) = (plan, alone[0]);
-        Orders = [.. sequences.DistinctBy(static one => one.Trial.Kind)];
+        Orders = [.. sequences.DistinctBy(IsPartnerFirst)];
         Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
         Answers = new AnswerReader(alone);
         OtherAnswers = partnerAlone is [] ? Answers : new AnswerReader(partnerAlone);
-        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsOmitted, IsQuery ? null : Alone);
+        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsAccepted, IsQuery ? null : Alone);
         Once = Reader.Read(Alone);
 
-        bool IsOmitted(string subject, string? cell) =>
-            omitted.Any(hint => hint.Subject == subject && hint.Cell == cell)
-            || (cell is null && plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, subject)));
+        bool IsAccepted(string table) => plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table));
     }
 
     public RequestPlan Plan { get; }
 
+    /// <summary>The first execution of the request alone.</summary>
     public RequestOutcome Alone { get; }
 
+    /// <summary>The effect of <see cref="Alone"/>.</summary>
     public Effect Once { get; }
 
     /// <summary>The effect of the first of the <see cref="Orders"/>, or <see cref="Once"/> if its second request is refused.</summary>
     public Effect Twice => field ??= Orders is [var order, ..] && AcceptsSecond(order) ? Reader.Read(order.Second!) : Once;
 
-    /// <summary>The parts of all executions without faults.</summary>
+    /// <summary>The changes of all executions without faults.</summary>
     public Effect Known => field ??= new(_all.SelectMany(outcome => Reader.Read(outcome).Parts));
 
-    /// <summary>The sequences of two requests.</summary>
+    /// <summary>The sequences of two requests: one for a second copy, and two for a partner.</summary>
     public TrialResult[] Orders { get; }
 
     public EffectReader Reader { get; }
@@ -60,44 +58,82 @@ internal sealed class Expectation
     /// <summary>The answers to the partner or the second copy.</summary>
     public AnswerReader OtherAnswers { get; }
 
-    /// <summary>False if the answer depends on state that is not restored.</summary>
+    /// <summary>False if the status depends on state that is not restored, such as a rate limit in memory.</summary>
     public bool Repeats { get; }
 
     public bool IsQuery => Plan.IsQuery;
 
-    public static RequestOutcome[] OutcomesOf(TrialResult trial) => trial.Second is { } second ? [trial.First, second] : [trial.First];
+    public static bool IsPartnerFirst(TrialResult order) => order.Trial.Kind == Reference.PartnerFirst;
 
-    public bool CanCompare(TrialResult trial) =>
-        Repeats && !_all.Concat(OutcomesOf(trial)).Any(static one => one.Rows.Any(static row => row.Kind == RowChangeKind.Unknown));
+    public bool CanCompare(TrialResult trial) => Repeats && !_all.Concat(trial.Outcomes()).Any(static outcome => outcome.HasUnknownRows);
 
     /// <summary>Whether something also happens without a fault.</summary>
     public bool Includes(Predicate<RequestOutcome> condition) => Array.Exists(_all, condition);
 
     public AnswerKind SecondAnswerOf(TrialResult order) =>
-        (order.Trial.Kind == Reference.PartnerFirst ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
+        (IsPartnerFirst(order) ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
 
-    /// <summary>Another flag in an answer is no refusal if the request has changed existing data, as a toggle does.</summary>
+    /// <summary>Whether the second request of a sequence succeeds.</summary>
     public bool AcceptsSecond(TrialResult order)
     {
-        Effect first = Reader.Read(order.First), both = Reader.Read(order.Second!);
-        bool changesData = !first.Without(both).IsEmpty || both.Without(first).Where(static part => !part.IsInsertion).HasData;
         AnswerKind answer = SecondAnswerOf(order);
-        return answer < AnswerKind.OtherFlag || (answer < AnswerKind.Error && changesData);
+        if (answer == AnswerKind.Error)
+        {
+            return false;
+        }
+
+        if (answer < AnswerKind.OtherFlag)
+        {
+            return true;
+        }
+
+        // {"ok": false} is a refusal, but {"liked": false} is the answer of a toggle. Only the toggle changes existing data again.
+        Effect first = Reader.Read(order.First), both = Reader.Read(order.Second!);
+        return !first.Without(both).IsEmpty || both.Without(first).Where(static part => !part.IsInsertion).HasData;
     }
 
     /// <summary>Whether only background work makes these changes, so that their number may depend on the time that has passed.</summary>
-    public bool IsBackground(Effect effect) => !effect.IsEmpty && effect.Parts.DistinctBy(static part => part.Subject).All(part =>
+    public bool IsBackground(Effect effect) => effect.HasOnly(part =>
     {
-        ObservedCall[] writers = [.. Alone.Calls.Where(call => call.Effect == part.Subject || TableNames.IsWritten(part.Subject, call))];
-        return writers is [_, ..] && Array.TrueForAll(writers, static call => call.Owner == CallOwners.Background);
+        ObservedCall[] writers = [.. Alone.Calls.Where(part.MayBeMadeBy)];
+        return writers is not [] && Array.TrueForAll(writers, static call => call.Owner == CallOwners.Background);
     });
 
-    /// <summary>Whether a number grows. If a second copy writes the same number again, it is only set, as a duration is.</summary>
+    /// <summary>Whether a number accumulates, as a balance does. A duration does not: a second copy writes the same number again.</summary>
     public bool IsAmount(EffectPart part)
     {
-        bool isRewritten = Orders is [var order] && AcceptsSecond(order) && Once.At(part).Any(Twice.Contains)
-            && !Once.At(part).Any(usual => part.Growth == 2 * usual.Growth)
-            && order.Second!.Calls.Any(call => TableNames.IsWritten(part.Subject, call));
-        return part.Growth is not null && !isRewritten;
+        if (part.Growth is null)
+        {
+            return false;
+        }
+
+        if (Orders is not [var order] || !AcceptsSecond(order) || Once.At(part).Any(usual => part.Growth == 2 * usual.Growth))
+        {
+            return true;
+        }
+
+        bool isWrittenAgain = order.Second!.Calls.Any(part.MayBeMadeBy);
+        bool keepsItsValue = Once.At(part).Any(Twice.Contains);
+        return !(isWrittenAgain && keepsItsValue);
+    }
+
+    /// <summary>Whether a request that is refused changes a table too, as it does with a log of attempts or a rate limit.</summary>
+    public bool IsWrittenByRefusals(string table) => Orders.Where(order => !AcceptsSecond(order))
+        .Any(order => Reader.Read(order.Second!).Without(Reader.Read(order.First)).Has(part => part.Subject == table));
+
+    /// <summary>
+    /// Returns the calls that a repetition sends to other services again, although it finds all rows as it would leave them. For example,
+    /// each <c>PUT /jobs/7/done</c> starts the next job. Calls with a repeated key count once, and so are not among them.
+    /// </summary>
+    /// <param name="both">The effect of a complete request and of its repetition.</param>
+    public Effect CallsSentAgainIn(Effect both)
+    {
+        if (Once.Rows.IsEmpty || !both.Rows.WithoutTimestamps().Is(Once.Rows.WithoutTimestamps()))
+        {
+            return Effect.None;
+        }
+
+        return both.DuplicatesOf(Once).Where(static part =>
+            part.Call is { Protocol.Role: ServerRole.Service, IsIdempotent: false, Owner: not CallOwners.Background });
     }
 }

@@ -5,7 +5,15 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
-/// <summary>Divides the effect of a request with one failed call into what is missing, repeated, and written by error handlers.</summary>
+// A request with a failed call should have its usual effect or none. This class sorts every difference from the usual effect into one of
+// five groups, so that each rule can ask for the group that it is about. Take a payment that usually debits 30, and inserts a receipt:
+//
+//   Missing        the receipt is not there
+//   Duplicates     there are two receipts
+//   Doubled        60 are debited
+//   HandlerWrites  a catch block has inserted a row with the state "failed"
+//   Unusual        anything else, such as a receipt with another sum
+/// <summary>Compares the effect of a request under a fault with its effect without one.</summary>
 internal sealed class FaultEvidence
 {
     private readonly Evidence _evidence;
@@ -15,32 +23,34 @@ internal sealed class FaultEvidence
     {
         _evidence = evidence;
         _repeatsWrite = evidence.FindRepeatedCall(static call => call.Writes) is not null;
+
+        // A fault in background work cannot change the body of the answer, so only the status counts then.
         HasFailed = evidence.Answer >= (evidence.IsBackground ? AnswerKind.Error : AnswerKind.OtherFlag);
-        MayHaveFailed = HasFailed || evidence.IsDirect || (evidence is { IsBackground: false, Answer: AnswerKind.OtherText });
+        MayHaveFailed = HasFailed || evidence is { IsDirect: true } or { IsBackground: false, Answer: AnswerKind.OtherText };
 
         ObservedCall[] handling = [.. evidence.CallsAfterFault.Where(IsOfErrorHandler)];
-        Notes = evidence.Committed.Where(part => MayBeNote(part) && handling.Any(call => TableNames.IsWritten(part.Subject, call)));
-        Effect = evidence.Committed.Without(Notes);
-        Retried = evidence.Trial.Second is { } retry ? evidence.Expected.Reader.Read(retry).Without(Notes) : null;
-
+        HandlerWrites = evidence.Committed.Where(MayDescribeFailure).Where(part => handling.Any(part.MayBeMadeBy));
+        Effect = evidence.Committed.Without(HandlerWrites);
+        Retried = evidence.Trial.Second is { } retry ? evidence.Expected.Reader.Read(retry).Without(HandlerWrites) : null;
         Duplicates = Effect.DuplicatesOf(Once);
         Doubled = Effect.Without(Once).Without(Effect.Beyond(Once)).Where(IsDoubled);
         Unusual = Effect.Without(Once).Without(Duplicates).Without(Doubled);
         Missing = Once.Without(Effect).Beyond(Doubled);
-        Refunds = Missing.Has(part => part.Growth is not null && !evidence.Committed.At(part).Any()
-            && handling.Any(call => TableNames.IsWritten(part.Subject, call)));
+        Refunds = Missing.Where(static part => part.Growth is not null)
+            .Where(part => !evidence.Committed.At(part).Any())
+            .Has(part => handling.Any(part.MayBeMadeBy));
     }
 
-    /// <summary>Whether the client has been notified of a failure.</summary>
+    /// <summary>Whether the client has been told of a failure, by the status or by a flag such as <c>{"ok": false}</c>.</summary>
     public bool HasFailed { get; }
 
     /// <summary>The result of a method may report a failure too, and so may another text in a successful answer.</summary>
     public bool MayHaveFailed { get; }
 
-    /// <summary>What the application has written about the failure, such as a payment in the state "failed".</summary>
-    public Effect Notes { get; }
+    /// <summary>What an error handler has written about the failure, such as a payment in the state "failed".</summary>
+    public Effect HandlerWrites { get; }
 
-    /// <summary>The committed changes without the <see cref="Notes"/>.</summary>
+    /// <summary>The committed changes without the <see cref="HandlerWrites"/>.</summary>
     public Effect Effect { get; }
 
     /// <summary>The same after a retry of the client; null if there was none.</summary>
@@ -55,48 +65,143 @@ internal sealed class FaultEvidence
     /// <summary>The other changes that an execution without the fault lacks.</summary>
     public Effect Unusual { get; }
 
+    /// <summary>The usual changes that are not there.</summary>
     public Effect Missing { get; }
 
     /// <summary>Whether an error handler has changed an amount back.</summary>
     public bool Refunds { get; }
 
-    /// <summary>Whether the notes are in the tables of the usual effect, and not merely in a log of errors.</summary>
-    public bool MarksFailure => Notes.Tables.Intersect(Once.Tables).Any();
+    /// <summary>Whether the error handler has written to a table of the usual effect, and not merely to a log of errors.</summary>
+    public bool MarksFailure => HandlerWrites.Tables.Intersect(Once.Tables).Any();
+
+    /// <summary>Whether a row is gone that a request without the fault keeps.</summary>
+    public bool DeletesRow => Unusual.Has(static part => part.IsDeletion);
+
+    /// <summary>Whether the request and its retry together have exactly the usual effect.</summary>
+    public bool RetryCompletes => Retried?.Is(Once) == true;
+
+    /// <summary>Whether a usual change is still missing after a retry.</summary>
+    public bool RetryLeavesGap => Retried is { } both && !Once.Without(both).IsEmpty;
+
+    /// <summary>The changes of <see cref="Missing"/> for which nothing equivalent was written.</summary>
+    public Effect Lost
+    {
+        get
+        {
+            // A worker may note a failed attempt in the row of a job that it then finishes.
+            Effect missing = _evidence.IsBackground ? Missing.Beyond(HandlerWrites) : Missing;
+            return missing.Where(usual => !Unusual.At(usual).Any(row => OnlyAddsTimestamps(row, usual)));
+        }
+    }
 
     /// <summary>The calls that the retry of an incomplete request has sent again, if they are all that is wrong.</summary>
-    public Effect CallsOfRetry => Retried is { } both && !Missing.IsEmpty && (!Effect.Rows.HasData || both.Without(Once).Rows.IsEmpty)
-        ? both.DuplicatesOf(Once).Calls : Effect.None;
+    public Effect CallsOfRetry
+    {
+        get
+        {
+            if (Retried is not { } both || Missing.IsEmpty)
+            {
+                return Effect.None;
+            }
+
+            bool leavesWrongRows = Effect.Rows.HasData && !both.Without(Once).Rows.IsEmpty;
+            return leavesWrongRows ? Effect.None : both.DuplicatesOf(Once).Calls;
+        }
+    }
 
     private Effect Once => _evidence.Once;
 
     private Effect Twice => _evidence.Expected.Twice;
 
-    // A request may not notice its cancellation, so its later calls need not be those of a handler.
-    private bool IsOfErrorHandler(ObservedCall call) =>
-        (MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Trial.Trial.Kind is not CancellationTrial)
-        || !_evidence.Expected.Alone.Calls.Any(usual => usual.Name == call.Name);
+    /// <summary>Whether a new row is left in an earlier state than usual, such as a payment that is still "pending".</summary>
+    public bool LeavesUnfinishedRow() =>
+        Unusual.Where(static part => part.IsInsertion).Has(row => Missing.At(row).Any(usual => IsUnfinished(row, usual)));
 
-    private bool MayBeNote(EffectPart part) =>
-        (part.IsInsertion || part.IsUpdate) && !Once.Contains(part) && !Twice.Contains(part) && FactorOf(part) is null;
+    // A row shows that it is unfinished by a label, by an expiry time, or by nothing but a missing timestamp.
+    private static bool IsUnfinished(EffectPart row, EffectPart usual)
+    {
+        ILookup<string, Cell> cells = row.Cells.ToLookup(static cell => cell.Path);
+        Cell[] differing = [.. usual.Cells.Where(static cell => !cell.IsTimestamp)
+            .Where(cell => cells[cell.Path].All(own => own.Compared != cell.Compared))];
+        bool hasOtherLabel = differing.Where(static cell => Values.MayBeLabel(cell.New))
+            .Any(cell => cells[cell.Path].Any(static own => Values.MayBeLabel(own.New)));
+        bool expires = row.Cells.ExceptBy(usual.Cells.Select(static cell => cell.Path), static cell => cell.Path)
+            .Any(static cell => Values.TimeOf(cell.New) is not null);
+        return differing is [] || hasOtherLabel || expires;
+    }
 
-    private bool IsDoubled(EffectPart part) => !part.IsCall && (Twice.Contains(part) || FactorOf(part) > 1 || IsExtendedAgain(part));
+    private static bool OnlyAddsTimestamps(EffectPart row, EffectPart usual) =>
+        row.Cells.Count > usual.Cells.Count && new Effect([row]).WithoutTimestamps().Is(new Effect([usual]).WithoutTimestamps());
 
-    private bool IsExtendedAgain(EffectPart part) =>
-        _repeatsWrite && part.IsUpdate && part.Growth is null && Once.At(part).Any(usual =>
-            usual.Cells[0] is { Old: var old, Compared: { } once } && once.Length > (old?.Length ?? 0)
-            && part.Cells[0].Compared == once + once[(old?.Length ?? 0)..]);
+    private bool IsOfErrorHandler(ObservedCall call)
+    {
+        if (_evidence.Expected.Alone.Calls.All(usual => usual.Name != call.Name))
+        {
+            return true;
+        }
+
+        // A handler may use the usual statement with other values. But a request may not notice its cancellation, and simply continue.
+        return MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Kind is not CancellationTrial;
+    }
+
+    // A handler stores a state or a message. A multiple of a usual amount is a change of money or stock, whoever has written it.
+    private bool MayDescribeFailure(EffectPart part)
+    {
+        if (part is { IsInsertion: false, IsUpdate: false })
+        {
+            return false;
+        }
+
+        return !Once.Contains(part) && !Twice.Contains(part) && FactorOf(part) is null;
+    }
+
+    private bool IsDoubled(EffectPart part)
+    {
+        if (part.IsCall)
+        {
+            return false;
+        }
+
+        return Twice.Contains(part) || FactorOf(part) > 1 || IsAppendedAgain(part);
+    }
+
+    // The text "a" usually becomes "ab", and has now become "abb".
+    private bool IsAppendedAgain(EffectPart part)
+    {
+        if (!_repeatsWrite || part is not { IsUpdate: true, Growth: null })
+        {
+            return false;
+        }
+
+        return Once.At(part).Select(static usual => usual.Cells[0]).Any(usual =>
+        {
+            int oldLength = usual.Old?.Length ?? 0;
+            return usual.Compared?.Length > oldLength && part.Cells[0].Compared == usual.Compared + usual.Compared[oldLength..];
+        });
+    }
 
     /// <summary>Returns the growth of an amount as a multiple of the usual one. Returns null if the number may name a state.</summary>
     private double? FactorOf(EffectPart part)
     {
-        if (part.Growth is not { } growth || Once.At(part).FirstOrDefault() is not { Growth: not (null or 0) } usual)
+        if (part.Growth is not { } growth || Once.At(part).FirstOrDefault() is not { Growth: { } usualGrowth and not 0 } usual)
         {
             return null;
         }
 
+        double factor = (double)growth / (double)usualGrowth;
         bool accumulates = !Twice.Contains(usual);
-        bool isMultiple = growth == 2 * usual.Growth || growth == -usual.Growth;
-        bool mayBeState = !_repeatsWrite && (Values.MayBeLabel(part.Cells[0].New) || Values.NumberOf(part.Cells[0].Old) == 0);
-        return accumulates || (isMultiple && !mayBeState) ? (double)growth / (double)usual.Growth.Value : null;
+        if (accumulates)
+        {
+            return factor;
+        }
+
+        // An enum that goes from Open = 0 to Failed = 2 instead of Paid = 1 only looks doubled.
+        bool looksLikeEnum = Values.MayBeLabel(part.Cells[0].New) || Values.NumberOf(part.Cells[0].Old) == 0;
+        if (looksLikeEnum && !_repeatsWrite)
+        {
+            return null;
+        }
+
+        return growth == 2 * usualGrowth || growth == -usualGrowth ? factor : null;
     }
 }

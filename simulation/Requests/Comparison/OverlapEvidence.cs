@@ -1,11 +1,13 @@
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
-/// <summary>Compares two overlapping requests with their sequences. A request that is refused may be missing from a sequence.</summary>
+// Two overlapping requests are correct if they are serializable: they end like one of their sequences. A request that was refused may be
+// missing from that sequence, because its client knows that nothing has happened. So two sales of a seat may leave 98 of 100 seats, or 99
+// if one client got status 409. This class finds the allowed effect that is nearest to the committed one, and the difference to it.
+/// <summary>Compares two overlapping requests with their sequences.</summary>
 internal sealed class OverlapEvidence
 {
     private readonly Evidence _evidence;
@@ -17,84 +19,85 @@ internal sealed class OverlapEvidence
         _evidence = evidence;
         RequestOutcome outcome = evidence.Trial.First;
         AnswerKind other = Expected.OtherAnswers.KindOf(outcome.OtherStatus ?? outcome.Status, outcome.OtherAnswer);
-        _own = MeaningOf(evidence.Answer, IsPair ? Reference.PartnerFirst : Reference.Sequence);
-        _other = MeaningOf(other, Reference.Sequence);
-
+        _own = MeaningOf(evidence.Answer, asSecondOf: IsPair ? Reference.PartnerFirst : Reference.Sequence);
+        _other = MeaningOf(other, asSecondOf: Reference.Sequence);
         Nearest = AllowedEffects(refusal: AnswerKind.OtherFlag).MinBy(allowed => DifferenceTo(allowed).Parts.Count)!;
         Difference = DifferenceTo(Nearest);
         Surplus = Difference.IsEmpty ? Effect.None : Committed.Without(Nearest);
         Missing = Difference.IsEmpty ? Effect.None : Nearest.Without(Committed);
     }
 
+    /// <summary>Whether the second request is of another route, and not a copy.</summary>
     public bool IsPair => _evidence.Trial.Trial.Partner is not null;
 
-    /// <summary>The allowed effect that differs least.</summary>
+    /// <summary>The allowed effect that differs least from the committed one.</summary>
     public Effect Nearest { get; }
 
+    /// <summary>The <see cref="Surplus"/> and the <see cref="Missing"/> changes. It is empty if the data is right.</summary>
     public Effect Difference { get; }
 
+    /// <summary>The committed changes that <see cref="Nearest"/> lacks.</summary>
     public Effect Surplus { get; }
 
+    /// <summary>The changes of <see cref="Nearest"/> that are not committed.</summary>
     public Effect Missing { get; }
 
+    /// <summary>Whether one of the clients was told of a failure.</summary>
     public bool HasRefusal => _own >= AnswerKind.OtherFlag || _other >= AnswerKind.OtherFlag;
 
     /// <summary>Whether both requests have succeeded, although each sequence refuses one.</summary>
     public bool AcceptsTooMany => !HasRefusal && !Expected.Orders.Any(Expected.AcceptsSecond);
 
+    /// <summary>Whether the data would be right if any unusual answer, such as <c>{"reserved": 0}</c>, counted as a refusal.</summary>
+    public bool IsRightIfUnusualAnswerRefuses => AllowedEffects(refusal: AnswerKind.OtherData).Any(Committed.Is);
+
+    /// <summary>Whether the surplus consists of values that no sequence writes, and neither deletes a row nor changes an amount.</summary>
+    public bool HasOnlyNovelSurplus =>
+        Surplus.HasOnly(part => !part.IsDeletion && !Expected.Known.Contains(part) && !Expected.IsAmount(part));
+
     private Expectation Expected => _evidence.Expected;
 
     private Effect Committed => _evidence.Committed;
 
-    /// <summary>Ranks the difference. Rules choose only its name, so that all of them agree on what is an error.</summary>
-    public Judgement Judge() => Judgement.Error(Difference)
-        .Unless(Expected.IsBackground(Difference) && !AcceptsTooMany, "background work may combine or repeat these changes")
-        .Unless(TogglesOnce(), "both clients want the same state")
-        .Unless(AllowedEffects(refusal: AnswerKind.OtherData).Any(Committed.Is), "the other answer reports a refusal")
-        .Unless(HasRefusal && Missing.IsEmpty && Surplus.HasOnly(IsNovel), "the additional changes only record the refusal")
-        .Unless(OnlyValuesDiffer(), "both values are valid")
-        .Unless(HasRefusal && Bookkeeping.CountsWrites(Expected, Difference), Bookkeeping.WriteCounter)
-        .UnlessLog(!AcceptsTooMany && Bookkeeping.MayBeLog(Expected, Difference));
+    /// <summary>Returns the breach whose harm is the <see cref="Difference"/>.</summary>
+    public Breach ToBreach() => new(Harm.Conflict, Difference);
 
-    // Whether a second copy stamps a row again may depend on what it has seen. A timestamp that the first one sets is data.
-    private Effect DifferenceTo(Effect allowed) =>
-        !IsPair && Committed.Is(_evidence.Once) && _evidence.Once.HasData && Committed.WithoutTimestamps().Is(allowed.WithoutTimestamps())
-            ? Effect.None : Committed.DifferenceTo(allowed);
-
-    private bool IsNovel(EffectPart part) => !part.IsDeletion && !Expected.Known.Contains(part) && !Expected.IsAmount(part);
-
-    private bool OnlyValuesDiffer() => Surplus.HasOnly(IsNovel) && Surplus.Beyond(Missing).IsEmpty && Missing.Beyond(Surplus).IsEmpty;
-
-    /// <summary>An answer is no refusal if a request that is accepted after the other has one like it.</summary>
-    private AnswerKind MeaningOf(AnswerKind answer, TrialKind asSecond)
+    private Effect DifferenceTo(Effect allowed)
     {
-        TrialResult order = Expected.Orders.First(one => one.Trial.Kind == asSecond);
+        // Whether a second copy stamps a row again may depend on what it has seen. A timestamp that the first one sets is data.
+        bool copiesActOnce = !IsPair && _evidence.Once.HasData && Committed.Is(_evidence.Once);
+        if (copiesActOnce && Committed.WithoutTimestamps().Is(allowed.WithoutTimestamps()))
+        {
+            return Effect.None;
+        }
+
+        return Committed.DifferenceTo(allowed);
+    }
+
+    // {"liked": false} is no refusal if a second request that is accepted gets such an answer too.
+    private AnswerKind MeaningOf(AnswerKind answer, Reference asSecondOf)
+    {
+        TrialResult order = Expected.Orders.First(one => one.Trial.Kind == asSecondOf);
         return Expected.AcceptsSecond(order) && Expected.SecondAnswerOf(order) == answer ? AnswerKind.Usual : answer;
     }
 
-    // A second request undoes the first, as with a button for "follow". A deleted row returns with another key.
-    private bool TogglesOnce()
-    {
-        Effect once = _evidence.Once, twice = Expected.Twice;
-        bool returns = once.Parts is [{ IsDeletion: true } deleted]
-            && twice.Without(once).Parts is [{ IsInsertion: true } inserted] && inserted.Subject == deleted.Subject;
-        return !IsPair && Committed.Is(once) && ((once.HasData ? !twice.HasData : twice.IsEmpty) || returns);
-    }
-
+    /// <param name="refusal">The mildest answer that counts as a refusal.</param>
     private IEnumerable<Effect> AllowedEffects(AnswerKind refusal)
     {
-        (bool isRefused, bool isOtherRefused) = (_own >= refusal, _other >= refusal);
+        (bool isOwnRefused, bool isOtherRefused) = (_own >= refusal, _other >= refusal);
         foreach (TrialResult order in Expected.Orders)
         {
             yield return Expected.Reader.Read(order.Second!);
-            bool isSecondRefused = order.Trial.Kind == Reference.PartnerFirst ? isRefused : isOtherRefused;
-            if (isSecondRefused || (!IsPair && isRefused))
+
+            // Of two copies, either may count as the second.
+            bool isSecondRefused = Expectation.IsPartnerFirst(order) ? isOwnRefused : isOtherRefused;
+            if (isSecondRefused || (!IsPair && isOwnRefused))
             {
                 yield return Expected.Reader.Read(order.First);
             }
         }
 
-        if (isRefused && isOtherRefused)
+        if (isOwnRefused && isOtherRefused)
         {
             yield return Effect.None;
         }

@@ -9,7 +9,7 @@ internal static class Workers
     /// <summary>Identifies that work, whichever route has caused it: by the method of its worker, or else by the route.</summary>
     public static string PlaceOf(Evidence evidence)
     {
-        ObservedCall? call = evidence.IsBackground ? evidence.Struck : null;
+        ObservedCall? call = evidence.IsBackground ? evidence.FaultedCall : null;
         call ??= LaterWork.WritesOf(evidence.Expected.Alone).FirstOrDefault();
         return call is { Owner: CallOwners.Background, Worker: { } worker } ? worker : evidence.Expected.Plan.Route;
     }

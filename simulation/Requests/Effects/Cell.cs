@@ -26,6 +26,9 @@ internal sealed record Cell(string Name, string? Old, string? New)
     /// <summary>The new value as it is compared.</summary>
     public string? Compared => Deadline ?? Masks.Apply(Mask, New);
 
+    /// <summary>Whether it belongs to an element of an array.</summary>
+    public bool IsInList => Name != Path;
+
     /// <summary>Whether its number names a row, and so is no amount.</summary>
-    public bool IsKey => Column is { IsSerial: true } or { References: not null };
+    public bool IsKey => Column is { IsKey: true };
 }

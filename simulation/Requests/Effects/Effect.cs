@@ -1,6 +1,10 @@
 namespace SimGraph.Hosting.Requests.Effects;
 
-/// <summary>The lasting changes of an execution, as a multiset.</summary>
+// An effect is a multiset of parts. Each part has a place, which says what it changes, and a value. The examples below write a part as
+// place=value, and compare
+//
+//     actual = [stock=98, receipt=a, receipt=a]    with    usual = [stock=99, receipt=a, mail=x].
+/// <summary>The lasting changes of an execution: rows, messages, and calls that change another server.</summary>
 internal sealed class Effect(IEnumerable<EffectPart> parts)
 {
     public static Effect None => new([]);
@@ -38,6 +42,7 @@ internal sealed class Effect(IEnumerable<EffectPart> parts)
 
     public Effect Plus(Effect other) => new([.. Parts, .. other.Parts]);
 
+    /// <summary>Removes one equal part for each of the other's. <c>actual.Without(usual)</c> is [stock=98, receipt=a].</summary>
     public Effect Without(Effect other) => Subtract(other, static part => (part.Place, part.Value));
 
     public Effect WithoutTimestamps() => new(
@@ -56,10 +61,13 @@ internal sealed class Effect(IEnumerable<EffectPart> parts)
         return Where(part => !differing.Contains(part));
     }
 
-    /// <summary>Returns the parts for which the other effect has no counterpart, even with another value.</summary>
+    /// <summary>
+    /// Like <see cref="Without"/>, but a part with another value at the same place is a counterpart too. <c>actual.Beyond(usual)</c> is
+    /// [receipt=a], and <c>usual.Beyond(actual)</c> is [mail=x].
+    /// </summary>
     public Effect Beyond(Effect other) => Without(other).Subtract(other.Without(this), static part => (part.Place, string.Empty));
 
-    /// <summary>Returns the parts at the places that the other effect changes too, but less often.</summary>
+    /// <summary>Returns the parts at the places that the other effect changes too, but less often: here [receipt=a].</summary>
     public Effect DuplicatesOf(Effect other) => Beyond(other).Where(part => other.At(part).Any());
 
     private Effect Subtract(Effect other, Func<EffectPart, (string, string)> keyOf)

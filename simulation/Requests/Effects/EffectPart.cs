@@ -35,4 +35,7 @@ internal sealed record EffectPart(string Subject, string Place, IReadOnlyList<Ce
 
     /// <summary>Its subject, with the name of an updated cell.</summary>
     public string Name => IsUpdate ? $"{Subject}.{Cells[0].Name}" : Subject;
+
+    /// <summary>Whether a call writes its table, or is a call like this one.</summary>
+    public bool MayBeMadeBy(ObservedCall call) => call.Effect == Subject || TableNames.IsWritten(Subject, call);
 }

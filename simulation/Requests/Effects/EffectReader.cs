@@ -13,13 +13,13 @@ internal sealed class EffectReader
     private readonly Masks _values = new();
     private readonly Deadlines _deadlines = new();
     private readonly HashSet<string> _keptTouches = [];
-    private readonly Func<string, string?, bool> _isOmitted;
+    private readonly Func<string, bool> _isOmitted;
     private readonly bool _hasSingleExecution;
 
     /// <param name="groups">The executions without faults. Those of a group have sent the same requests.</param>
-    /// <param name="isOmitted">Receives a table or a call, and the name of a cell or null for all cells.</param>
+    /// <param name="isOmitted">Whether the changes of a table are left out.</param>
     /// <param name="command">An execution of the request alone; null for a query.</param>
-    public EffectReader(IReadOnlyList<RequestOutcome[]> groups, Func<string, string?, bool> isOmitted, RequestOutcome? command)
+    public EffectReader(IReadOnlyList<RequestOutcome[]> groups, Func<string, bool> isOmitted, RequestOutcome? command)
     {
         _isOmitted = isOmitted;
         _hasSingleExecution = groups.All(static group => group.Length == 1);
@@ -127,8 +127,8 @@ internal sealed class EffectReader
 
     private IEnumerable<Change> ChangesOf(RequestOutcome outcome) =>
         from change in outcome.Rows.Select(ChangeOf).Concat(outcome.Effects.Select(ChangeOf))
-        where !_isOmitted(change.Subject, null)
-        select change with { Cells = change.Cells.Where(cell => !_isOmitted(change.Subject, cell.Name)) };
+        where !_isOmitted(change.Subject)
+        select change;
 
     // A reference to a new row says nothing about the references to existing rows in the same column.
     private IEnumerable<(string Place, string? Value)> ValuesOf(RequestOutcome outcome)

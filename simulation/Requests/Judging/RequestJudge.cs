@@ -9,32 +9,25 @@ using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Requests.Judging;
 
-/// <summary>Applies the rules to the trials of one request, and then the hints.</summary>
+// The judge is a pure function from the executions of a request to a verdict. It works in four steps:
+//
+//   1. Evidence compares the trial with the executions without faults.
+//   2. Each rule looks for a breach of its claim, and Ruling lets the doubts rank it. The gravest breach counts.
+//   3. If the trial has waited, LaterJudge drops a breach that later work has repaired.
+//   4. VerdictText gives the result a cause and its words.
+//
+// A trial is usually judged twice: after screening, which selects the suspects, and after the run of its own that confirms it. The first
+// verdict says what that run must add, namely the wait or the retry by which a doubt can be tried.
+/// <summary>Judges the trials of one request.</summary>
 /// <param name="plan">A plan with <see cref="RequestPlan.References"/>.</param>
 internal sealed class RequestJudge(RequestPlan plan)
 {
     private readonly Dictionary<int, Expectation> _pairs = [];
 
+    /// <summary>What the request does alone, and with a second copy.</summary>
     public Expectation Expected { get; } = new(plan, partner: null);
 
-    /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
-    public bool IsIgnored(TrialResult trial)
-    {
-        return trial.Trial is { IsBackground: false, Kind.ReplacesHost: false }
-            && trial.First.Calls.Any(static call => call.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
-            && trial.First.Status == Expected.Alone.Status
-            && Count(trial.First) <= Count(Expected.Alone);
-
-        int Count(RequestOutcome outcome) => outcome.Calls.Count(call => call.Owner == CallOwners.Request && call.Name == trial.Trial.Call);
-    }
-
-    /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
-    public bool NeedsRetry(TrialResult trial) =>
-        trial is { HasStruck: true, Second: null }
-        && Statuses.IsSuccess(trial.First.Status)
-        && new Evidence(Expected, trial, testFailure: null) is { Answer: >= AnswerKind.OtherText, Fault.Missing.IsEmpty: false };
-
-    /// <summary>Returns the most serious verdict, or null if the trial shows nothing wrong.</summary>
+    /// <summary>Returns the gravest verdict, or null if the trial shows nothing wrong.</summary>
     /// <param name="trial">The trial.</param>
     /// <param name="testFailure">See <see cref="Evidence.TestFailure"/>.</param>
     public RequestVerdict? Judge(TrialResult trial, string? testFailure = null)
@@ -44,37 +37,10 @@ internal sealed class RequestJudge(RequestPlan plan)
             return null;
         }
 
-        if (trial.Trial.Kind.QueuesSecondCopy)
-        {
-            return OfBacklog()?.Judge(trial with { Trial = new(new RestartTrial()) { IsBackground = true } });
-        }
-
-        RequestVerdict? verdict = JudgeMoment(trial, testFailure);
-        return verdict is { NeedsTime: true } ? new LaterJudge(this, trial).Revise(verdict) : verdict;
+        RequestJudge? judge = trial.Trial.Kind.QueuesSecondCopy ? OfBacklog() : this;
+        RequestVerdict? verdict = judge?.JudgeMoment(trial, testFailure);
+        return verdict is { NeedsTime: true } ? new LaterJudge(judge!, trial).Revise(verdict) : verdict;
     }
-
-    /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>
-    public RequestJudge? OfBacklog()
-    {
-        TrialResult[] both =
-        [
-            .. from usual in plan.References
-               where usual is { Trial.Partner: null, Second: not null } && usual.Second.Status == usual.First.Status
-               let second = usual.Second!
-               select new TrialResult(new(Reference.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
-        ];
-        return both is [] ? null : new RequestJudge(plan with { References = both });
-    }
-
-    /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
-    public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial) => !trial.Kind.StartsHost ? outcome : outcome with
-    {
-        Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table)).Select(WithUsualIds)],
-        Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect!))],
-    };
-
-    public Expectation ExpectationOf(int? partner) =>
-        partner is not { } index ? Expected : _pairs.GetValueOrDefault(index) ?? (_pairs[index] = new Expectation(plan, index));
 
     /// <summary>Judges a trial without the time after it.</summary>
     public RequestVerdict? JudgeMoment(TrialResult trial, string? testFailure)
@@ -85,66 +51,97 @@ internal sealed class RequestJudge(RequestPlan plan)
             Second = trial.Second is { } second ? WithoutStart(second, trial.Trial) : null,
         };
         var evidence = new Evidence(ExpectationOf(trial.Trial.Partner), trial, testFailure);
-        (RequestRule rule, Judgement judgement) = RequestRules.Check(evidence);
-        if (judgement.IsError && FindExcuse(evidence, rule) is [_, ..] hints)
+        return RequestRules.Check(evidence) is { } ruling ? new VerdictText(evidence, ruling).ToVerdict() : null;
+    }
+
+    /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
+    public bool IsIgnored(TrialResult trial)
+    {
+        if (trial.Trial is not { IsBackground: false, Kind.ReplacesHost: false } || trial.First.Status != Expected.Alone.Status)
         {
-            // Without a version of its format, a table may look like a log. That is one warning for all routes.
-            string? table = CheckWithout(evidence, hints).DoubtfulTable;
-            bool isLog = Array.TrueForAll(hints, hint => hint.Subject == table);
-            judgement = judgement.Because(isLog ? [Hints.ForLog(table!)] : hints);
+            return false;
         }
 
-        // Work that has been resumed counts its attempts.
-        if (trial.Trial.IsBackground && judgement is { IsError: false, Difference.IsEmpty: false }
-            && Hints.For(evidence).Where(static hint => hint.Cell is not null).ToArray() is [_, ..] counters
-            && CheckWithout(evidence, counters).IsSound)
+        bool hasFailed = trial.First.Calls
+            .Any(static call => call.Fault is MachineFaultKind.RequestLost or MachineFaultKind.TransientError);
+        return hasFailed && CountIn(trial.First) <= CountIn(Expected.Alone);
+
+        int CountIn(RequestOutcome outcome) =>
+            outcome.Calls.Where(static call => call.Owner == CallOwners.Request).Count(call => call.Name == trial.Trial.Call);
+    }
+
+    /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
+    public bool NeedsRetry(TrialResult trial)
+    {
+        if (trial is not { HasStruck: true, Second: null } || !Statuses.IsSuccess(trial.First.Status))
         {
-            judgement = judgement with { IsMinor = true };
+            return false;
         }
 
-        return judgement.IsSound ? null : new VerdictText(evidence).Explain(rule, judgement);
+        return new Evidence(Expected, trial, testFailure: null) is { Answer: >= AnswerKind.OtherText, Fault.Missing.IsEmpty: false };
+    }
+
+    /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>
+    public RequestJudge? OfBacklog()
+    {
+        TrialResult[] both =
+        [
+            .. from usual in plan.References
+               where usual.Trial.Partner is null
+               where usual.Second?.Status == usual.First.Status
+               let second = usual.Second!
+               select new TrialResult(new(Reference.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
+        ];
+        return both is [] ? null : new RequestJudge(plan with { References = both });
+    }
+
+    /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
+    public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial)
+    {
+        if (!trial.Kind.StartsHost)
+        {
+            return outcome;
+        }
+
+        return outcome with
+        {
+            Rows = [.. outcome.Rows.Where(row => row.Kind == RowChangeKind.Unknown || IsUsual(row.Table)).Select(WithUsualHostIds)],
+            Effects = [.. outcome.Effects.Where(call => IsUsual(call.Effect!))],
+        };
+    }
+
+    /// <param name="partner">An index into <see cref="RequestPlan.Partners"/>; null for a second copy.</param>
+    public Expectation ExpectationOf(int? partner)
+    {
+        if (partner is not { } index)
+        {
+            return Expected;
+        }
+
+        if (!_pairs.TryGetValue(index, out Expectation? expected))
+        {
+            expected = _pairs[index] = new Expectation(plan, index);
+        }
+
+        return expected;
     }
 
     /// <summary>Whether the request changes a table, or makes a call, without a fault.</summary>
     public bool IsUsual(string subject) => Expected.Known.Has(part => part.Subject == subject)
-        || Expected.Alone.Calls.Any(call => call.Owner == CallOwners.Request && TableNames.IsWritten(subject, call));
+        || Expected.Alone.Calls.Where(static call => call.Owner == CallOwners.Request).Any(call => TableNames.IsWritten(subject, call));
 
-    // Each host may have its own ID, which it stores with a claim.
-    private RowChange WithUsualIds(RowChange row) => row with
+    // A host may generate an ID at its start, and store it with each claim. All references had the same host, so it looks constant.
+    private RowChange WithUsualHostIds(RowChange row)
     {
-        Columns =
-        [
-            .. from column in row.Columns
-               let usual = plan.References.SelectMany(static one => one.First.Rows).Where(one => one.Table == row.Table)
-                   .SelectMany(static one => one.Columns).Where(one => one.Name == column.Name).Select(static one => one.New).Distinct()
-               select usual.ToArray() is [var only] && Masks.Apply(Mask.Times, only) == Masks.Apply(Mask.Times, column.New)
-                   ? column with { New = only } : column,
-        ],
-    };
+        ColumnChange[] usualColumns = [.. plan.References.SelectMany(static one => one.First.Rows)
+            .Where(usual => usual.Table == row.Table).SelectMany(static usual => usual.Columns)];
+        return row with { Columns = [.. row.Columns.Select(WithUsualId)] };
 
-    /// <summary>Returns the fewest hints without whose changes there is no error; none if the error remains.</summary>
-    private Hint[] FindExcuse(Evidence evidence, RequestRule rule)
-    {
-        Hint[] needed = [.. Hints.For(evidence), .. Lookups.In(evidence.Expected)];
-        if (needed is [] || IsErrorWithout(needed))
+        ColumnChange WithUsualId(ColumnChange column)
         {
-            return rule is NoRecovery ? Hints.ForRetry(evidence) : [];
+            string?[] usual = [.. usualColumns.Where(one => one.Name == column.Name).Select(static one => one.New).Distinct()];
+            bool onlyIdDiffers = usual is [var only] && Masks.Apply(Mask.Times, only) == Masks.Apply(Mask.Times, column.New);
+            return onlyIdDiffers ? column with { New = usual[0] } : column;
         }
-
-        foreach (Hint hint in needed)
-        {
-            Hint[] fewer = Array.FindAll(needed, other => other != hint);
-            needed = IsErrorWithout(fewer) ? needed : fewer;
-        }
-
-        return needed;
-
-        bool IsErrorWithout(Hint[] hints) => CheckWithout(evidence, hints).IsError;
-    }
-
-    private Judgement CheckWithout(Evidence evidence, Hint[] hints)
-    {
-        var expected = new Expectation(plan, evidence.Trial.Trial.Partner, hints);
-        return RequestRules.Check(new Evidence(expected, evidence.Trial, evidence.TestFailure)).Judgement;
     }
 }

@@ -1,15 +1,25 @@
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Requests.Judging;
 
-/// <summary>What is wrong with a trial.</summary>
+/// <summary>What is wrong with a trial, and how bad that is.</summary>
 /// <param name="Rule">The rule that it breaks.</param>
-/// <param name="IsError">False if the design may be sound.</param>
+/// <param name="IsError">False if the design may be sound, for one of the <see cref="Doubts"/>.</param>
 internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 {
     /// <summary>See <see cref="RequestRule.FamilyOf"/>.</summary>
     public string Name { get; init; } = Rule.Name;
+
+    /// <summary>See <see cref="Breach.Harm"/>.</summary>
+    public Harm Harm { get; init; }
+
+    /// <summary>The names of the doubts that make it a warning.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
+    /// <summary>Whether it is a warning that few teams would act on.</summary>
+    public bool IsMinor { get; init; }
 
     /// <summary>Equal for the trials that one repair corrects. It contains no values and no line numbers.</summary>
     public string Cause { get; init; } = string.Empty;
@@ -17,25 +27,33 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Further causes under which a baseline may list it.</summary>
     public IReadOnlyList<string> OtherCauses { get; init; } = [];
 
-    /// <summary>See <see cref="Judgement.IsMinor"/>.</summary>
-    public bool IsMinor { get; init; }
-
-    /// <summary>See <see cref="Judgement.WiderCause"/>.</summary>
+    /// <summary>See <see cref="Breach.WiderCause"/>.</summary>
     public string? WiderCause { get; init; }
 
     /// <summary>Equal for routes that fail at the same lines. Unlike a cause, it is valid for only one build.</summary>
     public string? Site { get; init; }
 
-    /// <summary>Whether leases and retries may still change it.</summary>
+    /// <summary>Identifies the half-done state of the request, whichever fault has led to it; null if there is none.</summary>
+    public string? HalfDoneState { get; init; }
+
+    /// <summary>Whether that state is still there after a retry of the client, or without one.</summary>
+    public bool StaysHalfDone { get; init; }
+
+    /// <summary>Whether leases and workers may still change it, so that its own run should wait.</summary>
     public bool NeedsTime { get; init; }
 
-    /// <summary>Whether it becomes an error if that time changes nothing.</summary>
+    /// <summary>Whether its doubt depends on a retry of the client that the trial has not made.</summary>
+    public bool NeedsRetry { get; init; }
+
+    /// <summary>Whether it may become an error when its doubt is tried.</summary>
     public bool MayRise { get; init; }
 
     public string Title { get; init; } = string.Empty;
 
-    /// <summary>The answers and the committed rows, with and without the fault.</summary>
+    /// <summary>The answers and the committed rows, with and without the fault, and the condition of a warning.</summary>
     public string Explanation { get; init; } = string.Empty;
+
+    public string Repair { get; init; } = Rule.Repair;
 
     /// <summary>Null unless wrong rows or calls are its reason.</summary>
     public RowTable? Rows { get; init; }
@@ -43,15 +61,32 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>The tables in which an expected change is missing.</summary>
     public IReadOnlyList<string> IncompleteTables { get; init; } = [];
 
-    /// <summary>The lines that name its rule and its repair.</summary>
-    public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Rule.Repair}"];
-
     /// <summary>The tables whose rows are wrong.</summary>
     public IReadOnlyList<string> Tables { get; init; } = [];
 
-    /// <summary>See <see cref="Judgement.DoubtfulTable"/>.</summary>
-    public string? DoubtfulTable { get; init; }
+    /// <summary>See <see cref="Breach.AcceptableTable"/>.</summary>
+    public string? AcceptableTable { get; init; }
 
-    /// <summary>Returns the cause of a warning about tables that may only record attempts.</summary>
-    public static string CauseOf(IEnumerable<string> tables) => $"table {string.Join(", ", tables)}";
+    /// <summary>The lines that name its rule and its repair.</summary>
+    public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Repair}"];
+
+    /// <summary>The gravest trial of a cause shows it. At the same rank, lasting damage is graver than a clean failure.</summary>
+    public (bool IsError, bool IsMajor, bool IsLasting) Gravity => (IsError, !IsMinor, StaysHalfDone);
+
+    /// <summary>Whether a finding with this verdict also stands for another, which then needs no run of its own.</summary>
+    public bool Covers(RequestVerdict other)
+    {
+        if (Cause != other.Cause || Gravity.CompareTo(other.Gravity) < 0)
+        {
+            return false;
+        }
+
+        // A baseline may accept one rule or one doubt of a cause, and not another.
+        if (other is { IsError: true } or { MayRise: true })
+        {
+            return IsError && Rule == other.Rule;
+        }
+
+        return IsError || other.IsMinor || other.Doubts.All(Doubts.Contains);
+    }
 }

@@ -40,8 +40,11 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>Whether the test has called a message handler without the mediator or the decorators that may surround it.</summary>
     public bool SkipsPipeline { get; init; }
 
-    /// <summary>Names a lock or a transaction that the test fakes or skips. It continues "This is sound if".</summary>
-    public string? MissingGuard { get; init; }
+    /// <summary>A type that the test fakes, and whose use by the request looks like that of a lock or a transaction.</summary>
+    public string? FakedGuard { get; init; }
+
+    /// <summary>The middleware that begins a transaction in production, if the test calls a handler without it.</summary>
+    public string? SkippedTransaction { get; init; }
 
     /// <summary>Whether a handler without a result has caught an exception, which it may report through another object.</summary>
     public bool MayHaveNotified { get; init; }
@@ -85,4 +88,7 @@ internal sealed record RequestOutcome(int Status)
     public ObservedCall? FaultedCall => Calls.FirstOrDefault(static call => call.Fault is not null);
 
     public bool HasUnknownRows => Rows.Any(static row => row.Kind == RowChangeKind.Unknown);
+
+    /// <summary>Returns the whole minutes since an earlier outcome.</summary>
+    public int MinutesSince(RequestOutcome earlier) => (int)((ClockTicks - earlier.ClockTicks) / TimeSpan.TicksPerMinute);
 }

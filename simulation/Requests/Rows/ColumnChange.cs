@@ -14,4 +14,7 @@ internal sealed record ColumnChange(string Name, string? Old, string? New)
 
     /// <summary>Like <see cref="OldName"/>, for <see cref="New"/>.</summary>
     public string? NewName { get; init; }
+
+    /// <summary>Whether its value numbers its own row, or refers to another.</summary>
+    public bool IsKey => IsSerial || References is not null;
 }

@@ -15,6 +15,9 @@ internal sealed record RowChange(string Table, string Key)
     /// <summary>All columns of an inserted or deleted row, and the changed ones of an updated row.</summary>
     public IReadOnlyList<ColumnChange> Columns { get; init; } = [];
 
+    /// <summary>The other columns of an updated row, except those with long values. They show by what a query may have found it.</summary>
+    public IReadOnlyList<ColumnChange> Unchanged { get; init; } = [];
+
     /// <summary>Whether a foreign key refers to the table.</summary>
     public bool IsReferenced { get; init; }
 

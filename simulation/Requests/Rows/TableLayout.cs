@@ -8,6 +8,9 @@ namespace SimGraph.Hosting.Requests.Rows;
 /// <param name="IsReferenced">Whether a foreign key refers to it.</param>
 internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
 {
+    // Longer than the keys and tokens by which rows are looked up.
+    private const int UnchangedLengthMax = 1024;
+
     public List<TableColumn> Columns { get; } = [];
 
     public string ColumnList => string.Join(',', Columns.Select(static column => Quote(column.Name)));
@@ -46,13 +49,15 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
     {
         IEnumerable<ColumnChange> columns = Columns.Select((column, i) =>
             new ColumnChange(column.Name, old?[i], now?[i]) { IsSerial = column.IsSerial, References = column.References });
+        ILookup<bool, ColumnChange> byChange = columns.ToLookup(column => kind != RowChangeKind.Updated || column.Old != column.New);
         return new RowChange(Name, string.Join('/', KeyOf(now ?? old!)))
         {
             Kind = kind,
             KeyName = string.Join('/', Columns.Where(static column => column.IsKey).Select(static column => column.Name)),
             IsReferenced = IsReferenced,
             Secrecy = SecretColumns.ScopeOf(columns.Select(static column => (column.Name, column.New ?? column.Old))),
-            Columns = [.. columns.Where(column => kind != RowChangeKind.Updated || column.Old != column.New)],
+            Columns = [.. byChange[true]],
+            Unchanged = [.. byChange[false].Where(static column => column.Old?.Length <= UnchangedLengthMax)],
         };
     }
 }

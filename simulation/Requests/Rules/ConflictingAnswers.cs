@@ -1,10 +1,14 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// Two overlapping copies leave the right data, but their answers contradict it. For example, both increment a counter and then read it, so
+/// both return invoice number 9, where a sequence returns 8 and 9.
+/// </summary>
 internal sealed class ConflictingAnswers : RequestRule
 {
     public override string Name => "conflicting-answers";
@@ -15,32 +19,39 @@ internal sealed class ConflictingAnswers : RequestRule
 
     public override string Repair => "Change the value in one statement, and answer with what that statement returns.";
 
-    public override Judgement Check(Evidence evidence)
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
+
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is not { Difference.IsEmpty: true, IsPair: false, HasRefusal: false })
         {
-            return Judgement.Sound;
+            return null;
         }
 
         AnswerReader answers = evidence.Expected.Answers;
-        TrialResult order = evidence.Expected.Orders[0];
-        IEnumerable<string?> conditions =
-            from usual in answers.Pair(order.First.Answer, order.Second!.Answer)
+        TrialResult sequence = evidence.Expected.Orders[0];
+        IEnumerable<string?> conflicts =
+            from usual in answers.Pair(sequence.First.Answer, sequence.Second!.Answer)
             join both in answers.Pair(evidence.Trial.First.Answer, evidence.Trial.First.OtherAnswer)
                 on usual.First.Path equals both.First.Path
-            where evidence.Once.Has(part => part.Cells.Any(cell => cell.Compared == usual.First.Compared))
-            select ConditionOf(usual.First, usual.Second, areEqual: both.First.New == both.Second.New);
-        return conditions.OfType<string>().FirstOrDefault() is { } condition ? Judgement.Warning(condition) : Judgement.Sound;
+            where IsStored(usual.First, evidence)
+            select both.First.New == both.Second.New
+                ? FindSharedNumber(usual.First, usual.Second)
+                : FindOverwritten(usual.First, usual.Second);
+        return conflicts.OfType<string>().FirstOrDefault() is { } conflict ? new(Harm.WrongAnswer) { WrongAnswer = conflict } : null;
     }
 
-    private static string? ConditionOf(Cell first, Cell second, bool areEqual)
+    private static bool IsStored(Cell member, Evidence evidence) =>
+        evidence.Once.Has(part => part.Cells.Any(cell => cell.Compared == member.Compared));
+
+    // In sequence, the clients get consecutive numbers. Now they have the same one.
+    private static string? FindSharedNumber(Cell first, Cell second)
     {
-        if (areEqual)
-        {
-            bool counts = first.Mask == Mask.None && Values.NumberOf(second.New) - Values.NumberOf(first.New) == 1;
-            return counts ? $"two clients may get the same {first.Path}" : null;
-        }
-
-        return AnswerReader.IsIssued(first) && first.New == second.New ? $"a client may get a {first.Path} that is overwritten" : null;
+        bool counts = first.Mask == Mask.None && Values.NumberOf(second.New) - Values.NumberOf(first.New) == 1;
+        return counts ? $"the same {first.Path} as another client" : null;
     }
+
+    // In sequence, both clients get one generated value, such as the key of a shared link. Now each has its own, and only one is stored.
+    private static string? FindOverwritten(Cell first, Cell second) =>
+        AnswerReader.IsIssued(first) && first.New == second.New ? $"a {first.Path} that is overwritten" : null;
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A value has changed twice as much as it should. For example, the answer to <c>UPDATE accounts SET balance = balance - 30</c> is lost,
+/// and the application repeats it. Or two overlapping requests both credit a coupon that a sequence credits once.
+/// </summary>
 internal sealed class DoubleUpdate : RequestRule
 {
     public override string Name => "double-update";
@@ -15,20 +19,26 @@ internal sealed class DoubleUpdate : RequestRule
     public override string Repair =>
         "Store a unique key of the operation in the same transaction, or repeat the check in the condition of the UPDATE.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfConflicts;
+
     public override string FamilyOf(Evidence evidence) => evidence.Overlap is null ? "repeated" : "overlap";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is { } overlap)
         {
-            bool isDoubled = overlap.Surplus.Has(part =>
-                part.Growth is { } growth && overlap.Missing.At(part).Any(usual => growth == 2 * usual.Growth));
-            return isDoubled ? overlap.Judge() : Judgement.Sound;
+            bool isDoubled = overlap.Surplus.Where(static part => part.Growth is not null)
+                .Has(part => overlap.Missing.At(part).Any(usual => part.Growth == 2 * usual.Growth));
+            return isDoubled ? overlap.ToBreach() : null;
         }
 
-        Effect? doubled = evidence.Fault?.Doubled.Plus(evidence.Fault.Duplicates.Where(static part => part.IsUpdate));
-        return doubled is null or { IsEmpty: true } ? Judgement.Sound : Judgement.Error(doubled)
-            .Unless(!evidence.IsBackground && evidence.Expected.IsBackground(doubled), "background work makes these changes regularly")
-            .Unless(Bookkeeping.CountsWrites(evidence.Expected, doubled), Bookkeeping.WriteCounter);
+        if (evidence.Fault is not { } fault)
+        {
+            return null;
+        }
+
+        // An element that is appended twice to a document is a duplicate within an updated row.
+        Effect doubled = fault.Doubled.Plus(fault.Duplicates.Where(static part => part.IsUpdate));
+        return doubled.IsEmpty ? null : new Breach(Harm.Copy, doubled);
     }
 }

@@ -1,13 +1,17 @@
-using System.Text.RegularExpressions;
+using System.Diagnostics;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
-internal sealed partial class DoubleUse : RequestRule
+/// <summary>
+/// Two overlapping copies both succeed, although a sequence refuses the second, and each gains something that the rows do not show. For
+/// example, both present one refresh token, and each gets a new session. Or both reset a password with a code that is valid once.
+/// </summary>
+internal sealed class DoubleUse : RequestRule
 {
     public override string Name => "double-use";
 
@@ -17,56 +21,87 @@ internal sealed partial class DoubleUse : RequestRule
 
     public override string Repair => "Mark it as used with a conditional UPDATE or DELETE, and continue only if that has changed a row.";
 
-    // A value that is masked, or too long to be guessed.
-    [GeneratedRegex(@"= ?(?:'?\*\*\*|'[^' ]{16})")]
-    private static partial Regex Secret { get; }
-
     public override string FamilyOf(Evidence evidence) => "overlap-status";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is not { Difference.IsEmpty: true, IsPair: false, AcceptsTooMany: true })
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // A value that a refusal has too, such as the ID of a trace, grants nothing.
+        return GrantsValueToEach(evidence) || SpendsCredential(evidence) ? new Breach() : null;
+    }
+
+    private static bool GrantsValueToEach(Evidence evidence)
+    {
         AnswerReader answers = evidence.Expected.Answers;
         RequestOutcome both = evidence.Trial.First;
-        string[] inRefusal =
+
+        // A value that a refusal has too, such as the ID of a trace, grants nothing.
+        HashSet<string> alsoInRefusal =
         [
             .. from pair in answers.Pair(both.Answer, evidence.Expected.Orders[0].Second!.Answer)
                where pair.Second.New?.Length == pair.First.New?.Length
                select pair.First.Path,
         ];
-        string[] granted = [.. answers.Pair(both.Answer, both.OtherAnswer).Where(pair =>
-            AnswerReader.IsIssued(pair.First) && pair.First.New != pair.Second.New && !inRefusal.Contains(pair.First.Path)
-            && Values.NumberOf(pair.First.New) is null && pair.First.New?.Any(char.IsWhiteSpace) == false)
-            .Select(static pair => pair.First.Path)];
-        if (granted is [])
-        {
-            return SpendsCredential(evidence) ? Judgement.Error() : Judgement.Sound;
-        }
-
-        Hint[] hints = Hints.ForMembers(granted);
-        return hints.Length == granted.Length ? Judgement.Error().Because(hints) : Judgement.Error();
+        return answers.Pair(both.Answer, both.OtherAnswer)
+            .Where(static pair => pair.First.New != pair.Second.New)
+            .Select(static pair => pair.First)
+            .Where(AnswerReader.IsIssued)
+            .Where(member => !alsoInRefusal.Contains(member.Path))
+            .Any(static member => LooksLikeToken(member.New!));
     }
 
-    // A request without a user looks up a row by a secret, only marks or deletes it, and changes other data. That row is its permission.
+    // A generated number is a key or a duration, a text with spaces is a message, and the W3C's form is that of a trace.
+    private static bool LooksLikeToken(string value)
+    {
+        bool isTraceId = ActivityContext.TryParse(value, traceState: null, out _);
+        return !isTraceId && Values.NumberOf(value) is null && !value.Any(char.IsWhiteSpace);
+    }
+
+    // A request without a user looks up a row by a code, only marks or deletes it, and changes other data. That row is its permission.
     private static bool SpendsCredential(Evidence evidence)
     {
-        RequestOutcome usual = evidence.Expected.Alone;
-        ObservedCall? lookup = usual.Calls.FirstOrDefault(static call => call.Owner == CallOwners.Request && TableNames.ReadBy(call).Any());
-        if (!usual.IsAnonymous || lookup is null || !Secret.IsMatch(lookup.Text) || evidence.Expected.Plan.IsDeletion)
+        Expectation expected = evidence.Expected;
+        ObservedCall? lookup = expected.Alone.Calls.Where(static call => call.Owner == CallOwners.Request)
+            .FirstOrDefault(static call => TableNames.ReadBy(call).Any());
+        if (lookup is null || expected is not { Alone.IsAnonymous: true, Plan.IsDeletion: false })
         {
             return false;
         }
 
         Effect spent = evidence.Once.Where(part => TableNames.Matches(TableNames.ReadBy(lookup).First(), part.Subject));
-        return spent.Parts is [var mark] && IsMark(mark) && evidence.Once.Without(spent).Has(static part => part.IsUpdate);
+        bool changesOtherData = evidence.Once.Without(spent).Has(static part => part.IsUpdate);
+        return changesOtherData && spent.HasOnly(IsMark) && IsFoundByCode(spent.Parts[0].Row!, lookup);
     }
 
-    private static bool IsMark(EffectPart part) =>
-        part is { IsDeletion: true } or { IsTimestamp: true } or { IsUpdate: true, Cells: [{ New: "t" or "f" or "0" or "1" }] }
-        || (part.IsUpdate && (bool.TryParse(part.Cells[0].New, out _) || Values.TimeOf(part.Cells[0].New) is not null));
+    private static bool IsMark(EffectPart change)
+    {
+        if (change is { IsDeletion: true } or { IsTimestamp: true })
+        {
+            return true;
+        }
+
+        string? value = change.IsUpdate ? change.Cells[0].New : null;
+        return value is "t" or "f" or "0" or "1" || bool.TryParse(value, out _) || Values.TimeOf(value) is not null;
+    }
+
+    private static bool IsFoundByCode(RowChange row, ObservedCall lookup)
+    {
+        IEnumerable<ColumnChange> kept = row.Kind == RowChangeKind.Deleted ? row.Columns : row.Unchanged;
+        ColumnChange[] compared = [.. kept.Where(column => TableNames.IsCompared(column.Name, lookup))];
+        string[] values = [.. compared.Where(static column => !column.IsKey).Select(static column => column.Old).OfType<string>()];
+
+        // Beside a key, a plain word is only a filter, as in WHERE id = 7 AND kind = 'invitation'.
+        bool hasKey = compared.Any(static column => column.IsKey);
+        return values.Where(MayBeCode).Any(value => !hasKey || value.Any(char.IsDigit));
+    }
+
+    // An address, a name or a small number identifies a row too, but others know it.
+    private static bool MayBeCode(string value)
+    {
+        const int LengthMin = 6;
+        return value.Length >= LengthMin && value.AsSpan().IndexOfAny('@', ' ') < 0;
+    }
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// Another server has received a change twice, without a key by which it could recognize the copy. The second call may come from an
+/// overlapping copy, from the application's own retry, or from a client that repeats its request.
+/// </summary>
 internal sealed class DuplicateCall : RequestRule
 {
     public override string Name => "duplicate-call";
@@ -17,30 +21,44 @@ internal sealed class DuplicateCall : RequestRule
 
     public override bool ShowsRetry => true;
 
+    public override IReadOnlyList<Doubt> Doubts { get; } =
+        [new LookupCall(), new ReceiverDeduplicates(), .. SharedDoubts.OfConflicts, .. SharedDoubts.OfRemains];
+
     public override string FamilyOf(Evidence evidence) => "resent";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is { IsPair: false, Missing.IsEmpty: true, Surplus: { IsEmpty: false, Rows.IsEmpty: true } } overlap)
         {
-            return overlap.Judge();
+            return overlap.ToBreach();
         }
 
         if (evidence.Fault is not { } fault)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // An outbox delivers at least once.
-        if (fault.Duplicates.Calls is { IsEmpty: false } calls)
+        if (!fault.Duplicates.Calls.IsEmpty)
         {
-            return Judge(calls).Unless(evidence.Expected.IsBackground(calls), "the receiver recognizes duplicates");
+            return new Breach(Harm.Copy, fault.Duplicates.Calls) { Site = SiteOfWorker(evidence) };
         }
 
-        Effect retried = fault.CallsOfRetry;
-        return retried.IsEmpty ? Judgement.Sound : Remains.Weigh(Judge(retried), evidence, fault);
+        if (!fault.CallsOfRetry.IsEmpty)
+        {
+            return new Breach(Harm.Remains, fault.CallsOfRetry) { Site = SiteOfWorker(evidence) };
+        }
+
+        // To repeat a complete POST is to make a second request. But a client may repeat a PUT or a DELETE, and expects no further effect.
+        if (evidence.Expected.Plan.IsIdempotent && fault is { Missing.IsEmpty: true, Retried: { } both })
+        {
+            Effect again = evidence.Expected.CallsSentAgainIn(both);
+            return again.IsEmpty ? null : new Breach(Harm.Copy, again);
+        }
+
+        return null;
     }
 
-    private static Judgement Judge(Effect calls) => Judgement.Error(calls)
-        .Unless(calls.HasOnly(static part => part.Call!.IsIdempotent), "the first call leaves nothing that matters");
+    // One worker sends the calls of many routes.
+    private string? SiteOfWorker(Evidence evidence) =>
+        evidence is { IsBackground: true, FaultedCall.Worker: { } worker } ? $"{Name} {worker}" : null;
 }

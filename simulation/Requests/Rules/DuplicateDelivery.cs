@@ -1,10 +1,14 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A consumer has received one message twice, and has changed rows both times. For example, its acknowledgement is lost, so it bills the
+/// order again. Brokers deliver at least once, so the repair is always in the consumer.
+/// </summary>
 internal sealed class DuplicateDelivery : RequestRule
 {
     public override string Name => "duplicate-delivery";
@@ -16,30 +20,33 @@ internal sealed class DuplicateDelivery : RequestRule
     public override string Repair =>
         "Let the consumer store the ID of each message in the transaction of its changes, and skip the IDs that it knows.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new LogTable(), new WriteCounter()];
+
     public override string FamilyOf(Evidence evidence) => "redelivered";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Fault is not { } fault || evidence.FindRepeatedCall(static call => call.IsDelivery()) is not { } delivery)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        bool isInjected = evidence.Trial.Trial.Kind is RedeliveryTrial;
         Effect repeated = fault.Duplicates.Plus(fault.Doubled);
-        if (repeated.IsEmpty && isInjected && !fault.Missing.Beyond(fault.Notes).IsEmpty)
+        if (evidence.Kind is RedeliveryTrial)
         {
-            repeated = fault.Effect.WithoutTimestamps().DifferenceTo(evidence.Once.WithoutTimestamps());
+            // The second delivery may also undo the first, for example by setting a state back.
+            if (repeated.IsEmpty && !fault.Missing.Beyond(fault.HandlerWrites).IsEmpty)
+            {
+                repeated = fault.Effect.WithoutTimestamps().DifferenceTo(evidence.Once.WithoutTimestamps());
+            }
+        }
+        else if (!evidence.Expected.IsBackground(repeated))
+        {
+            // The request has repeated its own changes too, so the consumer is not the cause.
+            return null;
         }
 
-        if (repeated.Rows.IsEmpty || !(isInjected || evidence.Expected.IsBackground(repeated)))
-        {
-            return Judgement.Sound;
-        }
-
-        // Many faults end in a second delivery, and the one repair for all of them is in the consumer.
-        return (Judgement.Error(repeated) with { SharedCause = $"{FamilyOf(evidence)} {delivery}" })
-            .Unless(Bookkeeping.CountsWrites(evidence.Expected, repeated), Bookkeeping.WriteCounter)
-            .UnlessLog(Bookkeeping.MayBeLog(evidence.Expected, repeated));
+        // Many faults end in a second delivery, and all of them have one cause.
+        return repeated.Rows.IsEmpty ? null : new Breach(Harm.Copy, repeated) { SharedCause = $"{FamilyOf(evidence)} {delivery}" };
     }
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Simulation.Faults;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A table has more new rows than it should. For example, the answer to an INSERT is lost, and the application repeats it. Or two
+/// overlapping sign-ups both find that the address is free.
+/// </summary>
 internal sealed class DuplicateRow : RequestRule
 {
     public override string Name => "duplicate-row";
@@ -14,26 +18,19 @@ internal sealed class DuplicateRow : RequestRule
 
     public override string Repair => "Add a unique index, on a key that is chosen before the first attempt, and handle its violation.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfConflicts;
+
     public override string FamilyOf(Evidence evidence) => evidence.Overlap is null ? "repeated" : "overlap";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is { } overlap)
         {
-            bool isCopy = overlap.Surplus.Has(part => part.IsInsertion && overlap.Nearest.Contains(part));
-            return isCopy ? overlap.Judge() : Judgement.Sound;
+            bool hasCopy = overlap.Surplus.Where(static part => part.IsInsertion).Has(overlap.Nearest.Contains);
+            return hasCopy ? overlap.ToBreach() : null;
         }
 
-        if (evidence.Fault?.Duplicates.Where(static part => part.IsInsertion) is not { IsEmpty: false } rows)
-        {
-            return Judgement.Sound;
-        }
-
-        // After a lost answer, the first row has been committed as if nothing had failed.
-        bool repeatsCommit = evidence.Struck is { Fault: MachineFaultKind.AnswerLost, Protocol.HasRows: true, Writes: true };
-        return Judgement.Error(rows)
-            .Unless(!evidence.IsBackground && evidence.Expected.IsBackground(rows), "background work adds these rows regularly")
-            .Unless(!repeatsCommit && !rows.Has(evidence.Expected.Known.Contains), "the additional rows only record the failure")
-            .UnlessLog(Bookkeeping.MayBeLog(evidence.Expected, rows));
+        Effect rows = evidence.Fault?.Duplicates.Where(static part => part.IsInsertion) ?? Effect.None;
+        return rows.IsEmpty ? null : new Breach(Harm.Copy, rows);
     }
 }

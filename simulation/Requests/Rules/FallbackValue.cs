@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A read has failed, and the request succeeds with a default in place of its result. It either stores that default, such as "not valid"
+/// for an address that could not be checked, or it answers with it, such as an empty list.
+/// </summary>
 internal sealed class FallbackValue : RequestRule
 {
     public override string Name => "fallback-value";
@@ -14,24 +18,32 @@ internal sealed class FallbackValue : RequestRule
 
     public override string Repair => "Distinguish a failed call from an empty answer, and report the failure.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new StoredFailure(), new ToleratedAnswer()];
+
     public override string FamilyOf(Evidence evidence) => evidence.Fault!.MarksFailure ? "lost" : "ignored";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { IsDirect: false, IsBackground: false, Answer: < AnswerKind.Error, Struck: { } call, Fault: { } fault })
+        if (evidence is not { IsDirect: false, IsBackground: false, Answer: < AnswerKind.Error, FaultedCall: { } call, Fault: { } fault })
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // A flag in the answer may report the failure, or repeat the fallback.
+        // A flag in the answer may report the failure, but may also merely repeat the default.
         if (fault.MarksFailure && !call.Writes)
         {
-            return Judgement.Warning("all readers take the stored value as unknown", fault.Notes);
+            return new Breach(Harm.StoredDefault, fault.HandlerWrites);
         }
 
-        bool hidesFailure = call.Protocol.HasRows && evidence.Answer == AnswerKind.OtherData && evidence.Once.IsEmpty
-            && !evidence.CallsAfterFault.Any(later => later.Name == call.Name)
-            && evidence.Expected.Answers.LacksData(evidence.Trial.First.Answer);
-        return hidesFailure ? Judgement.Warning("clients accept an answer that silently lacks data") : Judgement.Sound;
+        bool isQueryOfDatabase = call.Protocol.HasRows && evidence.Once.IsEmpty;
+        bool isRepeated = evidence.CallsAfterFault.Any(later => later.Name == call.Name);
+        if (!isQueryOfDatabase || isRepeated || evidence.Answer != AnswerKind.OtherData)
+        {
+            return null;
+        }
+
+        return evidence.Expected.Answers.LacksData(evidence.Trial.First.Answer)
+            ? new Breach(Harm.WrongAnswer) { WrongAnswer = "an answer that silently lacks data" }
+            : null;
     }
 }

@@ -1,9 +1,11 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request has no answer long after every usual timeout. For example, it awaits a task that a worker completes only after a success.
+/// </summary>
 internal sealed class Hang : RequestRule
 {
     public override string Name => "hang";
@@ -14,9 +16,9 @@ internal sealed class Hang : RequestRule
 
     public override string Repair => "Complete every waiting task on the error path, and give each wait a timeout.";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         bool hangs = evidence.Trial.First is { Status: RequestOutcome.Hung } or { OtherStatus: RequestOutcome.Hung };
-        return hangs && evidence.UsuallyEnds ? Judgement.Error() : Judgement.Sound;
+        return hangs && evidence.UsuallyEnds ? new Breach() : null;
     }
 }

@@ -1,9 +1,11 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// The whole application has ended. By default, .NET stops the host when an exception leaves <c>BackgroundService.ExecuteAsync</c>.
+/// </summary>
 internal sealed class HostStops : RequestRule
 {
     public override string Name => "host-stops";
@@ -14,16 +16,21 @@ internal sealed class HostStops : RequestRule
 
     public override string Repair => "Catch the exception inside the loop of the background service, and try again in the next round.";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        if (!evidence.UsuallyEnds || !Expectation.OutcomesOf(evidence.Trial).Any(static outcome => outcome.HasHostStopped))
+        if (!evidence.UsuallyEnds || !evidence.Trial.Outcomes().Any(static outcome => outcome.HasHostStopped))
         {
-            return Judgement.Sound;
+            return null;
         }
 
         // One missing catch in a worker lets the exceptions of all its calls escape.
         RequestError? exception = evidence.Errors.LastOrDefault();
         string? place = exception?.OutermostMethod is { } method ? $"at {method}" : exception?.Signature;
-        return Judgement.Error() with { Exception = exception, SharedCause = place is null ? null : $"{Name} {place}" };
+        return new Breach
+        {
+            Subject = evidence.IsBackground ? "Background work" : null,
+            Exception = exception,
+            SharedCause = place is null ? null : $"{Name} {place}",
+        };
     }
 }

@@ -1,10 +1,14 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request has ignored a failed call, and its rows are as usual, but the test's own assertions then fail. That finds damage in places
+/// that SimGraph does not compare. For example, an entry stays in the cache, and the test reads the old price.
+/// </summary>
 internal sealed class IgnoredFailure : RequestRule
 {
     public override string Name => "ignored-failure";
@@ -15,31 +19,37 @@ internal sealed class IgnoredFailure : RequestRule
 
     public override string Repair => "Do not ignore the failure of this call: repeat it, or report it to the caller.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new OptionalCall(), new ReportedFailure()];
+
     public override string FamilyOf(Evidence evidence) => "ignored";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { TestFailure: not null, IsBackground: false, Answer: < AnswerKind.Refusal, Fault: not null }
-            || evidence.Struck is not { } call
-            || evidence.Trial.First.Status != evidence.Expected.Alone.Status
-            || !evidence.Fault.Effect.Is(evidence.Once))
+        if (evidence is not { TestFailure: not null, IsBackground: false, Answer: < AnswerKind.Refusal, FaultedCall: { } call })
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        Judgement judgement = call.Protocol.Role == ServerRole.Cache ? JudgeCache(evidence, call)
-            : Judgement.Error().Unless(call.Writes || evidence.MayBeOptional, "the failed call is optional");
-        return judgement.Unless(evidence.Answer >= AnswerKind.OtherText, "the answer reports the failure");
-    }
-
-    // A cache that cannot be read or filled is only slow. One that keeps an old value is wrong.
-    private static Judgement JudgeCache(Evidence evidence, ObservedCall call)
-    {
-        if (call.Removes || (call.Writes && evidence.Once.Has(static part => part.IsUpdate || part.IsDeletion)))
+        // Otherwise another rule explains why the test fails.
+        bool looksAsUsual = evidence.Trial.First.Status == evidence.Expected.Alone.Status
+            && evidence.Fault?.Effect.Is(evidence.Once) == true;
+        if (!looksAsUsual)
         {
-            return Judgement.Error();
+            return null;
         }
 
-        return call.Writes && !evidence.Expected.IsQuery ? Judgement.Warning("the failed call is optional") : Judgement.Sound;
+        if (call.Protocol.Role != ServerRole.Cache)
+        {
+            return new Breach(Harm.IgnoredCall);
+        }
+
+        bool outdatesEntries = evidence.Once.Has(static part => part is { IsUpdate: true } or { IsDeletion: true });
+        if (call.Removes || (call.Writes && outdatesEntries))
+        {
+            return new Breach(Harm.StaleEntry);
+        }
+
+        // A cache that cannot be read, or that a query cannot fill, is only slow.
+        return call.Writes && !evidence.Expected.IsQuery ? new Breach(Harm.IgnoredCall) : null;
     }
 }

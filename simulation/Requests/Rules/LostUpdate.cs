@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// After two overlapping requests, a value is as only one of them would have left it. For example, two sales both read 100 free seats, and
+/// both write 99.
+/// </summary>
 internal sealed class LostUpdate : RequestRule
 {
     public override string Name => "lost-update";
@@ -14,19 +18,20 @@ internal sealed class LostUpdate : RequestRule
 
     public override string Repair => "Change the value in one UPDATE, or use a concurrency token or SELECT ... FOR UPDATE.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfConflicts;
+
     public override string FamilyOf(Evidence evidence) => "overlap";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is not { } overlap)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // The cell is as one of the requests would have left it alone.
-        Effect[] singles = Array.ConvertAll(evidence.Expected.Orders, order => evidence.Expected.Reader.Read(order.First));
-        bool isLost = overlap.Missing.Has(part =>
-            part.IsUpdate && singles.Any(single => new Effect(single.At(part)).Is(new Effect(evidence.Committed.At(part)))));
-        return isLost ? overlap.Judge() : Judgement.Sound;
+        Effect[] ofOneRequest = Array.ConvertAll(evidence.Expected.Orders, order => evidence.Expected.Reader.Read(order.First));
+        bool isOverwritten = overlap.Missing.Where(static part => part.IsUpdate)
+            .Has(cell => ofOneRequest.Any(single => new Effect(single.At(cell)).Is(new Effect(evidence.Committed.At(cell)))));
+        return isOverwritten ? overlap.ToBreach() : null;
     }
 }

@@ -1,10 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request was answered with success, the host was restarted gracefully, and a part of the effect never appears. For example, an order
+/// waits in a <c>Channel</c>, whose reader ends at SIGTERM.
+/// </summary>
 internal sealed class LostWork : RequestRule
 {
     public override string Name => "lost-work";
@@ -15,23 +18,18 @@ internal sealed class LostWork : RequestRule
 
     public override string Repair => "Drain the queue in StopAsync, or store the work before answering and resume it after a start.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+
     /// <summary>One worker that leaves work unfinished is one finding, however it is interrupted.</summary>
     public static string CauseOf(Evidence evidence) => $"unfinished {Workers.PlaceOf(evidence)}";
 
-    /// <summary>Tests often give a package or an interface a queue in memory, in place of the durable one.</summary>
-    public static Judgement Weigh(Judgement judgement, Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        RequestOutcome usual = evidence.Expected.Alone;
-        string? carrier = LaterWork.WritesOf(usual).FirstOrDefault()?.Dispatcher ?? usual.Fake;
-        bool isDoubtful = carrier is not null && !usual.Calls.Any(static call => call.IsDelivery());
-        string? clock = evidence.Committed.Rows.IsEmpty ? null : evidence.Trial.FrozenClock;
-        judgement = judgement.Unless(clock is not null, $"the work is resumed when {clock}, which the test has frozen, advances");
-        return judgement.Unless(isDoubtful, $"{carrier} stores the work durably outside of tests") with
+        if (evidence.Kind is not RestartTrial || LostWrite.FindLoss(evidence) is not { } loss)
         {
-            SharedCause = judgement.SharedCause ?? CauseOf(evidence),
-        };
-    }
+            return null;
+        }
 
-    public override Judgement Check(Evidence evidence) =>
-        evidence.Trial.Trial.Kind is RestartTrial ? Weigh(LostWrite.FindMissing(evidence), evidence) : Judgement.Sound;
+        return loss with { SharedCause = CauseOf(evidence) };
+    }
 }

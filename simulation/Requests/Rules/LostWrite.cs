@@ -1,11 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Doubts;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A call has failed, the request still reports success, and a part of its effect is missing. For example, a handler logs a failed DELETE,
+/// and answers 204. If the host was replaced instead, the same loss breaks <see cref="LostWork"/>, <see cref="StuckWork"/> or
+/// <see cref="VolatileWork"/>.
+/// </summary>
 internal sealed class LostWrite : RequestRule
 {
     public override string Name => "lost-write";
@@ -16,82 +18,59 @@ internal sealed class LostWrite : RequestRule
 
     public override string Repair => "Report the failure to the caller, or keep the work in a table until it has succeeded.";
 
+    public override bool ShowsRetry => true;
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+
     public override string FamilyOf(Evidence evidence) => "lost";
 
-    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.Kind.ReplacesHost ? Judgement.Sound : FindMissing(evidence);
-
-    public static Judgement FindMissing(Evidence evidence)
+    /// <summary>Returns null unless the client was told of a success, and a change is missing or a row is gone.</summary>
+    public static Breach? FindLoss(Evidence evidence)
     {
-        // The remains of a request that may have failed are a partial write.
-        if (evidence.Fault is not { HasFailed: false } fault || evidence.IsDirect
-            || evidence is { Expected.Plan.IsHandler: true, IsBackground: false, Answer: >= AnswerKind.OtherText }
-            || (fault.MayHaveFailed && (!fault.Effect.IsEmpty || fault.MarksFailure)))
+        if (evidence.Fault is not { } fault || !ClaimsSuccess(evidence, fault))
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // A worker may note a failed attempt in the row of work that it then finishes.
-        Effect missing = evidence.IsBackground ? fault.Missing.Beyond(fault.Notes) : fault.Missing;
-        missing = missing.Where(part => !fault.Unusual.At(part).Any(own => OnlyAddsTimestamps(own, part)));
-        bool deletes = fault.Unusual.Has(static part => part.IsDeletion);
-        if (missing.IsEmpty && !deletes)
+        if (fault.Lost.IsEmpty && !fault.DeletesRow)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        Effect difference = missing.Plus(fault.Unusual);
-        bool onlyValuesDiffer = !deletes && missing.Beyond(fault.Unusual).IsEmpty && !missing.Has(evidence.Expected.IsAmount);
-        bool isAbandoned = Workers.HaveAbandoned(evidence, difference.Tables);
-        bool isFinal = evidence.Trial.Trial.Kind.ReplacesHost || (isAbandoned && evidence.Trial.HasWaited);
-        bool mayBeCompleted = !isFinal && MayBeCompletedLater(evidence, fault, missing);
-        bool looksDone = fault is { Unusual.IsEmpty: true, Notes.IsEmpty: true, Effect.IsEmpty: false };
-        string? wider = isAbandoned && !fault.Effect.IsEmpty && !evidence.Trial.Trial.Kind.ReplacesHost ? LostWork.CauseOf(evidence) : null;
-        return (Judgement.Error(difference) with { WiderCause = wider })
-            .Unless(evidence.Trial.IsResumed && !looksDone, "this later state is a valid end of the work")
-            .Unless(mayBeCompleted, "later background work completes it")
-            .Unless(!evidence.IsBackground && evidence.MayBeOptional, "the failed call is optional")
-            .Unless(MayBeReported(evidence, missing), "the answer reports the failure")
-            .Unless(onlyValuesDiffer && !isAbandoned, "both values are valid")
-            .Unless(fault.MarksFailure, "other work acts on what the error handler has written")
-            .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
-            .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
-            .UnlessLog(!evidence.Trial.Trial.Kind.ReplacesHost && !fault.Effect.IsEmpty && Bookkeeping.MayBeLog(evidence.Expected, difference));
+        return new Breach(Harm.Loss, fault.Lost.Plus(fault.Unusual));
     }
 
-    // An answer that merely shows the amounts as they are stored reports no failure.
-    private static bool MayBeReported(Evidence evidence, Effect missing)
+    public override Breach? Check(Evidence evidence)
     {
-        bool showsAmounts = evidence.Expected.Answers.NewsIn(evidence.Trial.First.Answer) is [_, ..] news
-            && news.All(cell => !Values.MayBeLabel(cell.New)
-                && missing.Has(part => part.Growth is not null && Values.NumberOf(part.Cells[0].Old) == Values.NumberOf(cell.New)));
-        return evidence is { IsBackground: false, Answer: not AnswerKind.Usual } && !showsAmounts;
-    }
-
-    private static bool OnlyAddsTimestamps(EffectPart row, EffectPart usual) =>
-        row.Cells.Count > usual.Cells.Count && new Effect([row]).WithoutTimestamps().Is(new Effect([usual]).WithoutTimestamps());
-
-    private static bool MayBeCompletedLater(Evidence evidence, FaultEvidence fault, Effect missing)
-    {
-        bool leavesTrace = !fault.Unusual.IsEmpty || !fault.Notes.IsEmpty;
-        if (evidence.IsBackground)
+        if (evidence.Kind.ReplacesHost || FindLoss(evidence) is not { } loss)
         {
-            return leavesTrace || !IsMarkedAsDone(evidence, missing);
+            return null;
         }
 
-        return evidence.Expected.IsBackground(missing) || (leavesTrace && evidence.Struck?.Protocol.Role == ServerRole.Broker);
+        // A worker that drops its job after a failed call also loses it in a restart, and one repair helps against both.
+        bool isLeftByWorker = !evidence.Fault!.Effect.IsEmpty && Workers.HaveAbandoned(evidence, loss.Difference.Tables);
+        return isLeftByWorker ? loss with { WiderCause = LostWork.CauseOf(evidence) } : loss;
     }
 
-    // If the rows say that the work is done, nothing will send the call again. The changes of its consumers are then missing too.
-    private static bool IsMarkedAsDone(Evidence evidence, Effect missing)
+    private static bool ClaimsSuccess(Evidence evidence, FaultEvidence fault)
     {
-        ObservedCall[] marks =
-            [.. evidence.Expected.Alone.Calls.Where(static call => call is { Owner: CallOwners.Background, Writes: true })];
-        if (missing.Rows.IsEmpty)
+        if (fault.HasFailed)
         {
-            return marks.Any(static call => call.Protocol.Role is ServerRole.Database or ServerRole.Cache);
+            return false;
         }
 
-        return missing.Has(part => part.IsMessage && part.Subject == evidence.Struck?.Name)
-            && evidence.CallsAfterFault.Any(call => TableNames.WrittenBy(call).Any() && marks.Any(mark => mark.Name == call.Name));
+        if (!fault.MayHaveFailed)
+        {
+            return true;
+        }
+
+        // The result of a method is its usual way to report a failure.
+        if (evidence.Expected.Plan is { IsDirect: true } or { IsHandler: true })
+        {
+            return false;
+        }
+
+        // An HTTP answer with another text may report a failure. Whatever such a request leaves is judged as a partial write.
+        return fault.Effect.IsEmpty && !fault.MarksFailure;
     }
 }

@@ -1,10 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request has failed, the fault is over, and the retry of the client fails too, or hangs. For example, a <c>Lazy&lt;Task&gt;</c> keeps
+/// the failed load, or an exception has skipped the release of a semaphore.
+/// </summary>
 internal sealed class NoRecovery : RequestRule
 {
     public override string Name => "no-recovery";
@@ -17,39 +20,50 @@ internal sealed class NoRecovery : RequestRule
 
     public override bool ShowsRetry => true;
 
-    public override Judgement Check(Evidence evidence)
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new LockExpires()];
+
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Trial.Second is not { } retry || !evidence.UsuallyEnds)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        Judgement error = Judgement.Error() with { Exception = retry.Errors is [var first, ..] ? first : null };
-        if (retry.Status == RequestOutcome.Hung)
+        if (retry.Status != RequestOutcome.Hung && !FailsAgain(evidence, retry))
         {
-            return error;
+            return null;
         }
 
-        if (evidence.Fault is not { } fault || !FailsAgain(evidence, fault, retry))
+        // A circuit breaker that closes again, or a lock that expires after a crash, works as designed.
+        if (evidence.LateSuccess is not null && LockExpires.LooksTemporary(evidence))
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        bool asksCache = !Statuses.IsServerError(retry.Status) && retry.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache);
-        bool mayExpire = !evidence.Trial.HasWaited && (retry.Status is 429 or 503 || asksCache);
-        return error.Unless(mayExpire, "a circuit breaker, a limit or a lock expires later");
+        return new Breach(Harm.Blockage) { Exception = retry.Errors is [var first, ..] ? first : null };
     }
 
-    // After a part of the effect, the remains are the cause. After all of it, the retry is a second request.
-    private static bool FailsAgain(Evidence evidence, FaultEvidence fault, RequestOutcome retry)
+    private static bool FailsAgain(Evidence evidence, RequestOutcome retry)
     {
-        if (fault.Effect.IsEmpty && !fault.MarksFailure)
+        if (evidence.Fault is not { } fault)
         {
-            return !Statuses.IsSuccess(retry.Status) || (!evidence.Once.IsEmpty && fault.Retried!.IsEmpty);
+            return false;
         }
 
-        return (fault.Effect.IsEmpty || fault.Effect.Is(evidence.Once))
-            && Statuses.IsServerError(retry.Status)
-            && !evidence.Expected.Includes(usual => usual.Status == retry.Status);
+        // Nothing has happened, so the retry must succeed, and have an effect.
+        if (fault.Effect.IsEmpty && !fault.MarksFailure)
+        {
+            bool isSkipped = !evidence.Once.IsEmpty && fault.Retried!.IsEmpty;
+            return isSkipped || !Statuses.IsSuccess(retry.Status);
+        }
+
+        // If a part of the effect is there, those remains are the cause: see PartialWrite.
+        if (!fault.Effect.IsEmpty && !fault.Effect.Is(evidence.Once))
+        {
+            return false;
+        }
+
+        // The first request is complete, or is stored as failed. A second one may be refused, but not with a new server error.
+        return Statuses.IsServerError(retry.Status) && !evidence.Expected.Includes(usual => usual.Status == retry.Status);
     }
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request has failed, and has left some of its changes. For example, a transfer debits one account, and the connection breaks before it
+/// credits the other. What the client's retry then does decides how bad that is.
+/// </summary>
 internal sealed class PartialWrite : RequestRule
 {
     public override string Name => "partial-write";
@@ -16,55 +20,59 @@ internal sealed class PartialWrite : RequestRule
 
     public override bool ShowsRetry => true;
 
+    public override IReadOnlyList<Doubt> Doubts { get; } =
+    [
+        new LogTable(), .. SharedDoubts.OfRemains, new ClientRepeats(), new WriteCounter(), new OptionalTimestamp(), new LaterCleanup(),
+        new LookupCall(),
+    ];
+
     public override string FamilyOf(Evidence evidence) => "partial";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
+        // If the retry only sends a call again, DuplicateCall says that more precisely.
         if (evidence.Fault is not { MayHaveFailed: true, Effect.IsEmpty: false, CallsOfRetry.IsEmpty: true } fault)
         {
-            return Judgement.Sound;
+            return null;
         }
 
         if (fault.Missing.IsEmpty && !fault.Unusual.HasData)
         {
-            return JudgeComplete(evidence, fault);
+            return CheckCompleteRequest(evidence, fault);
         }
 
-        if (fault.Retried?.Is(evidence.Once) == true || (fault.MarksFailure && !fault.Effect.HasData))
+        bool onlyStoresFailure = fault.MarksFailure && !fault.Effect.HasData;
+        if (fault.RetryCompletes || onlyStoresFailure)
         {
-            // A row that exists both before and after the request is gone.
-            return fault.Unusual.Has(static part => part.IsDeletion)
-                ? Judgement.Error(fault.Unusual)
-                : JudgeTemporary(evidence, fault.Effect.WithoutTimestamps());
+            return CheckTemporaryRemains(fault);
         }
 
-        Effect difference = fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Effect;
-        bool isCompleted = fault.Retried is null || evidence.Once.Without(fault.Retried).IsEmpty;
-
-        // Without a retry to look at, only what a retry would add again is certainly wrong.
-        bool mayBeRepeatable = fault.Retried is null && !fault.Effect.Has(static part => part.IsInsertion || part.Growth is not null);
-        return Remains.Weigh(Judgement.Error(difference), evidence, fault)
-            .Unless(evidence.Trial.First.SkipsPipeline, "a pipeline that the test skips surrounds the handler with a transaction")
-            .Unless(mayBeRepeatable, "the caller repeats it")
-            .Unless(Bookkeeping.CountsWrites(evidence.Expected, difference), Bookkeeping.WriteCounter)
-            .Unless(Bookkeeping.OnlyStamps(evidence.Expected, difference), Bookkeeping.OptionalTimestamp)
-            .Unless(Bookkeeping.IsCleanup(evidence.Expected, fault.Missing), Bookkeeping.LaterCleanup)
-            .UnlessLog(isCompleted && Bookkeeping.MayBeLog(evidence.Expected, difference));
+        // No design can intend remains that lock the client out for good.
+        Harm harm = evidence.StaysRefusedAfterCrash ? Harm.Other : Harm.Remains;
+        return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Effect);
     }
 
-    // If a second request usually changes nothing, a retry that does shows that the mark of the first is missing, such as a new time.
-    private static Judgement JudgeComplete(Evidence evidence, FaultEvidence fault)
+    // The request has failed after its last visible change, which is fine. But it may have missed an invisible one, such as the new time
+    // in a column "last_bonus_at". That shows if a second request usually changes nothing, while the retry now grants the bonus again.
+    private static Breach? CheckCompleteRequest(Evidence evidence, FaultEvidence fault)
     {
         Expectation expected = evidence.Expected;
-        bool isGuarded = expected.Orders is [var order] && expected.Reader.Read(order.Second!).Is(evidence.Once);
-        Effect added = fault.Retried?.WithoutTimestamps().Without(fault.Effect.WithoutTimestamps()) ?? Effect.None;
-        return !isGuarded || added.Rows.IsEmpty ? Judgement.Sound : Judgement.Error(added).UnlessLog(Bookkeeping.MayBeLog(expected, added));
+        bool secondUsuallyChangesNothing = expected.Orders is [var order] && expected.Reader.Read(order.Second!).Is(evidence.Once);
+        Effect addedByRetry = fault.Retried?.WithoutTimestamps().Without(fault.Effect.WithoutTimestamps()) ?? Effect.None;
+        return secondUsuallyChangesNothing && !addedByRetry.Rows.IsEmpty ? new Breach(Harm.Other, addedByRetry) : null;
     }
 
-    // A call and a commit cannot be atomic, so an idempotency key is the best that the application can do. A message, however, announces
-    // a change that has not happened.
-    private static Judgement JudgeTemporary(Evidence evidence, Effect remains) =>
-        remains.Has(static part => !part.IsCall || part.IsMessage)
-            ? Judgement.Warning("clients repeat a failed request", remains).UnlessLog(Bookkeeping.MayBeLog(evidence.Expected, remains))
-            : Judgement.Sound;
+    private static Breach? CheckTemporaryRemains(FaultEvidence fault)
+    {
+        // A request replaces a row by DELETE and INSERT. If the client gives up in between, the old data is gone.
+        if (fault.DeletesRow)
+        {
+            return new Breach(Harm.Other, fault.Unusual);
+        }
+
+        // A call and a commit cannot be atomic, so an idempotency key is the best that the application can do. A message, however,
+        // announces a change that has not happened.
+        Effect remains = fault.Effect.WithoutTimestamps();
+        return remains.Has(static part => part is { IsCall: false } or { IsMessage: true }) ? new Breach(Harm.Unfinished, remains) : null;
+    }
 }

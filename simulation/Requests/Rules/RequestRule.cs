@@ -1,20 +1,31 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
-/// <summary>One claim about a request under a fault. A rule reads values, keys and the order of calls, but never a name.</summary>
+// A rule is one claim that holds for every correct application, such as "a row that is meant once is inserted once". It checks the evidence
+// of any trial, and says only whether the claim is broken, and by what. It does not decide how bad that is: each breach is an error, unless
+// one of the rule's doubts applies. So a rule has no exceptions of its own, and each reason for a warning has a name.
+//
+// A rule reads values, keys and the order of calls, but never the meaning of a name. RequestRules lists all rules.
+/// <summary>One claim about a request under a fault.</summary>
 internal abstract class RequestRule
 {
     /// <summary>Findings show it and baselines use it, so it never changes.</summary>
     public abstract string Name { get; }
 
+    /// <summary>What a correct application does, as one sentence.</summary>
     public abstract string Claim { get; }
 
-    /// <summary>Follows the route in the title of a finding.</summary>
+    /// <summary>Follows the route in the title of a finding, such as "has a lost update".</summary>
     public abstract string Predicate { get; }
 
     public abstract string Repair { get; }
+
+    /// <summary>
+    /// The reasons that can lower its breaches to warnings, the most specific first. <see cref="SharedDoubts.OfAllRules"/> follow them.
+    /// </summary>
+    public virtual IReadOnlyList<Doubt> Doubts => [];
 
     /// <summary>Whether a finding says what a retry of the client has done.</summary>
     public virtual bool ShowsRetry => false;
@@ -28,5 +39,6 @@ internal abstract class RequestRule
     /// </summary>
     public virtual string FamilyOf(Evidence evidence) => Name;
 
-    public abstract Judgement Check(Evidence evidence);
+    /// <summary>Returns null if the trial does not break the claim.</summary>
+    public abstract Breach? Check(Evidence evidence);
 }

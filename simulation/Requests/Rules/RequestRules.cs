@@ -1,9 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Rules;
@@ -45,50 +42,35 @@ internal static class RequestRules
 
     public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches];
 
-    public static (RequestRule Rule, Judgement Judgement) Check(Evidence evidence) =>
-        evidence.Trial.Trial.Kind.UsesReplica ? (OfReplicas, OfReplicas.Check(evidence)) : CheckOneHost(evidence);
+    /// <summary>The doubts of all rules, sorted by name.</summary>
+    public static IReadOnlyList<Doubt> Doubts { get; } =
+    [
+        .. All.SelectMany(static rule => rule.Doubts).Concat(SharedDoubts.OfAllRules)
+            .DistinctBy(static doubt => doubt.Name).OrderBy(static doubt => doubt.Name, StringComparer.Ordinal),
+    ];
 
-    public static (RequestRule Rule, Judgement Judgement) CheckOneHost(Evidence evidence) => evidence.Trial.Trial.Kind is CachedReadTrial
-        ? (OfCaches, OfCaches.Check(evidence))
-        : OfOneHost.Select(rule => (Rule: rule, Judgement: Check(rule, evidence)))
-            .MinBy(static one => (!one.Judgement.IsError, one.Judgement.IsSound, one.Judgement.IsMinor));
+    /// <summary>Returns null if the trial breaks no rule.</summary>
+    public static Ruling? Check(Evidence evidence) =>
+        evidence.Kind.UsesReplica ? Apply(OfReplicas, evidence) : CheckAsOneHost(evidence);
 
-    // HTTP lets clients repeat or omit a query, so its changes cannot be essential, unless a repetition is refused.
-    private static Judgement Check(RequestRule rule, Evidence evidence)
+    /// <summary>Judges a trial as if one host had served all of its requests.</summary>
+    public static Ruling? CheckAsOneHost(Evidence evidence)
     {
-        Judgement judgement = WeighTest(WeighCrash(rule.Check(evidence), evidence), rule, evidence);
-        bool isOptional = evidence.Expected.IsQuery && evidence.Expected.Orders.All(static one => Statuses.IsSuccess(one.Second!.Status));
-        if (!isOptional || judgement.Difference.IsEmpty)
+        // The second request of such a trial changes the data on purpose, so only the answers can be judged.
+        if (evidence.Kind is CachedReadTrial)
         {
-            return judgement;
+            return Apply(OfCaches, evidence);
         }
 
-        // Such a count of reads is wrong after each repetition anyway.
-        Effect difference = judgement.Difference;
-        bool countsReads = difference.Has(part => evidence.Once.At(part).Any(static usual => usual.Growth == 1))
-            && !difference.Has(static part => part.IsCall || part.IsDeletion);
-        return judgement.Unless(isDoubtful: true, "the changes of this query are optional") with { IsMinor = countsReads };
-    }
-
-    // An error handler that compensates is work in memory. Only a client that is refused for good shows more than its loss.
-    private static Judgement WeighCrash(Judgement judgement, Evidence evidence) => judgement.Unless(
-        evidence.Trial is { Trial.Kind: CrashTrial, Second: not null }
-            && (!evidence.StaysRefused || evidence.Expected.Alone.MissingGuard is not null),
-        "a crash may leave these changes");
-
-    /// <summary>Considers what the test has replaced, or does not show.</summary>
-    private static Judgement WeighTest(Judgement judgement, RequestRule rule, Evidence evidence)
-    {
-        // The InMemory provider keeps a part of a save that meets a conflict.
-        if (evidence.Overlap is { HasRefusal: true } && evidence.Struck?.Protocol == CallProtocol.InMemory)
+        // EF Core's InMemory provider keeps a part of a save that meets a conflict, which no real database does.
+        if (evidence.Overlap is { HasRefusal: true } && evidence.FaultedCall?.Protocol == CallProtocol.InMemory)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        string? guard = evidence.Expected.Alone.MissingGuard;
-        bool overlaps = evidence.Overlap is not null;
-        return judgement
-            .Unless(guard is not null && (overlaps || rule is PartialWrite), guard!)
-            .Unless(evidence.Trial.First.MayHaveNotified && (overlaps || rule is LostWrite), "the handler reports what it has caught");
+        return OfOneHost.Select(rule => Apply(rule, evidence)).OfType<Ruling>().MinBy(static ruling => (!ruling.IsError, ruling.IsMinor));
     }
+
+    private static Ruling? Apply(RequestRule rule, Evidence evidence) =>
+        rule.Check(evidence) is { } breach ? Ruling.Of(rule, breach, evidence) : null;
 }

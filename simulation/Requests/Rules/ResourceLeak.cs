@@ -1,10 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// After the trial, more connections, transactions or locks are in use than before it. For example, an exception skips
+/// <c>connection.Close()</c>, so the pool shrinks with each failure.
+/// </summary>
 internal sealed class ResourceLeak : RequestRule
 {
     public override string Name => "resource-leak";
@@ -15,27 +18,35 @@ internal sealed class ResourceLeak : RequestRule
 
     public override string Repair => "Release it with `using`, or in a finally block that no cancelled token can skip.";
 
-    public override Judgement Check(Evidence evidence)
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new TestDouble()];
+
+    public override Breach? Check(Evidence evidence)
     {
-        IReadOnlyList<TrialResult> references = evidence.Expected.Plan.References;
-        if (evidence is { Trial.Leak: { } always, IsBackground: false } && references.All(static usual => usual.Leak is not null))
+        if (evidence.Trial.Leak is not { } resource)
         {
-            return Judgement.Error().Unless(evidence.Struck?.Protocol == CallProtocol.Sqlite, "only the test leaves it open") with
+            return null;
+        }
+
+        IReadOnlyList<TrialResult> references = evidence.Expected.Plan.References;
+        if (references.All(static usual => usual.Leak is null))
+        {
+            return new Breach
             {
-                Observation = $"Each request leaves one more {always} in use, even without the fault.",
-                SharedCause = $"{Name} in {evidence.Struck?.File}",
+                Observation = $"One more {resource} than before stays in use. Without the fault, it is returned.",
+                WiderCause = $"no-recovery {evidence.Expected.Plan.Route}",
             };
         }
 
-        if (evidence.Trial.Leak is not { } resource || references.Any(static usual => usual.Leak is not null))
+        // If only some executions without a fault keep one, a pool or a cache may be filling.
+        if (evidence.IsBackground || references.Any(static usual => usual.Leak is null))
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        return Judgement.Error() with
+        return new Breach(Harm.ConstantLeak)
         {
-            Observation = $"One more {resource} than before stays in use. Without the fault, it is returned.",
-            WiderCause = $"no-recovery {evidence.Expected.Plan.Route}",
+            Observation = $"Each request leaves one more {resource} in use, even without the fault.",
+            SharedCause = $"{Name} in {evidence.FaultedCall?.File}",
         };
     }
 }

@@ -1,8 +1,12 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A trial with a second host breaks any other rule, and that host has taken part. For example, a semaphore guards a counter, but each
+/// replica has its own semaphore.
+/// </summary>
 internal sealed class SingleInstance : RequestRule
 {
     public override string Name => "single-instance";
@@ -16,19 +20,20 @@ internal sealed class SingleInstance : RequestRule
 
     public override bool IsOfDesign => true;
 
-    public override Judgement Check(Evidence evidence)
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new OneInstance()];
+
+    public override Breach? Check(Evidence evidence)
     {
-        Judgement wrong = RequestRules.CheckOneHost(evidence).Judgement;
-        bool hasActed = evidence.Trial.First.Calls.Any(static call => call is { IsOfReplica: true, Writes: true });
-        if (wrong.IsSound || wrong.IsMinor || !hasActed)
+        bool hasReplicaWritten = evidence.Trial.First.Calls.Any(static call => call is { IsOfReplica: true, Writes: true });
+        if (!hasReplicaWritten || RequestRules.CheckAsOneHost(evidence) is not { IsMinor: false, Breach: var breach })
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        return Judgement.Warning("only one instance runs, also during a deployment", wrong.Difference) with
+        return new Breach(Harm.Other, breach.Difference)
         {
-            Exception = wrong.Exception,
-            Observation = wrong.Observation,
+            Exception = breach.Exception,
+            Observation = breach.Observation,
             SharedCause = evidence.IsBackground ? $"{Name} {Workers.PlaceOf(evidence)}" : null,
         };
     }

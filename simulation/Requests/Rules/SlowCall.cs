@@ -1,10 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A call was only slow, and a library then reports that one of its objects is in use or disposed. For example, a handler does not await
+/// <c>SaveChangesAsync</c>, so its next query on the same <c>DbContext</c> throws. A timeout of the application's own breaks no rule.
+/// </summary>
 internal sealed class SlowCall : RequestRule
 {
     public override string Name => "slow-call";
@@ -18,14 +21,14 @@ internal sealed class SlowCall : RequestRule
 
     public static string CauseOf(RequestError? exception) => $"slow-call {exception?.Signature}";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { Trial.Trial.Kind: DelayTrial, IsBackground: false, Expected.Repeats: true })
+        if (evidence is not { Kind: DelayTrial, IsBackground: false, Expected.Repeats: true })
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        return evidence.Trial.First.Errors.FirstOrDefault(static error => error.IsInvalidUse) is { } misuse
-            ? Judgement.Error() with { Exception = misuse, SharedCause = CauseOf(misuse) } : Judgement.Sound;
+        RequestError? misuse = evidence.Trial.First.Errors.FirstOrDefault(static error => error.IsInvalidUse);
+        return misuse is null ? null : new Breach { Exception = misuse, SharedCause = CauseOf(misuse) };
     }
 }

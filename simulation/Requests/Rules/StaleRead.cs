@@ -1,11 +1,14 @@
-using System.Globalization;
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// After a write has ended, a query still answers with the old data from its cache. For example, the query loads a price, an update changes
+/// it and clears the cache, and only then the query stores the old price.
+/// </summary>
 internal sealed class StaleRead : RequestRule
 {
     public override string Name => "stale-read";
@@ -19,37 +22,23 @@ internal sealed class StaleRead : RequestRule
 
     public override bool IsOfDesign => true;
 
-    public override Judgement Check(Evidence evidence)
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new CacheExpires()];
+
+    public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Trial is not { Second: { } next, Fresh: { } fresh } || !IsStale())
+        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // An answer that changes in any way, also because a token expires, does not show that the entry stays.
-        RequestOutcome? renewed = evidence.Trial.Later.FirstOrDefault(later => Differ(next, later));
-        long minutes = ((renewed?.ClockTicks - next.ClockTicks) / TimeSpan.TicksPerMinute) ?? 0;
-        string condition = renewed is not null && !Differ(renewed, fresh)
-            ? string.Create(CultureInfo.InvariantCulture, $"clients accept it until it expires, within {minutes} minutes")
-            : "the entry expires";
-        return Judgement.Error().Unless(renewed is not null || !evidence.Trial.HasWaited, condition) with
+        return new Breach
         {
-            Observation = $"The next answer is {Describe(next, fresh)}. With empty caches, it is {Describe(fresh, next)}.",
+            Observation = $"The next answer is {Describe(cache.Next, cache.Fresh)}. "
+                + $"With empty caches, it is {Describe(cache.Fresh, cache.Next)}.",
             SharedCause = $"{Name} {evidence.Expected.Plan.Route}",
         };
 
-        // A value that the writer has put into the cache may only have another format.
-        bool IsStale() => next.Status != fresh.Status
-            || Surplus(next, fresh).Except(Surplus(next, evidence.Trial.First)).Any()
-            || Surplus(fresh, next).Intersect(Surplus(fresh, evidence.Trial.First))
-                .ExceptBy(Surplus(next, fresh).Select(static cell => cell.Name), static cell => cell.Name).Any();
-
-        Cell[] Surplus(RequestOutcome one, RequestOutcome other) => evidence.Expected.Answers.Compare(one.Answer, other.Answer);
-
-        bool Differ(RequestOutcome one, RequestOutcome other) =>
-            one.Status != other.Status || Surplus(one, other) is not [] || Surplus(other, one) is not [];
-
         string Describe(RequestOutcome one, RequestOutcome other) =>
-            $"{one.Status}{EffectText.Of(Surplus(one, other), Surplus(other, one))}";
+            $"{one.Status}{EffectText.Of(cache.OnlyIn(one, other), cache.OnlyIn(other, one))}";
     }
 }

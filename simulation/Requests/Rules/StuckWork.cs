@@ -1,11 +1,15 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A worker has crashed in the middle of a job that a table or a broker stores, and its successor never completes that job. For example,
+/// the job stays "running", and the new worker takes only pending ones.
+/// </summary>
 internal sealed class StuckWork : RequestRule
 {
     public override string Name => "stuck-work";
@@ -17,21 +21,32 @@ internal sealed class StuckWork : RequestRule
     public override string Repair =>
         "Claim the work with a lease that expires, or mark it as done only after, or together with, its effect.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+
     /// <summary>Whether the worker takes its work from a broker, or from a table in which it has claimed it.</summary>
     public static bool IsStored(Evidence evidence) =>
         evidence.Trial.First.Calls.Any(static call => call.IsDelivery()) || IsClaimed(evidence);
 
-    public override Judgement Check(Evidence evidence) => evidence.Trial.Trial.Kind is CrashTrial && IsStored(evidence)
-        ? LostWork.Weigh(LostWrite.FindMissing(evidence), evidence) : Judgement.Sound;
+    public override Breach? Check(Evidence evidence)
+    {
+        if (evidence.Kind is not CrashTrial || !IsStored(evidence))
+        {
+            return null;
+        }
 
-    // The new host repeats the statement with which the old one has found the work.
+        return LostWrite.FindLoss(evidence) is { } loss ? loss with { SharedCause = LostWork.CauseOf(evidence) } : null;
+    }
+
+    // The old worker has written something, and the new one repeats a statement with which the old one has found the work.
     private static bool IsClaimed(Evidence evidence)
     {
-        ObservedCall[] before =
+        ObservedCall[] beforeCrash =
         [
             .. evidence.Trial.First.Calls.TakeWhile(static call => call.Fault is null)
-                .Where(call => call.Owner == CallOwners.Background && call.Worker == evidence.Struck?.Worker),
+                .Where(static call => call.Owner == CallOwners.Background)
+                .Where(call => call.Worker == evidence.FaultedCall?.Worker),
         ];
-        return before.Any(static call => call.Writes) && evidence.CallsAfterFault.Any(call => before.Any(one => one.Name == call.Name));
+        bool searchesAgain = evidence.CallsAfterFault.Any(call => beforeCrash.Any(earlier => earlier.Name == call.Name));
+        return searchesAgain && beforeCrash.Any(static call => call.Writes);
     }
 }

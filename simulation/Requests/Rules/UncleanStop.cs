@@ -1,8 +1,11 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A graceful stop has waited for some work until its time limit, which is an error. Or it has returned while that work was still running,
+/// which the end of the process then cuts off. For example, a worker waits without its stopping token.
+/// </summary>
 internal sealed class UncleanStop : RequestRule
 {
     public override string Name => "unclean-stop";
@@ -13,21 +16,25 @@ internal sealed class UncleanStop : RequestRule
 
     public override string Repair => "Pass the stopping token to every wait, and end or await all timers and tasks in StopAsync.";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Trial.Stop is not { } stop)
         {
-            return Judgement.Sound;
+            return null;
         }
 
         string work = stop.Class ?? "Background work";
-        return Judgement.Error().Unless(!stop.HasTimedOut, "the process may exit in the middle of that work") with
+        var breach = new Breach { Subject = work, SharedCause = $"{Name} {work}" };
+        if (stop.HasTimedOut)
         {
-            Subject = work,
-            Observation = stop.HasTimedOut ? "The stop waits for it until its time limit."
-                : $"{work} runs again after the host has stopped.",
-            SharedCause = $"{Name} {work}",
-            WiderCause = stop.HasTimedOut ? null : LostWork.CauseOf(evidence),
+            return breach with { Observation = "The stop waits for it until its time limit." };
+        }
+
+        return breach with
+        {
+            Harm = Harm.Interruption,
+            Observation = $"{work} runs again after the host has stopped.",
+            WiderCause = LostWork.CauseOf(evidence),
         };
     }
 }

@@ -1,9 +1,14 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// Two overlapping requests get statuses that no sequence gives. For example, a unique index refuses the second of two sign-ups, which gets
+/// 500 instead of 409. Or both are told that they have won, although only one change is stored.
+/// </summary>
 internal sealed class UnhandledConflict : RequestRule
 {
     public override string Name => "unhandled-conflict";
@@ -15,46 +20,61 @@ internal sealed class UnhandledConflict : RequestRule
     public override string Repair =>
         "Check the number of changed rows, catch the conflict, and answer as for a second request or with 409.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
+
     public override string FamilyOf(Evidence evidence) => "overlap-status";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
         if (evidence.Overlap is not { } overlap)
         {
-            return Judgement.Sound;
+            return null;
         }
 
         RequestOutcome both = evidence.Trial.First;
         int[] statuses = [both.Status, both.OtherStatus ?? both.Status];
-        int[] usual = [.. evidence.Expected.Orders.SelectMany(Expectation.OutcomesOf).Select(static outcome => outcome.Status)];
+        int[] usual = [.. evidence.Expected.Orders.SelectMany(static order => order.Outcomes()).Select(static outcome => outcome.Status)];
         if (statuses.Contains(Statuses.NotFound) && usual.All(Statuses.IsSuccess))
         {
-            return Judgement.Warning("clients accept 404 for something that exists in every sequence");
+            return WrongAnswer("404 for something that exists in every sequence");
         }
 
+        // Wrong data breaks another rule.
         if (!overlap.Difference.IsEmpty)
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        // Two deletions of one row may both succeed, unless each is answered with a new value.
-        bool deletes = overlap.IsPair || evidence.Once.Has(static part => part.IsDeletion) || evidence.Expected.Plan.IsDeletion;
-        bool isGone = deletes && usual.Contains(evidence.Expected.Plan.IsHandler ? RequestOutcome.Refused : Statuses.NotFound);
-        if (overlap.AcceptsTooMany && (!isGone || evidence.Expected.Answers.IssuesValue))
+        if (overlap.AcceptsTooMany && !BothDelete(evidence, usual))
         {
-            return Judgement.Warning("both clients may believe that they were first");
+            return WrongAnswer("that two of them are told that they were first");
         }
 
-        // The data is right, and only the loser of a rare race sees the failure.
-        bool fails = statuses.Except(usual).Any(static status => Statuses.IsServerError(status) && !Statuses.InvitesRetry(status));
+        // A serializable transaction is meant to fail in a conflict, and 503 asks for another attempt.
+        bool fails = statuses.Except(usual).Where(Statuses.IsServerError).Any(static status => !Statuses.InvitesRetry(status));
+        if (!fails || both.Calls.Any(static call => call.IsSerializationFailure))
+        {
+            return null;
+        }
+
         RequestError? exception = evidence.Errors.LastOrDefault();
-        return fails && !both.Calls.Any(static call => call.IsSerializationFailure)
-            ? Judgement.Warning("clients repeat a failed request") with
-            {
-                Exception = exception,
-                IsMinor = true,
-                WiderCause = SlowCall.CauseOf(exception),
-            }
-            : Judgement.Sound;
+        return WrongAnswer("a server error for the loser of a rare race") with
+        {
+            Exception = exception,
+            IsMinor = true,
+            WiderCause = SlowCall.CauseOf(exception),
+        };
+
+        Breach WrongAnswer(string what) =>
+            new(Harm.WrongAnswer) { WrongAnswer = what, BlamesPartner = Statuses.IsServerError(both.OtherStatus ?? 0) };
+    }
+
+    // Two deletions of one row may both succeed, unless each is answered with a new value.
+    private static bool BothDelete(Evidence evidence, int[] usualStatuses)
+    {
+        RequestPlan plan = evidence.Expected.Plan;
+        bool mayDelete = evidence.Overlap!.IsPair || plan.IsDeletion || evidence.Once.Has(static part => part.IsDeletion);
+        bool secondFindsNothing = usualStatuses.Contains(plan.IsHandler ? RequestOutcome.Refused : Statuses.NotFound);
+        return mayDelete && secondFindsNothing && !evidence.Expected.Answers.IssuesValue;
     }
 }

@@ -1,9 +1,12 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A fault has caused a programming error that no execution without it has. For example, a lookup returns null after a timeout, and its
+/// caller throws a <c>NullReferenceException</c>.
+/// </summary>
 internal sealed class UnrelatedException : RequestRule
 {
     public override string Name => "unrelated-exception";
@@ -16,11 +19,20 @@ internal sealed class UnrelatedException : RequestRule
 
     public override string FamilyOf(Evidence evidence) => "exception";
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        RequestError? unrelated = evidence.Errors.FirstOrDefault(error =>
-            error.IsUnrelated && !evidence.Expected.Includes(usual => usual.Errors.Any(one => one.Signature == error.Signature)));
-        return unrelated is null ? Judgement.Sound
-            : Judgement.Error() with { Exception = unrelated, SharedCause = $"{FamilyOf(evidence)} {unrelated.Signature}" };
+        if (evidence.Errors.Where(static error => error.IsUnrelated).FirstOrDefault(IsNew) is not { } unrelated)
+        {
+            return null;
+        }
+
+        return new Breach
+        {
+            Subject = evidence.IsBackground ? "Background work" : null,
+            Exception = unrelated,
+            SharedCause = $"{FamilyOf(evidence)} {unrelated.Signature}",
+        };
+
+        bool IsNew(RequestError error) => !evidence.Expected.Includes(usual => usual.Errors.Any(one => one.Signature == error.Signature));
     }
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A request was answered with success, the host has crashed, and work that existed only in its memory is gone. For example, a queue is
+/// drained at a graceful stop, but lost at SIGKILL. Many teams accept that, so the doubt <see cref="AbruptEnd"/> always applies.
+/// </summary>
 internal sealed class VolatileWork : RequestRule
 {
     public override string Name => "volatile-work";
@@ -16,15 +20,21 @@ internal sealed class VolatileWork : RequestRule
 
     public override bool IsOfDesign => true;
 
-    public override Judgement Check(Evidence evidence)
+    public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Trial.Trial.Kind is not CrashTrial || StuckWork.IsStored(evidence))
+        if (evidence.Kind is not CrashTrial || StuckWork.IsStored(evidence))
         {
-            return Judgement.Sound;
+            return null;
         }
 
-        return LostWrite.FindMissing(evidence).Unless(isDoubtful: true, "a crash may lose this work") with
+        if (LostWrite.FindLoss(evidence) is not { } loss)
         {
+            return null;
+        }
+
+        return loss with
+        {
+            Harm = Harm.Interruption,
             SharedCause = $"volatile {Workers.PlaceOf(evidence)}",
             WiderCause = LostWork.CauseOf(evidence),
         };

@@ -1,8 +1,11 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A background service has met the fault, and has returned, while the host continues. For example, it takes the
+/// <c>OperationCanceledException</c> of an HTTP timeout for the shutdown.
+/// </summary>
 internal sealed class WorkerEnds : RequestRule
 {
     public override string Name => "worker-ends";
@@ -14,11 +17,18 @@ internal sealed class WorkerEnds : RequestRule
     public override string Repair =>
         "Catch the exception inside its loop. A timeout is an OperationCanceledException too, so check the stopping token.";
 
-    public override Judgement Check(Evidence evidence) => evidence.Trial.EndedWorker is not { } worker ? Judgement.Sound
-        : Judgement.Error() with
+    public override Breach? Check(Evidence evidence)
+    {
+        if (evidence.Trial.EndedWorker is not { } worker)
+        {
+            return null;
+        }
+
+        return new Breach
         {
             Subject = worker,
             Observation = $"{worker}.ExecuteAsync has ended, and the host continues without it.",
             SharedCause = $"{Name} {worker}",
         };
+    }
 }

@@ -1,9 +1,13 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+/// <summary>
+/// A server has failed, and the client gets a status such as 400 or 404. It will then not try again. For example,
+/// <c>catch (Exception)</c> turns a broken database connection into "bad request".
+/// </summary>
 internal sealed class WrongStatus : RequestRule
 {
     public override string Name => "wrong-status";
@@ -14,10 +18,18 @@ internal sealed class WrongStatus : RequestRule
 
     public override string Repair => "Catch only the errors that the client has caused, and answer others with 500 or 503.";
 
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
+
     public override string FamilyOf(Evidence evidence) => "status";
 
-    public override Judgement Check(Evidence evidence) =>
-        evidence.Fault is { HasFailed: true } && Statuses.BlamesClient(evidence.Trial.First.Status)
-            ? Judgement.Warning("clients do not rely on the status") with { IsMinor = true }
-            : Judgement.Sound;
+    public override Breach? Check(Evidence evidence)
+    {
+        int status = evidence.Trial.First.Status;
+        if (evidence.Fault is not { HasFailed: true } || !Statuses.BlamesClient(status))
+        {
+            return null;
+        }
+
+        return new Breach(Harm.WrongAnswer) { WrongAnswer = $"status {status} for a failure of the server", IsMinor = true };
+    }
 }

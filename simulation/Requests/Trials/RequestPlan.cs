@@ -70,6 +70,9 @@ internal sealed record RequestPlan
 
     internal bool IsDeletion => Route.Split(' ')[0] == "DELETE";
 
+    /// <summary>Whether HTTP lets a client repeat this change when it gets no answer (RFC 9110, section 9.2.2).</summary>
+    internal bool IsIdempotent => Route.Split(' ')[0] is "PUT" or "DELETE";
+
     internal bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
 
     /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>

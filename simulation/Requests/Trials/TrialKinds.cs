@@ -13,6 +13,7 @@ internal static class TrialKinds
         Reference.PartnerFirst,
         new RedeliveryTrial(),
         new OverlapTrial(),
+        new RepetitionTrial(),
         .. CallFailureTrial.ForEachFault(),
         new CancellationTrial(),
         new DelayTrial(),

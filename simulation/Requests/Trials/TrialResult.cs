@@ -28,6 +28,9 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// <summary>Whether the rows are those of a later moment, at which a worker has taken up the work again.</summary>
     public bool IsResumed { get; init; }
 
+    /// <summary>The minutes between the fault and <see cref="Second"/>, if that is one of the <see cref="Later"/> retries.</summary>
+    public int? RetryMinutes { get; init; }
+
     /// <summary>Whether the request was answered while its call was held.</summary>
     public bool AnswersEarly { get; init; }
 
@@ -42,4 +45,7 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
     public RequestOutcome? Fresh { get; init; }
+
+    /// <summary>Returns <see cref="First"/>, and <see cref="Second"/> if there is one.</summary>
+    public RequestOutcome[] Outcomes() => Second is null ? [First] : [First, Second];
 }

@@ -14,8 +14,8 @@ public sealed class EvidenceTests
 
     [Theory]
     [InlineData("lost-write", "200 ~{'ok':true;'id':9}")]
-    [InlineData("lost-write?", "200 ~{'ok':true}")]
-    [InlineData("lost-write?", "200 ~fallido")]
+    [InlineData("lost-write? reported-failure", "200 ~{'ok':true}")]
+    [InlineData("lost-write? reported-failure", "200 ~fallido")]
     [InlineData("sound", "200 ~{'ok':false}")]
     [InlineData("partial-write", $"200 ~{{'ok':false}} {One}")]
     public void The_body_of_an_answer_may_report_a_failure(string verdict, string first)
@@ -28,18 +28,18 @@ public sealed class EvidenceTests
     [Theory]
     [InlineData("lost-update", "true", "true")]
     [InlineData("sound", "true", "false")]
-    [InlineData("lost-update?", "true", "besetzt")]
+    [InlineData("lost-update? reported-failure", "true", "besetzt")]
     [InlineData("lost-update", "false", "false")]
     public void The_body_of_an_answer_may_refuse_an_overlap(string verdict, string inSequence, string inOverlap)
     {
         var request = new JudgedRequest($"200 ~true {One}") { Twice = $"200 ~{inSequence} {Two}" };
 
-        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 ~true ~{inOverlap} {One}", kind: new OverlapTrial())));
+        Assert.Equal(verdict, request.VerdictOf(Overlap($"200/200 ~true ~{inOverlap} {One}")));
     }
 
     [Theory]
     [InlineData("sound", "INSERT INTO pagos", "+pagos:estado=fallido")]
-    [InlineData("partial-write?", "ROLLBACK", "+pagos:estado=fallido")]
+    [InlineData("partial-write? log-table", "ROLLBACK", "+pagos:estado=fallido")]
     [InlineData("partial-write", "INSERT INTO pagos", $"+pagos:estado=fallido {One}")]
     [InlineData("partial-write", "UPDATE stock", "stock#1:count=50>51")]
     public void An_error_handler_may_note_the_failure_but_must_keep_amounts(string verdict, string afterFault, string remains)
@@ -65,10 +65,12 @@ public sealed class EvidenceTests
     }
 
     [Theory]
-    [InlineData("duplicate-call", "/api", "{'query':'{a}'}")]
-    [InlineData("duplicate-call?", "/graphql", "{'query':'{a}'}")]
+    [InlineData("duplicate-call? lookup-call", "/api", "{'query':'{a}'}")]
     [InlineData("duplicate-call", "/graphql", "{'query':'mutation{a}'}")]
-    public void The_path_of_a_call_is_only_a_hint(string verdict, string path, string body) =>
+    [InlineData("duplicate-call? lookup-call", "/connect", "scope=a&grant_type=client_credentials")]
+    [InlineData("duplicate-call", "/token", "grant_type=refresh_token")]
+    [InlineData("duplicate-call", "/search", "{'a':1}")]
+    public void The_protocol_of_a_call_may_show_a_lookup_but_its_path_does_not(string verdict, string path, string body) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {path}:{body}").VerdictOf(Trial($"200 {path}:{body} {path}:{body}")));
 
     [Fact]
@@ -118,8 +120,8 @@ public sealed class EvidenceTests
     }
 
     [Theory]
-    [InlineData("duplicate-call?", "{'lat':50.06}")]
-    [InlineData("duplicate-call?", "['a';'b']")]
+    [InlineData("duplicate-call? lookup-call", "{'lat':50.06}")]
+    [InlineData("duplicate-call? lookup-call", "['a';'b']")]
     [InlineData("duplicate-call", "{'fee':0.30;'id':'r1'}")]
     [InlineData("duplicate-call", "{'sum':9.50;'ok':true}")]
     public void The_result_of_a_call_may_show_a_lookup(string verdict, string result)
@@ -130,7 +132,7 @@ public sealed class EvidenceTests
     }
 
     [Theory]
-    [InlineData("fallback-value?", "GET /register")]
+    [InlineData("fallback-value? stored-failure", "GET /register")]
     [InlineData("sound", "POST /bank")]
     public void A_failed_read_is_not_stored(string verdict, string call)
     {
@@ -141,7 +143,7 @@ public sealed class EvidenceTests
 
     [Theory]
     [InlineData("partial-write", "UPDATE stock")]
-    [InlineData("partial-write?", "COMMIT")]
+    [InlineData("partial-write? compensation", "COMMIT")]
     public void A_refund_does_not_cancel_a_call_that_has_arrived(string verdict, string afterFault)
     {
         const string Remains = "+pagos:estado=fallido /bank";
@@ -152,7 +154,7 @@ public sealed class EvidenceTests
     }
 
     [Theory]
-    [InlineData("lost-write?", "SELECT 1 FROM t")]
+    [InlineData("lost-write? optional-timestamp", "SELECT 1 FROM t")]
     [InlineData("lost-write", "SELECT 1 FROM t WHERE t.\"At\" IS NULL")]
     public void A_missing_timestamp_is_an_error_if_a_condition_tests_it(string verdict, string query)
     {
@@ -184,29 +186,30 @@ public sealed class EvidenceTests
         const string Touch = $"t#1:c=2020-01-01T00:00:00>{Now}";
 
         Assert.Equal("lost-write", new JudgedRequest($"200 {Touch}:00:00") { Again = $"200 {Touch}:00:01" }.VerdictOf(Trial("200")));
-        Assert.Equal("partial-write?", new JudgedRequest($"200 {One}").VerdictOf(Trial($"500 {Touch}:05:00", $"409 {Touch}:05:00")));
+        Assert.Equal(
+            "partial-write? lock-expires", new JudgedRequest($"200 {One}").VerdictOf(Trial($"500 {Touch}:05:00", $"409 {Touch}:05:00")));
     }
 
     [Theory]
     [InlineData("lost-write", $"200 ~49 {One}", "200 ~50")]
-    [InlineData("lost-write?", $"200 ~200 {One}", "200 ~500")]
-    [InlineData("fallback-value?", "200 ~['nuts']", "200 ~[]")]
-    [InlineData("partial-write?", "200 ~[true;true] +t:n=5 +t:n=6", "200 ~[true;false] +t:n=5")]
+    [InlineData("lost-write? reported-failure", $"200 ~200 {One}", "200 ~500")]
+    [InlineData("fallback-value? tolerated-answer", "200 ~['nuts']", "200 ~[]")]
+    [InlineData("partial-write? reported-failure", "200 ~[true;true] +t:n=5 +t:n=6", "200 ~[true;false] +t:n=5")]
     public void An_answer_may_hide_a_failure_or_report_a_part(string verdict, string once, string first) =>
         Assert.Equal(verdict, new JudgedRequest(once).VerdictOf(At(Trial(first), Call("SELECT f()"))));
 
     [Theory]
-    [InlineData("conflicting-answers?", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~9 t#1:n=7>9")]
+    [InlineData("conflicting-answers? tolerated-answer", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~9 t#1:n=7>9")]
     [InlineData("sound", "~8 t#1:n=7>8", null, "200 ~9 t#1:n=7>9", "~9 ~8 t#1:n=7>9")]
-    [InlineData("conflicting-answers?", "~a t#1:c=a", "~b t#1:c=b", "200 ~b t#1:c=b", "~c ~d t#1:c=d")]
+    [InlineData("conflicting-answers? tolerated-answer", "~a t#1:c=a", "~b t#1:c=b", "200 ~b t#1:c=b", "~c ~d t#1:c=d")]
     [InlineData("double-use", "~a -links#1", "~b -links#1", "404 -links#1", "~c ~d -links#1")]
-    [InlineData("unhandled-conflict?", "~a -links#1", "~b -links#1", "404 ~e -links#1", "~c ~d -links#1")]
-    [InlineData("write-skew?", "t#1:ms=99>0", null, "200 t#1:ms=99>0", "t#1:ms=99>5")]
+    [InlineData("unhandled-conflict? tolerated-answer", "~a -links#1", "~b -links#1", "404 ~e -links#1", "~c ~d -links#1")]
+    [InlineData("write-skew? valid-alternative", "t#1:ms=99>0", null, "200 t#1:ms=99>0", "t#1:ms=99>5")]
     public void An_overlap_is_compared_with_both_answers(string verdict, string once, string? again, string twice, string overlap)
     {
         var request = new JudgedRequest($"200 {once}") { Again = $"200 {again ?? once}", Twice = twice, Calls = [Call("UPDATE t")] };
 
-        Assert.Equal(verdict, request.VerdictOf(Trial($"200/200 {overlap}", kind: new OverlapTrial())));
+        Assert.Equal(verdict, request.VerdictOf(Overlap($"200/200 {overlap}")));
     }
 
     [Fact]
@@ -226,23 +229,28 @@ public sealed class EvidenceTests
         Assert.Contains("z 1 → 2", new JudgedRequest("200 t#1:a=1,b=1,c=1,z=1>2").Judge.Judge(Trial("200 t#1:a=1,b=1,c=1"))!.Explanation);
 
     [Theory]
-    [InlineData("lost-write?", "DELETE FROM t WHERE c < now()")]
+    [InlineData("lost-write? later-cleanup", "DELETE FROM t WHERE c < now()")]
     [InlineData("lost-write", "DELETE FROM t WHERE id = ?")]
     public void A_deletion_by_age_can_be_made_up(string verdict, string statement) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {One} -t#1:c=2020-01-01>") { Calls = [Call(statement)] }
             .VerdictOf(Trial($"200 {One}")));
 
     [Theory]
-    [InlineData("double-use", true, "t#1:used=f>t u#1:role=a>b")]
-    [InlineData("double-use", true, "-t#1 u#1:role=a>b")]
-    [InlineData("unhandled-conflict?", false, "t#1:used=f>t u#1:role=a>b")]
-    [InlineData("unhandled-conflict?", true, "t#1:used=f>t")]
-    [InlineData("unhandled-conflict?", true, "t#1:state=open>paid u#1:role=a>b")]
-    public void A_row_that_stands_in_for_a_user_is_a_token(string verdict, bool isAnonymous, string rows)
+    [InlineData("double-use", true, "c = ?", "t#1:used=f>t,c==q7x2k9 u#1:role=a>b")]
+    [InlineData("double-use", true, "c = ?", "t#1:used=f>t,c==482913 u#1:role=a>b")]
+    [InlineData("double-use", true, "c = ?", "-t#1:c=SUMMER> u#1:role=a>b")]
+    [InlineData("double-use", true, "id = ? AND t.\"c\" = ?", "t#1:used=f>t,id==1,c==q7x2k9 u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "id = ? AND c = ?", "t#1:used=f>t,id==1,c==invitation u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "id = ?", "t#1:used=f>t,id==1,c==q7x2k9 u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "c = ?", "t#1:used=f>t,c==ada@example.org u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", false, "c = ?", "t#1:used=f>t,c==q7x2k9 u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "c = ?", "t#1:used=f>t,c==q7x2k9")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "c = ?", "t#1:state=open>paid,c==q7x2k9 u#1:role=a>b")]
+    public void A_row_that_stands_in_for_a_user_is_a_token(string verdict, bool isAnonymous, string condition, string rows)
     {
-        var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call("SELECT * FROM t WHERE c = ***")] };
+        var request = new JudgedRequest($"200 {rows}") { Twice = $"409 {rows}", Calls = [Call($"SELECT * FROM t WHERE {condition}")] };
 
-        Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Trial($"200/200 {rows}", kind: new OverlapTrial())));
+        Assert.Equal(verdict, (request with { IsAnonymous = isAnonymous }).VerdictOf(Overlap($"200/200 {rows}")));
     }
 
     [Fact]
@@ -250,16 +258,16 @@ public sealed class EvidenceTests
     {
         var request = new JudgedRequest("200 t#1:n=10>11") { Route = "GET /package", Twice = "200 t#1:n=10>11" };
 
-        Assert.True(request.Judge.Judge(Trial("200/200 t#1:n=10>12", kind: new OverlapTrial()))!.IsMinor);
-        Assert.Equal("unhandled-conflict?", request.VerdictOf(Trial("404/200 t#1:n=10>12", kind: new OverlapTrial())));
+        Assert.True(request.Judge.Judge(Overlap("200/200 t#1:n=10>12"))!.IsMinor);
+        Assert.Equal("unhandled-conflict? tolerated-answer", request.VerdictOf(Overlap("404/200 t#1:n=10>12")));
     }
 
     [Fact]
-    public void A_log_with_a_version_is_one_warning_for_all_routes()
+    public void A_log_with_the_status_and_a_key_is_one_warning_for_all_routes()
     {
-        const string Rows = "u#1:name=a>b +t:format_version=3";
+        const string Rows = "u#12:name=a>b +t:status=200,of=12";
         var request = new JudgedRequest($"200 {Rows}") { Twice = $"200 {Rows}" };
 
-        Assert.Equal("table t", request.Judge.Judge(Trial($"200/200 {Rows} +t:format_version=3", kind: new OverlapTrial()))!.Cause);
+        Assert.Equal("table t", request.Judge.Judge(Trial($"200/200 {Rows} +t:status=200,of=12", kind: new OverlapTrial()))!.Cause);
     }
 }

@@ -23,31 +23,32 @@ public sealed class FaultVerdictTests
     [InlineData("partial-write", $"500 {Debit}", $"200 {DebitedTwice}")]
     [InlineData("partial-write", $"499 {Debit}", $"200 {DebitedTwice}")]
     [InlineData("partial-write", $"500 {Debit}", $"409 {Debit}")]
-    [InlineData("partial-write?", $"500 {Debit}", $"200 {Transfer}")]
+    [InlineData("partial-write? client-repeats", $"500 {Debit}", $"200 {Transfer}")]
     [InlineData("double-update", $"200 {DebitedTwice}", null)]
     [InlineData("lost-write", $"200 {Debit}", null)]
     [InlineData("lost-write", "200", null)]
-    [InlineData("wrong-status?", "404", $"200 {Transfer}")]
+    [InlineData("wrong-status? tolerated-answer", "404", $"200 {Transfer}")]
     [InlineData("hang", "0", null)]
     [InlineData("no-recovery", "500", "0")]
     [InlineData("no-recovery", "500", "500")]
     [InlineData("no-recovery", "500", "409")]
     [InlineData("no-recovery", "500", "200")]
-    [InlineData("no-recovery?", "500", "503")]
+    [InlineData("no-recovery? lock-expires", "500", "503")]
     public void A_transfer_is_applied_once_or_not_at_all(string verdict, string first, string? retry) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {Transfer}").VerdictOf(Trial(first, retry)));
 
     [Theory]
     [InlineData("duplicate-row", "201 +reviews:id=1", "201 +reviews:id=2 +reviews:id=3", null)]
     [InlineData("sound", $"200 {Paid} /charges", "500 /charges", $"200 {Paid} /charges")]
-    [InlineData("partial-write?", $"200 {Paid} +LoginAttempts", "500 +LoginAttempts", $"200 {Paid} +LoginAttempts +LoginAttempts")]
-    [InlineData("lost-write?", $"200 {Paid} +app.audit_log", $"200 {Paid}", null)]
-    [InlineData("partial-write?", $"200 {Paid} +visits", "500 +visits", $"200 {Paid} +visits +visits")]
+    [InlineData("partial-write? log-table", $"200 {Paid} +Attempts", "500 +Attempts", $"200 {Paid} +Attempts +Attempts")]
+    [InlineData("lost-write? log-table", $"200 {Paid} +app.audit_log:event=paid", $"200 {Paid}", null)]
+    [InlineData("lost-write", $"200 {Paid} +app.audit_log:order=1", $"200 {Paid}", null)]
+    [InlineData("partial-write? log-table", $"200 {Paid} +visits", "500 +visits", $"200 {Paid} +visits +visits")]
     [InlineData("partial-write", $"200 {Paid} +outbox", $"500 {Paid}", $"409 {Paid}")]
     [InlineData("partial-write", $"200 {Paid} +ledger:amount=5", "500 +ledger:amount=5", $"200 {Paid} +ledger:amount=5 +ledger:amount=5")]
-    [InlineData("partial-write?", "200 +jobs:status=done", "500 +jobs:status=open", "200 +jobs:status=open +jobs:status=done")]
-    [InlineData("lost-write?", "200 +jobs:retry_count=0", "200 +jobs:retry_count=1", null)]
-    [InlineData("double-update?", $"200 {Paid},n=11>12", $"200 {Paid},n=11>13", null)]
+    [InlineData("partial-write? failure-record", "200 +jobs:state=done", "500 +jobs:state=open", "200 +jobs:state=open +jobs:state=done")]
+    [InlineData("lost-write? valid-alternative", "200 +jobs:retry_count=0", "200 +jobs:retry_count=1", null)]
+    [InlineData("double-update? write-counter", $"200 {Paid},n=11>12", $"200 {Paid},n=11>13", null)]
     [InlineData("sound", $"302 {Paid}", "200", null)]
     [InlineData("lost-write", "200 tokens#1:revoked=2030-01-01T10:00:00", "200", null)]
     [InlineData("lost-write", "200 visits#1:start=2030-01-01T10:00:00>2030-01-02T10:00:00", "200", null)]
@@ -74,15 +75,15 @@ public sealed class FaultVerdictTests
     [InlineData("sound", "+users:code=a", "200 +users:code=b")]
     [InlineData("partial-write", Transfer, $"500 {Debit}")]
     [InlineData("partial-write", Transfer, $"200 {Debit}")]
-    [InlineData("partial-write?", "-lines#1 -orders#1", "500 -lines#1")]
+    [InlineData("partial-write? client-repeats", "-lines#1 -orders#1", "500 -lines#1")]
     [InlineData("double-update", Transfer, $"200 {DebitedTwice}")]
     public void A_method_is_judged_without_a_status(string verdict, string once, string first) =>
         Assert.Equal(verdict, new JudgedRequest($"200 {once}") { IsDirect = true }.VerdictOf(Trial(first)));
 
     [Theory]
     [InlineData("sound", "+outbox:sent=t /mails")]
-    [InlineData("duplicate-call?", "+outbox:sent=t /mails /mails")]
-    [InlineData("lost-write?", "+outbox:sent=f")]
+    [InlineData("duplicate-call? receiver-deduplicates", "+outbox:sent=t /mails /mails")]
+    [InlineData("lost-write? later-completion", "+outbox:sent=f")]
     [InlineData("lost-write", "+outbox:sent=t")]
     public void An_outbox_delivers_at_least_once(string verdict, string effect)
     {
@@ -132,7 +133,7 @@ public sealed class FaultVerdictTests
         RequestJudge judge = new JudgedRequest($"200 {Paid} /charges") { Twice = $"409 {Paid} /charges" }.Judge;
 
         Assert.All(
-            [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Trial($"200/200 {Double}", kind: new OverlapTrial())],
+            [Trial($"200 {Double}"), Trial("500 /charges", $"200 {Double}"), Overlap($"200/200 {Double}")],
             trial => Assert.True(judge.Judge(trial) is { IsError: true, Cause: "resent POST /checkout" }));
     }
 

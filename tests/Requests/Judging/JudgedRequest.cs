@@ -12,6 +12,7 @@ namespace SimGraph.Tests.Requests.Judging;
 /// Builds trials from text. An outcome is a status, or two with a slash, and then its changes: <c>+table:column=value,...</c>,
 /// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
 /// unknown rows. A call may have <c>:body>result</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
+/// An updated row may list a column that keeps its value as <c>column==value</c>.
 /// </summary>
 internal sealed record JudgedRequest(string Once)
 {
@@ -30,7 +31,12 @@ internal sealed record JudgedRequest(string Once)
 
     public bool IsDirect { get; init; }
 
+    public bool IsHandler { get; init; }
+
     public bool IsAnonymous { get; init; }
+
+    /// <summary>See <see cref="RequestOutcome.SkippedTransaction"/>.</summary>
+    public string? SkippedTransaction { get; init; }
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 
@@ -42,7 +48,8 @@ internal sealed record JudgedRequest(string Once)
     {
         get
         {
-            var once = new TrialResult(new(Reference.Once), Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous });
+            RequestOutcome alone = Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous, SkippedTransaction = SkippedTransaction };
+            var once = new TrialResult(new(Reference.Once), alone);
             var twice = new TrialResult(new(Reference.Sequence), Outcome(Again ?? Once))
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
@@ -54,6 +61,7 @@ internal sealed record JudgedRequest(string Once)
                 Route = Route,
                 References = IsDirect ? [once] : [once, twice, .. again, .. Orders],
                 IsDirect = IsDirect,
+                IsHandler = IsHandler,
                 Partners = [partner],
                 AcceptedTables = Accepted,
             });
@@ -81,9 +89,22 @@ internal sealed record JudgedRequest(string Once)
         Effect = kind == ServerRole.Service ? name : null,
     };
 
-    /// <summary>Returns "sound", the name of an error, or that of a warning with a question mark.</summary>
-    public string VerdictOf(TrialResult trial, string? testFailure = null) =>
-        Judge.Judge(trial, testFailure) is { } verdict ? verdict.Rule.Name + (verdict.IsError ? null : "?") : "sound";
+    /// <summary>Adds an hour to a trial, after which it has this outcome.</summary>
+    public static TrialResult Then(TrialResult trial, string later)
+    {
+        RequestOutcome outcome = Outcome(later);
+        return trial with { Later = [outcome with { ClockTicks = outcome.ClockTicks + (5 * TimeSpan.TicksPerMinute) }], HasWaited = true };
+    }
+
+    public static TrialResult Overlap(string both) => Trial(both, kind: new OverlapTrial());
+
+    /// <summary>Returns "sound", the rule of an error, or that of a warning with its doubts, such as <c>write-skew? toggle</c>.</summary>
+    public string VerdictOf(TrialResult trial, string? testFailure = null) => Judge.Judge(trial, testFailure) switch
+    {
+        null => "sound",
+        { IsError: true } error => error.Rule.Name,
+        var warning => $"{warning.Rule.Name}? {string.Join(' ', warning.Doubts)}",
+    };
 
     private static RequestOutcome Outcome(string text)
     {
@@ -116,6 +137,8 @@ internal sealed record JudgedRequest(string Once)
     {
         string[] parts = text.TrimStart('+', '-').Split(':', 2);
         string[] name = parts[0].Split('#');
+        ILookup<bool, string> columns = parts.Skip(1).SelectMany(static list => list.Split(','))
+            .ToLookup(static column => column.Contains("==", StringComparison.Ordinal));
         return new RowChange(name[0], name.ElementAtOrDefault(1) ?? string.Empty)
         {
             Kind = text[0] switch
@@ -125,12 +148,18 @@ internal sealed record JudgedRequest(string Once)
                 '?' => RowChangeKind.Unknown,
                 _ => RowChangeKind.Updated,
             },
-            Columns = [.. parts.Skip(1).SelectMany(static list => list.Split(',')).Select(static column => Json(column).Split('=', '>'))
-                .Select(one => new ColumnChange(one[0], one.Length > 2 ? one[1] : null, one[^1])
-                {
-                    IsSerial = one[0] == "id",
-                    References = one[0] == "parent" ? name[0] : null,
-                })],
+            Columns = [.. columns[false].Select(Column)],
+            Unchanged = [.. columns[true].Select(Column).Select(static column => column with { Old = column.New })],
         };
+
+        ColumnChange Column(string column)
+        {
+            string[] words = Json(column).Split('=', '>');
+            return new ColumnChange(words[0], words.Length > 2 ? words[1] : null, words[^1])
+            {
+                IsSerial = words[0] == "id",
+                References = words[0] == "parent" ? name[0] : null,
+            };
+        }
     }
 }

@@ -17,8 +17,8 @@ public sealed class LaterVerdictTests
 
     [Theory]
     [InlineData("lost-work", "new", null)]
-    [InlineData("lost-work?", "new", "IClock")]
-    [InlineData("lost-work?", "failed", null)]
+    [InlineData("lost-work? test-double", "new", "IClock")]
+    [InlineData("lost-work? valid-alternative", "failed", null)]
     [InlineData("sound", "done", null)]
     public void Work_is_lost_only_if_time_has_passed_in_vain(string verdict, string state, string? frozen)
     {
@@ -50,14 +50,14 @@ public sealed class LaterVerdictTests
 
     [Fact]
     public void Work_that_only_a_crash_loses_is_a_warning() =>
-        Assert.Equal("volatile-work?", Job.VerdictOf(Then(Trial("200", kind: new CrashTrial()), "200")));
+        Assert.Equal("volatile-work? abrupt-end", Job.VerdictOf(Then(Trial("200", kind: new CrashTrial()), "200")));
 
     [Fact]
     public void The_queue_of_a_package_may_be_durable_outside_of_tests()
     {
         ObservedCall consumed = Job.Calls[1] with { Dispatcher = "Bus" };
 
-        Assert.Equal("lost-work?", (Job with { Calls = [consumed] }).VerdictOf(Trial("200", kind: new RestartTrial())));
+        Assert.Equal("lost-work? test-double", (Job with { Calls = [consumed] }).VerdictOf(Trial("200", kind: new RestartTrial())));
     }
 
     [Theory]
@@ -68,7 +68,7 @@ public sealed class LaterVerdictTests
 
     [Theory]
     [InlineData("unclean-stop", true)]
-    [InlineData("unclean-stop?", false)]
+    [InlineData("unclean-stop? abrupt-end", false)]
     public void A_stop_that_times_out_is_an_error(string verdict, bool timesOut) =>
         Assert.Equal(verdict, Job.VerdictOf(Trial(Job.Once, kind: new RestartTrial()) with { Stop = new("Worker", timesOut) }));
 
@@ -85,7 +85,7 @@ public sealed class LaterVerdictTests
 
     [Theory]
     [InlineData("stale-read", "10", "10")]
-    [InlineData("stale-read?", "10", "12.0")]
+    [InlineData("stale-read? cache-expires", "10", "12.0")]
     [InlineData("sound", "12", "12")]
     public void An_answer_is_stale_if_it_keeps_the_old_value(string verdict, string next, string later)
     {
@@ -97,6 +97,4 @@ public sealed class LaterVerdictTests
 
         Assert.Equal(verdict, new JudgedRequest("200 ~10").VerdictOf(read));
     }
-
-    private static TrialResult Then(TrialResult trial, string later) => trial with { Later = [Trial(later).First], HasWaited = true };
 }

@@ -20,9 +20,9 @@ public sealed class MessageVerdictTests
 
     [Theory]
     [InlineData("lost-write", $"200 {Order}", null)]
-    [InlineData("lost-write?", $"200 {Order} +outbox", null)]
+    [InlineData("lost-write? later-completion", $"200 {Order} +outbox", null)]
     [InlineData("partial-write", $"500 {Order}", $"200 {Order} {Whole}")]
-    [InlineData("partial-write?", "500 @paid", $"200 {Whole}")]
+    [InlineData("partial-write? client-repeats", "500 @paid", $"200 {Whole}")]
     [InlineData("sound", $"500 {Whole}", null)]
     public void A_commit_and_its_message_belong_together(string verdict, string first, string? retry) =>
         Assert.Equal(verdict, Request.VerdictOf(At(Trial(first, retry), Publish)));
@@ -48,7 +48,7 @@ public sealed class MessageVerdictTests
         JudgedRequest request = Request with { Calls = [relay, delete, Deliver, Consume] };
 
         Assert.Equal("lost-write", request.VerdictOf(Followed(At(Trial($"200 {Order}"), relay), delete)));
-        Assert.Equal("lost-write?", request.VerdictOf(At(Trial($"200 {Order} +outbox"), relay)));
+        Assert.Equal("lost-write? later-completion", request.VerdictOf(At(Trial($"200 {Order} +outbox"), relay)));
     }
 
     private static TrialResult Followed(TrialResult trial, params ObservedCall[] calls) =>

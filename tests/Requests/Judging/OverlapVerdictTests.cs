@@ -16,31 +16,31 @@ public sealed class OverlapVerdictTests
     [InlineData("sound", $"200 {One}", $"200 {Two}", "409/409")]
     [InlineData("lost-update", $"200 {One}", $"200 {Two}", $"200/200 {One}")]
     [InlineData("double-update", $"200 {One}", $"409 {One}", $"200/200 {Two}")]
-    [InlineData("write-skew?", "200 +follows", "200", "200/200 +follows")]
+    [InlineData("write-skew? toggle", "200 +follows", "200", "200/200 +follows")]
     [InlineData("write-skew", "200 +follows", "200", "200/200 +follows +follows")]
-    [InlineData("write-skew?", "200 -follows#1", "200 -follows#1 +follows", "200/200 -follows#1")]
+    [InlineData("write-skew? toggle", "200 -follows#1", "200 -follows#1 +follows", "200/200 -follows#1")]
     [InlineData("write-skew", "200 -jobs#1", "200 -jobs#1 -jobs#2", "200/200 -jobs#1")]
     [InlineData("hang", $"200 {One}", $"200 {Two}", $"200/0 {One}")]
     [InlineData("duplicate-row", "201 +contracts", "409 +contracts", "201/201 +contracts +contracts")]
     [InlineData("duplicate-row", $"201 {One} +tickets", $"409 {One} +tickets", $"201/201 {One} +tickets +tickets")]
-    [InlineData("unhandled-conflict?", "201 +users", "409 +users", "500/201 +users")]
-    [InlineData("unhandled-conflict?", $"200 {Shipped}", $"409 {Shipped}", $"200/200 {Shipped}")]
-    [InlineData("unhandled-conflict?", $"200 {Shipped}", $"404 {Shipped}", $"200/200 {Shipped}")]
-    [InlineData("unhandled-conflict?", "200 +pages", "200 +pages", "404/200 +pages")]
+    [InlineData("unhandled-conflict? tolerated-answer", "201 +users", "409 +users", "500/201 +users")]
+    [InlineData("unhandled-conflict? tolerated-answer", $"200 {Shipped}", $"409 {Shipped}", $"200/200 {Shipped}")]
+    [InlineData("unhandled-conflict? tolerated-answer", $"200 {Shipped}", $"404 {Shipped}", $"200/200 {Shipped}")]
+    [InlineData("unhandled-conflict? tolerated-answer", "200 +pages", "200 +pages", "404/200 +pages")]
     [InlineData("sound", "204 -users#1", "404 -users#1", "204/204 -users#1")]
-    [InlineData("duplicate-row?", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
+    [InlineData("duplicate-row? log-table", $"200 {One} +attempts", $"200 {Two} +attempts +attempts", $"409/200 {One} +attempts +attempts")]
     public void Two_copies_equal_a_sequence(string verdict, string once, string twice, string overlap) =>
-        Assert.Equal(verdict, new JudgedRequest(once) { Twice = twice }.VerdictOf(Trial(overlap, kind: new OverlapTrial())));
+        Assert.Equal(verdict, new JudgedRequest(once) { Twice = twice }.VerdictOf(Overlap(overlap)));
 
     [Theory]
     [InlineData("sound", "40001")]
-    [InlineData("unhandled-conflict?", "40P01")]
+    [InlineData("unhandled-conflict? tolerated-answer", "40P01")]
     public void A_serializable_transaction_may_be_refused(string verdict, string code)
     {
         ObservedCall commit = Call("COMMIT") with { IsError = true, IsSerializationFailure = code == "40001" };
         var request = new JudgedRequest($"200 {One}") { Twice = $"200 {Two}" };
 
-        Assert.Equal(verdict, request.VerdictOf(At(Trial($"500/200 {One}", kind: new OverlapTrial()), commit)));
+        Assert.Equal(verdict, request.VerdictOf(At(Overlap($"500/200 {One}"), commit)));
     }
 
     [Theory]
@@ -87,7 +87,7 @@ public sealed class OverlapVerdictTests
 
         Assert.Matches(
             "Committed: only the common changes.\nIn sequence: .*new prizes.*\nCommon to all: stock 1 count 5 → 3",
-            request.Judge.Judge(Trial($"200/200 {Two}", kind: new OverlapTrial()))!.Explanation);
+            request.Judge.Judge(Overlap($"200/200 {Two}"))!.Explanation);
     }
 
     private static JudgedRequest Pair(string own, string thenPartner, string partner, string thenOwn) => new(own)

@@ -1,8 +1,8 @@
 using FsCheck;
 using FsCheck.Fluent;
 using FsCheck.Xunit;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
 
@@ -17,7 +17,8 @@ public sealed class SchemaProperties
     private static readonly string[] Names =
     [
         "audit_log", "quiz_attempts", "work_logs", "cache", "errors", "tokens", "password", "failed_attempts", "retry_count", "version",
-        "lease_balance", "status", "estado", "amount", "updated_at", "user_id", "graphql", "Protokoll", "заказы",
+        "lease_balance", "status", "estado", "amount", "updated_at", "user_id", "graphql", "Protokoll",
+        "token", "kod", "secret", "concurrency_stamp", "search", "заказы",
     ];
 
     private enum Write
@@ -28,6 +29,8 @@ public sealed class SchemaProperties
         Set,
         InsertAmount,
         InsertText,
+        SpendCode,
+        Post,
     }
 
     private static Gen<Case> Cases =>
@@ -35,7 +38,8 @@ public sealed class SchemaProperties
         from writes in Gen.Elements(Enum.GetValues<Write>()).ArrayOf(count)
         from times in Gen.Choose(0, 2).ArrayOf(count)
         from status in Gen.Elements("200", "500", "200/200", "200/409")
-        select new Case(writes, times, status);
+        from refusesSecond in Gen.Elements(false, true)
+        select new Case(writes, times, status) { RefusesSecond = refusesSecond };
 
     private static Gen<Schema> Renamings =>
         from tables in Gen.Shuffle(Names)
@@ -46,18 +50,28 @@ public sealed class SchemaProperties
     [Property]
     public Property A_success_is_sound_only_with_each_write_once() => Prop.ForAll(Cases.ToArbitrary(), static trial =>
     {
-        bool isRight = trial.Writes.Zip(trial.Times).All(static one => one is (_, 1) or (Write.Set, 2));
+        bool isRight = trial.Writes.Zip(trial.Times).All(static one => one is (_, 1) or (Write.Set or Write.SpendCode, 2));
         Assert.Equal(isRight, Plain.Judge(trial with { Status = "200" }) is null);
     });
 
     [Property]
-    public Property A_name_at_most_lowers_an_error_and_says_so() =>
+    public Property No_name_in_rows_statements_or_paths_changes_a_verdict() =>
         Prop.ForAll(Cases.ToArbitrary(), Renamings.ToArbitrary(), static (trial, schema) =>
         {
             RequestVerdict? plain = Plain.Judge(trial), renamed = schema.Judge(trial);
-            bool isLowered = renamed is { IsError: false } && renamed.Explanation.Contains("because of the name", StringComparison.Ordinal);
-            Assert.Equal((plain?.Rule, plain?.IsError), (renamed?.Rule, isLowered ? true : renamed?.IsError));
+            Assert.Equal((plain?.Rule, plain?.Gravity), (renamed?.Rule, renamed?.Gravity));
+            Assert.Equal(plain?.Doubts, renamed?.Doubts);
         });
+
+    [Theory]
+    [InlineData("token")]
+    [InlineData("kod")]
+    public void The_generated_statements_reach_the_rule_about_codes(string column)
+    {
+        var reset = new Case([Write.SpendCode, Write.Set], [1, 1], "200/200") { RefusesSecond = true };
+
+        Assert.Equal("double-use", (Plain with { Columns = [column, "c1"] }).Judge(reset)?.Rule.Name);
+    }
 
     [Property]
     public Property Padding_and_timestamps_change_no_verdict() =>
@@ -74,7 +88,9 @@ public sealed class SchemaProperties
 
     private sealed record Case(Write[] Writes, int[] Times, string Status)
     {
-        public override string ToString() => $"{Status} {string.Join(' ', Writes.Zip(Times))}";
+        public bool RefusesSecond { get; init; }
+
+        public override string ToString() => $"{Status} {RefusesSecond} {string.Join(' ', Writes.Zip(Times))}";
     }
 
     private sealed record Schema(string[] Tables, string[] Columns, string Route)
@@ -91,12 +107,16 @@ public sealed class SchemaProperties
             {
                 Route = $"POST /{Route}",
                 Again = Outcome("200", static _ => 1),
-                Twice = Outcome("200", static _ => 2),
-                TwiceAgain = Outcome("200", static _ => 2),
+                Twice = Sequence(),
+                TwiceAgain = Sequence(),
+                IsAnonymous = true,
+                Calls = [.. trial.Writes.SelectMany(Statements).Select(CallOf)],
             };
             string first = Outcome(trial.Status, index => trial.Times[index]);
             string? retry = trial.Status == "500" ? Outcome("200", index => trial.Times[index] + 1) : null;
-            return request.Judge.Judge(trial.Status.Contains('/') ? Trial(first, kind: new OverlapTrial()) : Trial(first, retry));
+            return request.Judge.Judge(trial.Status.Contains('/') ? Overlap(first) : Trial(first, retry));
+
+            string Sequence() => trial.RefusesSecond ? Outcome("409", static _ => 1) : Outcome("200", static _ => 2);
 
             string Outcome(string status, Func<int, int> times)
             {
@@ -104,6 +124,22 @@ public sealed class SchemaProperties
                 return string.Join(
                     ' ', trial.Writes.SelectMany((write, index) => Rows(write, index, times(index), second)).Prepend(status));
             }
+        }
+
+        // The text hides the values of a statement that mentions a secret, as the decoders of the servers do.
+        private static ObservedCall CallOf(string sql) =>
+            Call(SqlText.ShapeOf(sql)) with { Text = new SqlSecrets(sql).Text, Statements = SqlText.WholeShapesOf(sql) };
+
+        private string[] Statements(Write write, int index)
+        {
+            (string table, string column) = (Tables[index], Columns[index]);
+            return write switch
+            {
+                Write.Post => [],
+                Write.InsertAmount or Write.InsertText => [$"INSERT INTO {table} ({column}) VALUES ('a')"],
+                Write.SpendCode => [$"SELECT id FROM {table} WHERE {column} = 'q7x2k9' AND used = 0", $"UPDATE {table} SET used = 1"],
+                _ => [$"SELECT {column} FROM {table} WHERE id = 1", $"UPDATE {table} SET {column} = 'a' WHERE id = 1"],
+            };
         }
 
         private IEnumerable<string> Rows(Write write, int index, int times, int second)
@@ -118,10 +154,12 @@ public sealed class SchemaProperties
                 Write.Append => $"{table}#1:{column}={Padding}a>{Padding}a{new string('b', times)}{updated}",
                 Write.AddInDocument => $"{table}#1:d={{'a':'{Padding}';'{column}':0}}>{{'a':'{Padding}';'{column}':{times}{member}}}",
                 Write.Set => $"{table}#1:{column}={Padding}open>{Padding}failed{updated}",
+                Write.SpendCode => $"{table}#1:used=f>t,{column}==q7x2k9",
+                Write.Post => $"/{table}:{Padding}a",
                 Write.InsertAmount => $"+{table}:{column}=180{inserted}",
                 _ => $"+{table}:{column}={Padding}a{inserted}",
             };
-            return Enumerable.Repeat(row, row is ['+', ..] ? times : Math.Min(times, 1));
+            return Enumerable.Repeat(row, row is ['+' or '/', ..] ? times : Math.Min(times, 1));
         }
     }
 }

@@ -133,6 +133,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Core", "SimGraph.Simulation")]
     [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
     [InlineData("soak", "simgraph")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)

@@ -65,6 +65,26 @@ public sealed class BaselineTests
         Assert.Empty(both.Unused([shared], []));
     }
 
+    [Theory]
+    [InlineData("doubt toggle\ndoubt log-table", true)]
+    [InlineData("Doubt toggle post /a # both want it on\ndoubt log-table", true)]
+    [InlineData("doubt toggle", false)]
+    [InlineData("doubt toggle POST /b\ndoubt log-table", false)]
+    public void A_warning_needs_a_line_for_each_of_its_doubts(string lines, bool accepts)
+    {
+        Finding warning = Overlap with { Rank = FindingRank.Warning, Doubts = ["toggle", "log-table"] };
+        Baseline baseline = Parse(lines);
+
+        Assert.Equal(accepts, baseline.Accepts(warning));
+        Assert.DoesNotContain(baseline.Unused([warning], []), static line => !line.Text.Contains("/b", StringComparison.Ordinal));
+        Assert.False(baseline.Accepts(Overlap));
+    }
+
+    [Fact]
+    public void An_unknown_doubt_is_refused_with_the_known_ones() => Assert.Contains(
+        "there is no doubt 'togle'; there are: abrupt-end, ", Assert.Throws<UsageException>(() => Parse("doubt togle")).Message,
+        StringComparison.Ordinal);
+
     [Fact]
     public void A_table_that_the_sweep_has_not_met_is_reported() =>
         Assert.Equal("lgos", Assert.Single(Parse("table logs # why\ntable lgos").Unused([], ["logs"])).Table);

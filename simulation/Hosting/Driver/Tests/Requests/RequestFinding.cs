@@ -4,4 +4,8 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// <param name="Shown">The run that has confirmed it.</param>
 /// <param name="Searches">The searches that have found it.</param>
 /// <param name="Causes">The signatures of all runs that it explains.</param>
-internal sealed record RequestFinding(TrialRun Shown, IReadOnlyList<TrialLog> Searches, IReadOnlyList<string> Causes);
+internal sealed record RequestFinding(TrialRun Shown, IReadOnlyList<TrialLog> Searches, IReadOnlyList<string> Causes)
+{
+    /// <summary>The doubts of all runs that it stands for; none for an error.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+}

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Rules;
@@ -13,7 +14,7 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// <item><see cref="Select"/> the distinct requests.</item>
 /// <item><see cref="Screen"/> all trials of a request in one run, which is cheap but restores only the rows in between.</item>
 /// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
-/// <item><see cref="Explain"/> the confirmed trials of all requests by the fewest causes.</item>
+/// <item><see cref="RequestCauses.Explain"/> the confirmed trials of all requests by the fewest causes.</item>
 /// </list>
 /// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
 /// </summary>
@@ -123,9 +124,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     {
         var own = new TrialRun(_tests, suspect.Plan with { Waits = suspect.Expected is { NeedsTime: true } });
         yield return own;
-        if (own is { Plan.Waits: false, Result.RequestVerdict: { NeedsTime: true } early } && !Log.IsConfirmed(early))
+        if (own.Result.RequestVerdict is { } early && !Log.IsConfirmed(early))
         {
-            yield return own = new TrialRun(_tests, suspect.Plan with { Waits = true });
+            // The run may be the first to show the breach, and so has not yet tried its doubt.
+            RequestPlan full = own.Plan with { Waits = own.Plan.Waits || early.NeedsTime, Retries = own.Plan.Retries || early.NeedsRetry };
+            if (full != own.Plan)
+            {
+                yield return own = new TrialRun(_tests, full);
+            }
         }
 
         Log.Add(own.Result.Requests?.Gaps ?? []);
@@ -155,7 +161,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         }
 
         // The wait for background work can fail an assertion too, so the test must pass after that wait without the fault.
-        if (verdict.Rule is IgnoredFailure)
+        if (verdict.Harm is Harm.IgnoredCall or Harm.StaleEntry)
         {
             var control = new TrialRun(_tests, suspect.Plan with { Trial = new(Reference.Once) });
             yield return control;
@@ -168,38 +174,6 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
         Log.Confirmed.Add(own);
     }
-
-    /// <param name="searches">Those to report, in the order of <see cref="Select"/>, which decides the run that shows a cause.</param>
-    /// <param name="confirmed">The runs that may explain theirs.</param>
-    public static IEnumerable<RequestFinding> Explain(IReadOnlyList<RequestSearch> searches, IReadOnlyList<TrialRun> confirmed) =>
-        from search in searches
-        from run in search.Log.Confirmed
-        where !confirmed.Any(other => Implies(other, run) || Explains(other, run))
-        orderby !run.IsError, run.Result.RequestVerdict is { IsMinor: true }
-        group (Search: search, Run: run) by run.Result.Signature into cause
-        let first = cause.First().Run
-        group cause by (first.Result.RequestVerdict?.Site ?? cause.Key, first.IsError) into site
-        let all = site.SelectMany(static cause => cause)
-        let explained = confirmed.Where(run => all.Any(one => one.Run == run || Implies(one.Run, run) || Explains(one.Run, run)))
-        select new RequestFinding(
-            all.First().Run, [.. all.Select(static one => one.Search.Log).Distinct()],
-            [.. explained.Select(static run => run.Result.Signature).Distinct()]);
-
-    // A request that is wrong on one host is wrong on two.
-    private static bool Explains(TrialRun wider, TrialRun run) => (wider.IsError || !run.IsError)
-        && (wider.Result.Signature == run.Result.RequestVerdict?.WiderCause
-            || (run.Plan.Trial is { IsBackground: false, Kind.UsesReplica: true } && wider.Plan.Route == run.Plan.Route
-                && wider is { Plan.Trial: { Kind.UsesReplica: false } single, Result.RequestVerdict.IsMinor: false }
-                && (single.Kind, run.Plan.Trial.Kind) is (OverlapTrial, OverlapTrial) or (WriteAfterReadTrial, WriteOnReplicaTrial)));
-
-    // A request that loses the update of its own copy also loses that of any other request.
-    private static bool Implies(TrialRun copies, TrialRun pair) =>
-        pair is { Plan.Trial.Partner: { } partner, Result.RequestVerdict: { } verdict }
-        && copies is { Plan.Trial: { Kind: OverlapTrial, Partner: null }, Result.RequestVerdict: { } own }
-        && (copies.Plan.Route == pair.Plan.Route || copies.Plan.Route == pair.Plan.Partners[partner].Route)
-        && (own.IsError || !verdict.IsError)
-        && own.Name == verdict.Name
-        && verdict.Tables.All(own.Tables.Contains);
 
     /// <summary>Returns the remaining trials that need runs of their own.</summary>
     private static IEnumerable<RequestTrial> Unscreenable(TrialRun screening, int round)
@@ -241,7 +215,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private CoverageGap GapOf(TestRunResult failed) =>
         failed.Message is [] ? RequestGaps.OtherRequest(target.Test.Name) : RequestGaps.RunFailed(target.Test.Name, failed.Message);
 
-    /// <summary>Returns the suspects among the screened trials, the errors first.</summary>
+    /// <summary>Returns the suspects among the screened trials, the gravest first.</summary>
     private IEnumerable<Suspect> Judge(RequestPlan plan, RequestReport report)
     {
         var judge = new RequestJudge(plan with { References = report.References });
@@ -254,7 +228,8 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         foreach (TrialResult result in report.Trials)
         {
             RequestVerdict? verdict = judge.Judge(result);
-            RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = judge.NeedsRetry(result) };
+            bool retries = verdict is { NeedsRetry: true } || judge.NeedsRetry(result);
+            RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = retries };
             if (result.HasStruck)
             {
                 Log.Count(result, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
@@ -263,12 +238,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.
             if (verdict is not null || !result.HasStruck || own.Retries || judge.IsIgnored(result))
             {
-                bool mayBeWorse = (own.Retries && verdict?.IsError != true) || verdict?.Rule is FallbackValue;
+                // A retry may do harm, and a default in place of a failed read may fail the test.
+                bool mayBeWorse = (retries && verdict?.IsError != true) || verdict?.Rule is FallbackValue;
                 suspects.Add(new Suspect(own, mayBeWorse ? null : verdict));
             }
         }
 
-        return suspects.OrderBy(static suspect => suspect.Expected?.IsError != true);
+        return suspects
+            .OrderByDescending(static suspect => suspect.Expected?.Gravity ?? (IsError: false, IsMajor: true, IsLasting: false));
     }
 
     private bool IsWorthARun(Suspect suspect)

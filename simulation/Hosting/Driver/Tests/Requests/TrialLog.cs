@@ -46,11 +46,7 @@ internal sealed class TrialLog(string route)
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 
-    /// <summary>An error of another rule needs its own run, because a baseline may accept only one of the rules.</summary>
-    public bool IsConfirmed(RequestVerdict verdict) =>
-        Confirmed.Exists(known => known.Result.Signature == verdict.Cause
-        && (verdict.IsMinor || known.Result.RequestVerdict is not { IsMinor: true })
-            && (!(verdict.IsError || verdict.MayRise) || (known.IsError && known.Result.RequestVerdict?.Rule == verdict.Rule)));
+    public bool IsConfirmed(RequestVerdict verdict) => Confirmed.Exists(known => known.Result.RequestVerdict?.Covers(verdict) == true);
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 
@@ -58,7 +54,7 @@ internal sealed class TrialLog(string route)
 
     public void Count(TrialResult result, RequestVerdict? verdict, bool isDecided = true)
     {
-        RowChange[] rows = [.. Expectation.OutcomesOf(result).SelectMany(static outcome => outcome.Rows)];
+        RowChange[] rows = [.. result.Outcomes().SelectMany(static outcome => outcome.Rows)];
         bool hasUnknownRows = rows.Any(static row => row.Kind == RowChangeKind.Unknown);
         Count(result.Trial, verdict?.Cause ?? (isDecided && !hasUnknownRows ? null : Undecided));
         Tables.UnionWith(rows.Select(static row => row.Table));

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Exploration;
@@ -49,6 +50,9 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>The further rules that other requests have broken with the same signature and rank.</summary>
     public IReadOnlyList<string> OtherRules { get; init; } = [];
+
+    /// <summary>See <see cref="RequestFinding.Doubts"/>.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
 
     /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
     public IReadOnlyList<string> Prerequisites { get; init; } = [];

@@ -177,7 +177,8 @@ internal sealed class RequestRun
         var outcome = new RequestOutcome(status)
         {
             Step = step,
-            MissingGuard = _fakes.Guard is { } fake ? $"the real {fake} is a lock or a transaction" : SkippedGuard(),
+            FakedGuard = _fakes.Guard,
+            SkippedTransaction = _fakes.Guard is null ? FindSkippedTransaction() : null,
             Fake = _fakes.Latest,
             SkipsPipeline = SkipsPipeline,
             Calls = calls,
@@ -189,14 +190,14 @@ internal sealed class RequestRun
     }
 
     // Only the references need it.
-    private string? SkippedGuard()
+    private string? FindSkippedTransaction()
     {
         if (!_skipped.IsKnown && Plan.Trial is null && (Plan.IsHandler || Plan.IsDirect))
         {
             _skipped = (true, Caller.Unsimulated(() => SkippedTransactions.Find(Session.Process.Command.Program, SkipsPipeline)));
         }
 
-        return _skipped.Name is { } name ? $"the transaction of {name}, which the test skips, prevents it" : null;
+        return _skipped.Name;
     }
 
     // The trial of the plan has hung the test or crashed the process.

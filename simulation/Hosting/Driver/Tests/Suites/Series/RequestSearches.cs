@@ -110,7 +110,7 @@ internal sealed class RequestSearches
         FindingsOfSearches(assembly).Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
 
     private IEnumerable<TestFinding> FindingsOfSearches(string assembly) =>
-        from found in RequestSearch.Explain(_searches, [.. Confirmed])
+        from found in RequestCauses.Explain(_searches, [.. Confirmed])
         select new TestFinding(found.Shown.IsError ? FindingRank.Error : FindingRank.Warning, assembly, found.Shown.Run, found.Shown.Result)
         {
             Failures = found.Searches.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
@@ -118,6 +118,7 @@ internal sealed class RequestSearches
             Routes = [.. found.Searches.Select(static log => log.Route).Distinct()],
             Causes = found.Causes,
             OtherRules = [.. OtherRulesOf(found).Distinct()],
+            Doubts = found.Doubts,
         };
 
     /// <summary>The tests that another search of a route needs for the same trials.</summary>

@@ -1,15 +1,19 @@
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Rules;
 using Xunit;
 
-namespace SimGraph.Tests.Documentation;
+namespace SimGraph.Tests.Requests.Rules;
 
+/// <summary>Keeps docs/reference/rules.md complete.</summary>
 public sealed class RuleTableTests
 {
+    private static string Page => File.ReadAllText(RepositoryFiles.Find("docs", "reference", "rules.md"));
+
     [Fact]
     public void The_reference_has_each_rule_with_its_claim_an_example_and_a_repair()
     {
-        string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "rules.md")).ReplaceLineEndings(" ");
-        Dictionary<string, string> sections = page.Split(" ### ").Skip(1).ToDictionary(static section => section.Split(' ')[0]);
+        Dictionary<string, string> sections =
+            Page.ReplaceLineEndings(" ").Split(" ### ").Skip(1).ToDictionary(static section => section.Split(' ')[0]);
 
         Assert.Equal(
             RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal),
@@ -21,4 +25,9 @@ public sealed class RuleTableTests
             Assert.Contains("**Repair:**", sections[rule.Name], StringComparison.Ordinal);
         });
     }
+
+    [Fact]
+    public void The_reference_has_a_row_for_each_doubt() => Assert.Equal(
+        RequestRules.Doubts.Select(static doubt => doubt.Name),
+        Regex.Matches(Page, @"^\| `([a-z-]+)` \|", RegexOptions.Multiline).Select(static row => row.Groups[1].Value));
 }

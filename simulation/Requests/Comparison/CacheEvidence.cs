@@ -1,0 +1,50 @@
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials.Caches;
+
+namespace SimGraph.Hosting.Requests.Comparison;
+
+/// <summary>The answers of a <see cref="CachedReadTrial"/>: before the write, after it, from empty caches, and later.</summary>
+internal sealed class CacheEvidence
+{
+    private readonly Evidence _evidence;
+
+    private CacheEvidence(Evidence evidence, RequestOutcome next, RequestOutcome fresh) =>
+        (_evidence, Next, Fresh) = (evidence, next, fresh);
+
+    /// <summary>The answer after the write.</summary>
+    public RequestOutcome Next { get; }
+
+    /// <summary>The answer of a host with empty caches.</summary>
+    public RequestOutcome Fresh { get; }
+
+    /// <summary>The first later answer that differs from <see cref="Next"/> in any way; null if there is none.</summary>
+    public RequestOutcome? Renewed => _evidence.Trial.Later.FirstOrDefault(later => Differ(Next, later));
+
+    /// <summary>
+    /// Whether the next answer keeps something of the old one that the fresh one lacks, or the reverse. Any other difference is not
+    /// stale: a writer that updates the cache may store 12 where the database returns 12.0.
+    /// </summary>
+    public bool IsStale
+    {
+        get
+        {
+            RequestOutcome old = _evidence.Trial.First;
+            Cell[] onlyInNext = OnlyIn(Next, Fresh);
+            bool keepsOldValue = onlyInNext.Except(OnlyIn(Next, old)).Any();
+            bool lacksNewValue = OnlyIn(Fresh, Next).Intersect(OnlyIn(Fresh, old))
+                .ExceptBy(onlyInNext.Select(static cell => cell.Name), static cell => cell.Name).Any();
+            return Next.Status != Fresh.Status || keepsOldValue || lacksNewValue;
+        }
+    }
+
+    /// <summary>Returns null unless the trial has compared a cached answer with a fresh one.</summary>
+    public static CacheEvidence? Of(Evidence evidence) =>
+        evidence.Trial is { Second: { } next, Fresh: { } fresh } ? new CacheEvidence(evidence, next, fresh) : null;
+
+    public bool Differ(RequestOutcome one, RequestOutcome other) =>
+        one.Status != other.Status || OnlyIn(one, other).Concat(OnlyIn(other, one)).Any();
+
+    /// <summary>Returns the members of one answer that the other lacks.</summary>
+    public Cell[] OnlyIn(RequestOutcome one, RequestOutcome other) => _evidence.Expected.Answers.Compare(one.Answer, other.Answer);
+}

@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Requests.Comparison;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// A cache may be stale for a while on purpose. For example, a price list is kept for ten minutes, and no write invalidates it. The trial
+/// itself reads again for a month, so an entry that outlasts those reads is an error.
+/// </summary>
+internal sealed class CacheExpires : Doubt
+{
+    public override string Name => "cache-expires";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        // An answer that changes in any way, also because a token expires, does not show that the entry stays.
+        return CacheEvidence.Of(evidence) is { } cache && (cache.Renewed is not null || !evidence.Trial.HasWaited);
+    }
+
+    public override string Condition(Breach breach, Evidence evidence)
+    {
+        CacheEvidence cache = CacheEvidence.Of(evidence)!;
+        if (cache.Renewed is not { } renewed || cache.Differ(renewed, cache.Fresh))
+        {
+            return "the entry expires";
+        }
+
+        return $"clients accept it until it expires, within {renewed.MinutesSince(cache.Next)} minutes";
+    }
+}

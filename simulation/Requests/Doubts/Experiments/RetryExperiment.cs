@@ -1,0 +1,30 @@
+using SimGraph.Hosting.Requests.Comparison;
+
+namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+
+/// <summary>See <see cref="Experiment.Retry"/>. It helps if it completes the effect, and repeating the request is harmless.</summary>
+internal sealed class RetryExperiment : Experiment
+{
+    public override ExperimentResult ResultIn(Evidence evidence)
+    {
+        if (evidence.Fault is not { Retried: { } both })
+        {
+            return new(Helps: null, evidence.IsDirect ? "Not tried, because the test calls the method directly." : null);
+        }
+
+        // The finding already says what the retry has done.
+        if (!both.WithoutTimestamps().Is(evidence.Once.WithoutTimestamps()))
+        {
+            return new(Helps: false);
+        }
+
+        // A client cannot tell this failure from one after the last call, so it would repeat a complete request too.
+        Expectation expected = evidence.Expected;
+        if (expected.CallsSentAgainIn(expected.Twice).Where(call => !LookupCall.MayBeLookup(call, expected)).Parts is [var again, ..])
+        {
+            return new(Helps: false, $"But clients cannot safely repeat it: if only the answer was lost, {again.Subject} is sent twice.");
+        }
+
+        return new(Helps: true);
+    }
+}

@@ -1,0 +1,26 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+
+/// <summary>See <see cref="Experiment.Wait"/>. If the wait repairs the data, the judge drops the finding.</summary>
+internal sealed class WaitExperiment : Experiment
+{
+    public override ExperimentResult ResultIn(Evidence evidence)
+    {
+        TrialResult trial = evidence.Trial;
+        if (evidence.LateSuccess is { } success)
+        {
+            return new(Helps: true, $"Tried: a retry succeeds after {success.MinutesSince(trial.First)} min.");
+        }
+
+        if (trial.HasWaited)
+        {
+            bool isRefused = trial.Second is { } retry && !Statuses.IsSuccess(retry.Status);
+            return new(Helps: false, isRefused ? "Tried: retries still fail after an hour." : "Tried: an hour later, it is still wrong.");
+        }
+
+        return new(Helps: null, trial.FrozenClock is { } clock ? $"Not tried, because the test has frozen {clock}." : null);
+    }
+}

@@ -1,0 +1,57 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// The additional rows may only record that an attempt has failed. Examples are a row "rejected" for the loser of two overlapping bids, and
+/// a payment that stays "pending" while the retry of the client creates one that is paid.
+/// </summary>
+internal sealed class FailureRecord : Doubt
+{
+    public override string Name => "failure-record";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        if (evidence.Overlap is { } overlap)
+        {
+            return overlap is { HasRefusal: true, Missing.IsEmpty: true, HasOnlyNovelSurplus: true };
+        }
+
+        return breach.Harm switch
+        {
+            Harm.Copy => IsNoCopyOfUsualRow(breach.Difference, evidence),
+            Harm.Remains => OnlyAddsToUsualEffect(evidence.Fault!) || LeavesHarmlessDraft(evidence.Fault!),
+            _ => false,
+        };
+    }
+
+    public override string Condition(Breach breach, Evidence evidence)
+    {
+        if (evidence.Overlap is not null)
+        {
+            return "the additional changes only record the refusal";
+        }
+
+        return evidence.Fault!.LeavesUnfinishedRow()
+            ? "all readers ignore rows that are left in this state"
+            : "the additional changes only record the failure";
+    }
+
+    private static bool IsNoCopyOfUsualRow(Effect rows, Evidence evidence)
+    {
+        // After a lost answer, the first row was committed as if nothing had failed. Any further row is then a true duplicate.
+        if (evidence.FaultedCall is { Fault: MachineFaultKind.AnswerLost, Protocol.HasRows: true, Writes: true })
+        {
+            return false;
+        }
+
+        return rows.HasOnly(static row => row.IsInsertion) && !rows.Has(evidence.Expected.Known.Contains);
+    }
+
+    private static bool OnlyAddsToUsualEffect(FaultEvidence fault) => fault is { Missing.IsEmpty: true, DeletesRow: false };
+
+    // A draft that keeps the retry from doing the work is not harmless. See LaterCompletion.
+    private static bool LeavesHarmlessDraft(FaultEvidence fault) => fault.LeavesUnfinishedRow() && !fault.RetryLeavesGap;
+}

@@ -1,0 +1,63 @@
+using System.Net;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts.Experiments;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// What blocks a retry may end by itself. Examples are a lease in a column such as <c>locked_until</c>, a lock in Redis with a time to
+/// live, a rate limit, and an open circuit breaker.
+/// </summary>
+internal sealed class LockExpires : Doubt
+{
+    public override string Name => "lock-expires";
+
+    /// <summary>Whether the application seems to refuse the retry on purpose, and only for a while.</summary>
+    public static bool LooksTemporary(Evidence evidence)
+    {
+        RequestOutcome retry = evidence.Trial.Second!;
+
+        // A crashed process cannot release its locks, so they can only expire.
+        if (evidence.Kind is CrashTrial)
+        {
+            return true;
+        }
+
+        if ((HttpStatusCode)retry.Status is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable)
+        {
+            return true;
+        }
+
+        bool hasAskedCache = retry.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache);
+        return hasAskedCache && retry.Status != RequestOutcome.Hung && !Statuses.IsServerError(retry.Status);
+    }
+
+    public override bool AppliesTo(Breach breach, Evidence evidence) => breach.Harm switch
+    {
+        Harm.Blockage => LooksTemporary(evidence) || evidence.LateSuccess is not null,
+        Harm.Remains => OnlyTakesLease(evidence.Fault!),
+        _ => false,
+    };
+
+    public override string Condition(Breach breach, Evidence evidence)
+    {
+        if (evidence.LateSuccess is not null)
+        {
+            return "clients can wait until the request works again";
+        }
+
+        return breach.Harm == Harm.Remains ? "this is a lease that expires" : "a circuit breaker, a limit or a lock expires later";
+    }
+
+    public override Experiment? ExperimentFor(Breach breach, Evidence evidence) => Experiment.Wait;
+
+    private static bool OnlyTakesLease(FaultEvidence fault)
+    {
+        bool setsDeadline = fault.Unusual.Has(static part => part is { IsUpdate: true, Cells: [{ Deadline: not null }] });
+        bool changesNoAmount = fault.Effect.HasOnly(static part => part is { IsUpdate: true, Growth: null });
+        return setsDeadline && changesNoAmount;
+    }
+}

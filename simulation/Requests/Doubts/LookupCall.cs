@@ -1,0 +1,59 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// A POST may only ask a question, so that it can be lost or repeated. Examples are a search, a geocoder, a GraphQL query, and the request
+/// for an OAuth token. A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list or measurement.
+/// </summary>
+internal sealed partial class LookupCall : DoubtAboutChanges
+{
+    public override string Name => "lookup-call";
+
+    // RFC 6749, section 4.4.
+    [GeneratedRegex(@"(?:^|&)grant_type=client_credentials(?:&|$)")]
+    private static partial Regex TokenRequest { get; }
+
+    // In GraphQL, only an operation that begins with "mutation" may change anything.
+    [GeneratedRegex(@"""query""\s*:\s*""(?:\s|\\[nrt])*(?:query\b|\{)")]
+    private static partial Regex GraphQlQuery { get; }
+
+    public static bool MayBeLookup(EffectPart change, Expectation expected)
+    {
+        ObservedCall[] usual = [.. expected.Once.Calls.At(change).Select(static part => part.Call!)];
+        return usual is not [] && Array.TrueForAll(usual, call => IsSafeByProtocol(call) || AnswersLikeLookup(call, expected));
+    }
+
+    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence) => MayBeLookup(change, evidence.Expected);
+
+    protected override string Condition(Effect excused, Breach breach) => $"{NamesOf(excused)} changes nothing";
+
+    private static bool IsSafeByProtocol(ObservedCall call) =>
+        call.Body is { } body && (TokenRequest.IsMatch(body) || GraphQlQuery.IsMatch(body));
+
+    private static bool AnswersLikeLookup(ObservedCall call, Expectation expected)
+    {
+        HashSet<string?> sent = ValuesOf(Documents.Compare(string.Empty, null, call.Body));
+        HashSet<string?> stored = ValuesOf(expected.Once.Rows.Parts.SelectMany(static part => part.Cells));
+        Cell[] news = [.. Documents.Compare(string.Empty, null, call.Result).Where(cell => !sent.Contains(ValueOf(cell)))];
+        bool hasReceipt = news.Where(static cell => !IsMeasurement(cell)).Any(cell => stored.Contains(ValueOf(cell)));
+        bool varies = expected.Known.Where(part => part.Subject == call.Effect)
+            .Has(part => part.Call!.Body == call.Body && part.Call.Result != call.Result);
+        if (hasReceipt || varies)
+        {
+            return false;
+        }
+
+        return news.Any(IsMeasurement) || news.Any(static cell => cell.IsInList);
+    }
+
+    // Such as a latitude or an exchange rate. The caller may store it, but it is no receipt.
+    private static bool IsMeasurement(Cell cell) => Values.NumberOf(cell.New) is { Scale: > 0 };
+
+    private static HashSet<string?> ValuesOf(IEnumerable<Cell> cells) => [.. cells.Select(ValueOf)];
+
+    private static string? ValueOf(Cell cell) => IsMeasurement(cell) ? cell.New!.TrimEnd('0').TrimEnd('.') : cell.New;
+}

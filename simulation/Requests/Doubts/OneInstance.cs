@@ -1,0 +1,16 @@
+using SimGraph.Hosting.Requests.Comparison;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// An application may be meant to run only once. For example, a semaphore in memory guards its counter. A rolling deployment then breaks
+/// that assumption, because the old and the new instance overlap.
+/// </summary>
+internal sealed class OneInstance : Doubt
+{
+    public override string Name => "one-instance";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.Kind.UsesReplica;
+
+    public override string Condition(Breach breach, Evidence evidence) => "only one instance runs, also during a deployment";
+}

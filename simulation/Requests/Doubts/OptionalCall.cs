@@ -1,0 +1,34 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// An application may continue without a cache or another service on purpose. For example, an order is accepted although the call that
+/// sends its confirmation mail has failed.
+/// </summary>
+internal sealed class OptionalCall : Doubt
+{
+    public override string Name => "optional-call";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        if (evidence is not { FaultedCall: { } call, IsBackground: false, Kind.ReplacesHost: false, Answer: not AnswerKind.Error })
+        {
+            return false;
+        }
+
+        bool isOutsideDatabase = call.Protocol.Role is ServerRole.Cache or ServerRole.Service;
+        return breach.Harm switch
+        {
+            Harm.Loss or Harm.Remains => isOutsideDatabase,
+
+            // The rows are as usual, so this write has changed nothing that matters to them.
+            Harm.IgnoredCall => isOutsideDatabase || call.Writes,
+            _ => false,
+        };
+    }
+
+    public override string Condition(Breach breach, Evidence evidence) => "the failed call is optional";
+}

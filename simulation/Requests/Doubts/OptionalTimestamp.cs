@@ -1,0 +1,28 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// A time may only be informative. For example, a sign-in succeeds although it could not store the time of the last sign-in. That does not
+/// hold if a statement of the request asks whether the column is null, as it does for the time at which a token was revoked.
+/// </summary>
+internal sealed class OptionalTimestamp : DoubtAboutChanges
+{
+    public override string Name => "optional-timestamp";
+
+    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
+    {
+        Expectation expected = evidence.Expected;
+        bool hasOtherPurpose = expected.Once.HasData || expected.Answers.IssuesValue;
+        if (!change.IsTimestamp || !hasOtherPurpose)
+        {
+            return false;
+        }
+
+        return !expected.Alone.Calls.Any(call => TableNames.IsTested(change.Cells[0].Name, call));
+    }
+
+    protected override string Condition(Effect excused, Breach breach) => $"no decision depends on the time in {NamesOf(excused)}";
+}

@@ -1,0 +1,25 @@
+using SimGraph.Hosting.Requests.Comparison;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// Only a worker makes the changes that differ, and the fault has not hit it. For example, it writes a total after each batch, so the
+/// number of its rows depends on how the requests fall into its rounds.
+/// </summary>
+internal sealed class PeriodicWork : Doubt
+{
+    public override string Name => "periodic-work";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        // If a sequence refuses the second request, the worker should have had only one job.
+        if (evidence is { IsBackground: true } or { Overlap.AcceptsTooMany: true })
+        {
+            return false;
+        }
+
+        return evidence.Expected.IsBackground(breach.Difference);
+    }
+
+    public override string Condition(Breach breach, Evidence evidence) => "background work may combine or repeat these changes";
+}

@@ -1,0 +1,33 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// In production, a transaction or a lock may surround the code, which the test leaves out. For example, the test calls a handler directly,
+/// while a middleware begins the transaction, or it replaces a distributed lock with a mock.
+/// </summary>
+internal sealed class SkippedTransaction : Doubt
+{
+    public override string Name => "skipped-transaction";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        // A transaction would have rolled back the rows of a failed request, and a lock would have kept two requests apart.
+        bool leavesRowsAfterFailure = evidence.Fault is { MayHaveFailed: true, Effect.Rows.IsEmpty: false } && !breach.Difference.IsEmpty;
+        if (evidence.Expected.Alone is { FakedGuard: not null } or { SkippedTransaction: not null })
+        {
+            return leavesRowsAfterFailure || evidence.Overlap is not null;
+        }
+
+        // The pipeline of a mediator may come from a package, in which SimGraph does not search for a transaction.
+        return leavesRowsAfterFailure && evidence.Trial.First.SkipsPipeline;
+    }
+
+    public override string Condition(Breach breach, Evidence evidence) => evidence.Expected.Alone switch
+    {
+        { FakedGuard: { } fake } => $"the real {fake} is a lock or a transaction",
+        { SkippedTransaction: { } middleware } => $"the transaction of {middleware}, which the test skips, prevents it",
+        _ => "a pipeline that the test skips surrounds the handler with a transaction",
+    };
+}

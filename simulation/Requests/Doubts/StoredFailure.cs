@@ -1,0 +1,41 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// The application may have stored the failure as its outcome. For example, a job that cannot be started gets the state "failed" and a
+/// reason instead of the state "running". Nothing is lost then, because an operator or the client sees that state.
+/// </summary>
+internal sealed class StoredFailure : Doubt
+{
+    public override string Name => "stored-failure";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence) =>
+        breach.Harm is Harm.Loss or Harm.StoredDefault && evidence.Fault!.MarksFailure;
+
+    public override string Condition(Breach breach, Evidence evidence) => breach.Harm == Harm.StoredDefault
+        ? "all readers take the stored value as unknown"
+        : "someone acts on the failure that is stored";
+
+    // A worker that gives up after one transient fault is worth a warning, and so is a failure that keeps the customer's money.
+    public override Breach Refine(Breach breach, Evidence evidence)
+    {
+        FaultEvidence fault = evidence.Fault!;
+        bool keepsAmountOrDeletion = fault.Effect.Has(static part => part is { Growth: not null } or { IsDeletion: true });
+        if (breach.Harm != Harm.Loss || evidence.IsBackground || keepsAmountOrDeletion)
+        {
+            return breach;
+        }
+
+        bool storesState = fault.HandlerWrites.Has(written => fault.Missing.At(written).Any(usual => HasOtherState(written, usual)));
+        return breach with { IsMinor = storesState };
+    }
+
+    // "failed" for "running" is a state. A latitude of 0 for 50.06 is a default.
+    private static bool HasOtherState(EffectPart written, EffectPart usual) => (
+        from own in written.Cells
+        join other in usual.Cells on own.Path equals other.Path
+        where own.Compared != other.Compared
+        select Values.MayBeLabel(own.New) && Values.MayBeLabel(other.New)).Contains(true);
+}

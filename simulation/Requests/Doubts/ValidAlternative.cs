@@ -1,0 +1,50 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// Everything has been written, but with other values, which may be just as right. For example, a retry has chosen another warehouse, or a
+/// job that was resumed ends as "done after retry". An amount that differs is never such a value.
+/// </summary>
+internal sealed class ValidAlternative : Doubt
+{
+    public override string Name => "valid-alternative";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence)
+    {
+        if (breach.Harm == Harm.Conflict)
+        {
+            OverlapEvidence overlap = evidence.Overlap!;
+            bool hasSamePlaces = overlap.Surplus.Beyond(overlap.Missing).Plus(overlap.Missing.Beyond(overlap.Surplus)).IsEmpty;
+            return hasSamePlaces && overlap.HasOnlyNovelSurplus;
+        }
+
+        if (breach.Harm != Harm.Loss)
+        {
+            return false;
+        }
+
+        return EndsInOtherState(evidence) || OnlyValuesDiffer(breach, evidence);
+    }
+
+    public override string Condition(Breach breach, Evidence evidence) =>
+        evidence.Trial.IsResumed ? "this later state is a valid end of the work" : "both values are valid";
+
+    // If the rows say that the resumed job is done, and yet a change is missing, no other state explains that.
+    private static bool EndsInOtherState(Evidence evidence) =>
+        evidence.Trial.IsResumed && evidence.Fault is not { Unusual.IsEmpty: true, HandlerWrites.IsEmpty: true, Effect.IsEmpty: false };
+
+    private static bool OnlyValuesDiffer(Breach breach, Evidence evidence)
+    {
+        FaultEvidence fault = evidence.Fault!;
+        if (fault.DeletesRow || fault.Lost.Has(evidence.Expected.IsAmount))
+        {
+            return false;
+        }
+
+        // A job that stays "running" has another value too, but only because its worker has dropped it.
+        bool hasValueForEachPlace = fault.Lost.Beyond(fault.Unusual).IsEmpty;
+        return hasValueForEachPlace && !Workers.HaveAbandoned(evidence, breach.Difference.Tables);
+    }
+}

@@ -1,0 +1,120 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// A value may only count writes or attempts, so that it is right to differ after a retry. Examples are the version of a row, a concurrency
+/// token, the attempts of a job, and the counter of a rate limit.
+/// </summary>
+internal sealed class WriteCounter : DoubtAboutChanges
+{
+    public override string Name => "write-counter";
+
+    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
+    {
+        // A fault adds attempts. But if two requests both succeed, a counter that has missed one of them is a lost update.
+        if (evidence.Overlap is { HasRefusal: false })
+        {
+            return IsConcurrencyToken(change, evidence.Expected);
+        }
+
+        if (change.IsInsertion)
+        {
+            return HasOnlyHigherCount(change, evidence);
+        }
+
+        if (change.IsTimestamp)
+        {
+            // The time of the latest attempt changes together with their count.
+            return breach.Difference.Where(static other => !other.IsTimestamp).Has(other => IsCounter(other, breach, evidence));
+        }
+
+        return IsConcurrencyToken(change, evidence.Expected) || IsCounter(change, breach, evidence);
+    }
+
+    // A worker that resumes a job is expected to count that attempt.
+    public override Breach Refine(Breach breach, Evidence evidence) =>
+        evidence.IsBackground ? breach with { IsMinor = true } : breach;
+
+    protected override string Condition(Effect excused, Breach breach)
+    {
+        Effect counters = excused.Where(static change => !change.IsTimestamp);
+        string subject = counters.Has(static change => change.IsInsertion) ? "the number that differs in " : string.Empty;
+        return $"{subject}{NamesOf(counters)} only counts or marks writes and attempts";
+    }
+
+    // UPDATE users SET name = ?, stamp = ? WHERE id = ? AND stamp = ?
+    private static bool IsConcurrencyToken(EffectPart change, Expectation expected)
+    {
+        if (change is not { IsUpdate: true, Cells: [{ Mask: not Mask.None, Column: not null, Old: not null } cell] })
+        {
+            return false;
+        }
+
+        // A token that the client receives is a credential, whose renewal matters.
+        bool isSentToClient = expected.Once.At(change).Any(usual => expected.Answers.Issues(usual.Cells[0].New));
+        return !isSentToClient && expected.Alone.Calls.Where(change.MayBeMadeBy).Any(write => TableNames.IsCompared(cell.Name, write));
+    }
+
+    private static bool IsCounter(EffectPart change, Breach breach, Evidence evidence)
+    {
+        if (evidence.Once.At(change).FirstOrDefault(static usual => usual.Growth == 1) is not { } counter)
+        {
+            return false;
+        }
+
+        Effect correct = evidence.Once.Where(static part => !part.IsTimestamp).Where(part => !breach.Difference.At(part).Any());
+        bool accompaniesChangeOfRow = correct.Has(part => ReferenceEquals(part.Row, counter.Row));
+        if (accompaniesChangeOfRow || evidence.Expected.IsWrittenByRefusals(counter.Subject))
+        {
+            return true;
+        }
+
+        bool isTooHigh = breach.Harm is Harm.Remains or Harm.Unfinished or Harm.Copy;
+        return isTooHigh && MayLimitRate(counter, evidence.Expected);
+    }
+
+    // A rate limit counts the request before it does anything else, in a row that has nothing to do with its other changes. A count of
+    // likes, in contrast, stands in the row of the post to which the new like refers.
+    private static bool MayLimitRate(EffectPart counter, Expectation expected)
+    {
+        ObservedCall? firstWrite = expected.Alone.Calls.FirstOrDefault(static call => TableNames.WrittenBy(call).Any());
+        if (firstWrite is null || !counter.MayBeMadeBy(firstWrite) || counter.Row!.IsReferenced)
+        {
+            return false;
+        }
+
+        Effect purpose = expected.Once.Where(part => part.Subject != counter.Subject);
+        bool isMentioned = purpose.Parts.SelectMany(static part => part.Cells)
+            .Where(static cell => cell is { IsKey: false, Mask: Mask.None })
+            .Any(cell => Values.NumberOf(cell.New) is not null && cell.New == counter.Row.Key);
+        return purpose.HasData && !isMentioned;
+    }
+
+    // A row that the request inserts itself, such as a job, ends with attempts = 2 instead of 1. All other changes must be right, because
+    // a state such as Failed = 2 instead of Done = 1 looks the same.
+    private static bool HasOnlyHigherCount(EffectPart row, Evidence evidence)
+    {
+        Effect actual = evidence.Fault?.Retried ?? evidence.Committed;
+        if (actual.Without(evidence.Once).At(row).ToArray() is not [var own] || evidence.Once.Without(actual).Parts is not [var usual])
+        {
+            return false;
+        }
+
+        if (usual.Place != own.Place || !evidence.Once.Without(new Effect([usual])).HasData)
+        {
+            return false;
+        }
+
+        (decimal? Own, decimal? Usual)[] differing =
+        [
+            .. from cell in own.Cells
+               join usualCell in usual.Cells on cell.Path equals usualCell.Path
+               where cell.Compared != usualCell.Compared
+               select (Values.NumberOf(cell.New), Values.NumberOf(usualCell.New)),
+        ];
+        return differing is [{ Usual: 0 or 1 } count] && count.Own == count.Usual + 1;
+    }
+}

@@ -1,0 +1,168 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Viewer.Suites;
+
+namespace SimGraph.Hosting.Requests.Judging;
+
+/// <summary>Describes the answers and the committed changes of a trial, beside those without a fault.</summary>
+internal sealed class OutcomeText(Evidence evidence)
+{
+    private const int RowsMax = 30;
+
+    private Expectation Expected => evidence.Expected;
+
+    private TrialResult Trial => evidence.Trial;
+
+    private Effect Committed => evidence.Committed;
+
+    /// <summary>Describes the request before any retry, or both requests of an overlap.</summary>
+    public string DescribeFirst()
+    {
+        string answer = DescribeAnswer();
+        if (!Expected.CanCompare(Trial) || Committed.Plus(Expected.Once).IsEmpty)
+        {
+            return answer;
+        }
+
+        return evidence.Overlap is { } overlap
+            ? $"{answer} {DescribeOverlap(overlap)}"
+            : $"{answer} Committed: {CompareWithUsual(Committed)}";
+    }
+
+    /// <summary>Returns null if the client has not repeated its request.</summary>
+    public string? DescribeRetry()
+    {
+        if (Trial.Second is not { } retry)
+        {
+            return null;
+        }
+
+        Effect both = Expected.Reader.Read(retry);
+        string? delay = Trial.RetryMinutes is { } minutes ? $" after {minutes} min" : null;
+        string answer = $"A retry{delay} gets {Describe(retry.Status, retry.Answer, Expected.Answers)}";
+        return retry switch
+        {
+            { Status: RequestOutcome.Hung } => $"A retry without a fault has no answer after {RequestOutcome.PatienceSeconds} s.",
+            _ when both.Is(Committed) => $"{answer}, and changes nothing.",
+            _ when both.Is(Expected.Once) => $"{answer}, and completes it.",
+            _ => $"{answer}. Committed by both: {CompareWithUsual(both)}",
+        };
+    }
+
+    /// <summary>Names the worker that usually makes a change which is still missing after the wait; null if there is none.</summary>
+    public string? DescribeLaterWork(Effect difference)
+    {
+        if (!Trial.HasWaited || Expected.Once.Without(Committed).IsEmpty)
+        {
+            return null;
+        }
+
+        ObservedCall? write = LaterWork.WritesOf(Expected.Alone).DistinctBy(static call => call.Name)
+            .LastOrDefault(call => difference.Has(part => part.MayBeMadeBy(call)));
+        return write?.Worker is null ? null
+            : $"It is still missing after an hour. Without the fault, {write.Worker} completes it ({write.OuterSource ?? write.Source}).";
+    }
+
+    /// <summary>Returns the places that differ from the expected effect, for the table on the page; null if there are none.</summary>
+    /// <param name="mayShowRetry">Whether to compare the effect after the retry, if that before it is harmless.</param>
+    public RowTable? CompareRows(bool mayShowRetry)
+    {
+        if (!Expected.CanCompare(Trial))
+        {
+            return null;
+        }
+
+        Effect expected = evidence.Overlap?.Nearest ?? Expected.Once;
+        bool isAllOrNothing = Committed.IsEmpty || Committed.Is(expected);
+        RequestOutcome? retry = mayShowRetry && isAllOrNothing ? Trial.Second : null;
+        Effect actual = retry is null ? Committed : Expected.Reader.Read(retry);
+        Effect shared = actual.CommonWith(expected);
+        (actual, expected) = (actual.Without(shared), expected.Without(shared));
+        EffectPart[] places = [.. actual.Plus(expected).Parts.DistinctBy(static part => part.Place)];
+        return places is [] ? null : new RowTable(
+            retry is null ? "Committed" : "Committed, with the retry",
+            evidence.Overlap is null ? "Without the fault" : "Without the overlap",
+            [.. places.Take(RowsMax).Select(place => EffectText.RowOf(place, actual, expected))], Math.Max(0, places.Length - RowsMax));
+    }
+
+    private static bool HasOnly(Effect effect, Effect shared) => !shared.IsEmpty && effect.Is(shared);
+
+    private static string DescribeRest(Effect effect, Effect other, Effect shared) =>
+        HasOnly(effect, shared) ? "only the common changes" : EffectText.Of(effect.Without(shared), other.Without(shared));
+
+    private static string? DescribeOmitted(Effect shared) => shared.Parts.Count switch
+    {
+        0 => null,
+        1 => " 1 other change is the same.",
+        var count => $" {count} other changes are the same.",
+    };
+
+    private string Describe(int status, AnswerContent answer, AnswerReader usual) => status switch
+    {
+        RequestOutcome.Hung => "none",
+        _ when Statuses.IsSuccess(status) => $"{Success(status)}{usual.Describe(answer)}",
+        _ => Expected.Plan.IsHandler ? $"{answer.Body}" : $"{status}",
+    };
+
+    private string Success(int status) => Expected.Plan.IsHandler ? "success" : $"{status}";
+
+    private string DescribeAnswer()
+    {
+        RequestOutcome outcome = Trial.First;
+        string own = Describe(outcome.Status, outcome.Answer, Expected.Answers);
+        return outcome switch
+        {
+            { OtherStatus: { } other } => $"The answers are {own} and {Describe(other, outcome.OtherAnswer, Expected.OtherAnswers)}.",
+            { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.PatienceSeconds} s.",
+            { Status: RequestOutcome.Dropped } when Trial.Trial.Kind.ReplacesHost => "The client gets no answer.",
+            { Status: RequestOutcome.Cancelled } => "The request is cancelled.",
+            _ when evidence.IsDirect => outcome.Status == RequestOutcome.Returned ? "The method returns." : "The method throws.",
+            _ => $"The answer is {own}.",
+        };
+    }
+
+    private string DescribeOverlap(OverlapEvidence overlap)
+    {
+        Effect[] inSequence = [.. Expected.Orders.Select(order => Expected.Reader.Read(order.Second!))];
+
+        // The common changes are left out. But if nothing differs, the changes themselves say what the request does.
+        Effect shared = inSequence.All(Committed.Is) ? Effect.None : Committed.CommonWith(inSequence);
+        string? common = inSequence.Append(Committed).Any(effect => HasOnly(effect, shared))
+            ? $"\nCommon to all: {EffectText.Of(shared, Effect.None)}."
+            : DescribeOmitted(shared);
+        IEnumerable<string> orders = Expected.Orders.Select(order => DescribeOrder(order, shared));
+        return string.Join('\n', [$"Committed: {DescribeRest(Committed, overlap.Nearest, shared)}.", .. orders]) + common;
+    }
+
+    private string DescribeOrder(TrialResult order, Effect shared)
+    {
+        RequestOutcome second = order.Second!;
+        Effect effect = Expected.Reader.Read(second);
+        string answers = order.Trial.Kind == Reference.PartnerFirst
+            ? $"In the opposite order: {Describe(second.Status, second.Answer, Expected.Answers)} and {Success(order.First.Status)}"
+            : $"In sequence: {Success(order.First.Status)} and {Describe(second.Status, second.Answer, Expected.OtherAnswers)}";
+        string changes = effect.Is(Committed) ? "the same effect" : DescribeRest(effect, Committed, shared);
+        return $"{answers}, with {(effect.IsEmpty ? "no net change" : changes)}.";
+    }
+
+    private string CompareWithUsual(Effect effect)
+    {
+        Effect usual = Expected.Once, shared = effect.CommonWith(usual);
+        if (!effect.IsEmpty && effect.Without(usual).IsEmpty)
+        {
+            Effect missing = usual.Without(effect);
+            string rest = missing.IsEmpty ? "Without the fault: the same" : $"Missing: {EffectText.Of(missing, effect)}";
+            return $"{EffectText.Of(effect, missing)}. {rest}.";
+        }
+
+        if (HasOnly(usual, shared))
+        {
+            return $"the usual changes. Extra: {EffectText.Of(effect.Without(shared), usual)}.";
+        }
+
+        return $"{DescribeRest(effect, usual, shared)}. Without the fault: {DescribeRest(usual, effect, shared)}.{DescribeOmitted(shared)}";
+    }
+}

@@ -1,0 +1,32 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>The lists of doubts that several rules have in common. In each, the most specific doubt comes first.</summary>
+internal static class SharedDoubts
+{
+    /// <summary>These depend on the test or on the kind of request, and not on what is wrong.</summary>
+    public static IReadOnlyList<Doubt> OfAllRules { get; } =
+        [new AbruptEnd(), new SkippedTransaction(), new CaughtFailure(), new OptionalQuery()];
+
+    /// <summary>For every <see cref="Harm.Conflict"/>, so that the rules about overlaps agree on what is an error.</summary>
+    public static IReadOnlyList<Doubt> OfConflicts { get; } =
+    [
+        new LogTable(), new PeriodicWork(), new Toggle(), new ReportedFailure(), new FailureRecord(), new ValidAlternative(),
+        new WriteCounter(), new LookupCall(),
+    ];
+
+    /// <summary>For the changes that a failed request leaves.</summary>
+    public static IReadOnlyList<Doubt> OfRemains { get; } =
+    [
+        new Compensation(), new FailureRecord(), new LaterCompletion(), new LockExpires(), new ReportedFailure(), new OptionalCall(),
+    ];
+
+    /// <summary>For the changes that are missing after a success.</summary>
+    public static IReadOnlyList<Doubt> OfLosses { get; } =
+    [
+        new LogTable(), new LaterCompletion(), new StoredFailure(), new OptionalCall(), new ReportedFailure(), new WriteCounter(),
+        new ValidAlternative(), new OptionalTimestamp(), new LaterCleanup(), new LookupCall(), new TestDouble(),
+    ];
+}

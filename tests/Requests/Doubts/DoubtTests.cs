@@ -1,0 +1,171 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
+using SimGraph.Tests.Requests.Judging;
+using Xunit;
+using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Requests.Doubts;
+
+/// <summary>Each doubt has a breach that it lowers, with the condition that users read, and a similar one that it does not.</summary>
+public sealed class DoubtTests
+{
+    private const string One = "stock#1:count=50>49", Two = "stock#1:count=50>48", Paid = "orders#1:paid=f>t";
+    private const string Stamp = $"users#1:seen={Now}:00:0", Lease = $"jobs#1:until=2020-01-01T00:00:00>{Now}:05:00";
+    private const string Running = "jobs#1:state=new>running", Failed = "jobs#1:state=new>failed";
+
+    private static readonly ObservedCall Post = Call("POST /mails", ServerRole.Service);
+    private static readonly ObservedCall Relay = Post with { Owner = CallOwners.Background };
+    private static readonly ObservedCall Mark = Call("UPDATE outbox", owner: CallOwners.Background);
+    private static readonly JudgedRequest Sale = new($"200 {One}") { Twice = $"200 {Two}" };
+    private static readonly JudgedRequest Payment = new($"200 {Paid} {One}");
+    private static readonly JudgedRequest Mail = new($"200 {Paid} /mails") { Calls = [Post] };
+    private static readonly JudgedRequest Outbox = new("200 +outbox:sent=t /mails") { Calls = [Call("INSERT INTO outbox"), Relay, Mark] };
+    private static readonly JudgedRequest Job = new("200 +jobs:state=done") { Calls = [Call("UPDATE jobs", owner: CallOwners.Background)] };
+
+    private static readonly Dictionary<string, Example> Examples = new()
+    {
+        ["abrupt-end"] = new(
+            "a crash may leave these changes",
+            (Payment, Trial($"502 {One}", $"409 {One}", new CrashTrial())),
+            (Payment, Then(Trial($"502 {One}", $"409 {One}", new CrashTrial()), $"409 {One}"))),
+        ["cache-expires"] = new(
+            "clients accept it until it expires, within 5 minutes", (new("200 ~10"), StaleUntil("12")), (new("200 ~10"), StaleUntil("10"))),
+        ["caught-failure"] = new(
+            "the handler reports what it has caught",
+            (Payment, Caught(Trial("200", $"200 {Paid} {One}"))),
+            (Payment, Caught(Trial($"200 {Paid}", $"200 {Paid}")))),
+        ["client-repeats"] = new(
+            "clients repeat a failed request",
+            (Mail with { Twice = $"409 {Paid} /mails" }, Trial($"500 {Paid}", Mail.Once)),
+            (Mail with { Twice = $"200 {Paid} /mails /mails" }, Trial($"500 {Paid}", Mail.Once))),
+        ["compensation"] = new(
+            "the additional call compensates for the others",
+            (Payment, Trial($"500 {One} /refunds", $"409 {One} /refunds")),
+            (Payment, Trial($"500 {One}", $"409 {One}"))),
+        ["failure-record"] = new(
+            "all readers ignore rows that are left in this state",
+            (new("200 +pays:state=ok"), Trial("500 +pays:state=new", "200 +pays:state=new +pays:state=ok")),
+            (new("200 +pays:state=ok"), Then(Trial("500 +pays:state=new", "409 +pays:state=new"), "409 +pays:state=new"))),
+        ["later-cleanup"] = new(
+            "a later request deletes the expired rows of t",
+            (new($"200 {One} -t#1:c=2020-01-01>") { Calls = [Call("DELETE FROM t WHERE c < now()")] }, Trial($"200 {One}")),
+            (new($"200 {One} -t#1:c=2020-01-01>") { Calls = [Call("DELETE FROM t WHERE id = ?")] }, Trial($"200 {One}"))),
+        ["later-completion"] = new(
+            "later work completes it",
+            (Outbox, At(Trial("200 +outbox:sent=f"), Relay)),
+            (Outbox, Then(At(Trial("200 +outbox:sent=f"), Relay), "200 +outbox:sent=f"))),
+        ["lock-expires"] = new(
+            "this is a lease that expires",
+            (Sale, Trial($"500 {Lease}", $"409 {Lease}")),
+            (Sale, Then(Trial($"500 {Lease}", $"409 {Lease}"), $"409 {Lease}"))),
+        ["log-table"] = new(
+            "visits only records attempts",
+            (new($"200 {Paid} +visits"), Trial($"200 {Paid} +visits +visits")),
+            (new($"200 {Paid} +visits:fee=30"), Trial($"200 {Paid} +visits:fee=30 +visits:fee=30"))),
+        ["lookup-call"] = new(
+            "POST /a changes nothing",
+            (new("200 /a:x>[1;2]"), Trial("200 /a:x>[1;2] /a:x>[1;2]")),
+            (new("200 /a:x>{'id':1}"), Trial("200 /a:x>{'id':1} /a:x>{'id':1}"))),
+        ["one-instance"] = new(
+            "only one instance runs, also during a deployment",
+            (Sale, At(Trial($"200/200 {One}", kind: new ReplicaOverlapTrial()), Call("UPDATE stock") with { IsOfReplica = true })),
+            (Sale, Overlap($"200/200 {One}"))),
+        ["optional-call"] = new(
+            "the failed call is optional", (Mail, At(Trial($"200 {Paid}"), Post)), (Mail, At(Trial($"200 {Paid}"), Call("SELECT 1")))),
+        ["optional-query"] = new(
+            "the changes of this query are optional",
+            (Sale with { Route = "GET /file" }, Overlap($"200/200 {One}")),
+            (Sale with { Route = "GET /file", Twice = $"410 {One}" }, Overlap($"200/200 {Two}"))),
+        ["optional-timestamp"] = new(
+            "no decision depends on the time in users.seen",
+            (new($"200 {One} {Stamp}0") { Again = $"200 {One} {Stamp}1" }, Trial($"200 {One}")),
+            (new($"200 {Stamp}0") { Again = $"200 {Stamp}1" }, Trial("200"))),
+        ["periodic-work"] = new(
+            "background work may combine or repeat these changes",
+            (Sale with { Calls = [Call("UPDATE stock", owner: CallOwners.Background)] }, Overlap($"200/200 {One}")),
+            (Sale with { Calls = [Call("UPDATE stock")] }, Overlap($"200/200 {One}"))),
+        ["receiver-deduplicates"] = new(
+            "the receiver recognizes duplicates",
+            (Outbox, At(Trial($"{Outbox.Once} /mails"), Relay)),
+            (Mail, At(Trial($"{Mail.Once} /mails"), Post))),
+        ["reported-failure"] = new(
+            "the answer reports the failure",
+            (new($"200 ~200 {One}"), Trial("200 ~500")),
+            (new($"200 ~49 {One}"), Trial("200 ~50"))),
+        ["skipped-transaction"] = new(
+            "the transaction of UnitOfWork, which the test skips, prevents it",
+            (Payment with { SkippedTransaction = "UnitOfWork" }, Trial($"500 {One}", $"200 {Paid} {Two}")),
+            (Payment with { SkippedTransaction = "UnitOfWork" }, Trial($"200 {One}"))),
+        ["stored-failure"] = new(
+            "someone acts on the failure that is stored",
+            (new($"204 {Running} /mails"), At(Trial($"204 {Failed}"), Post, Call("UPDATE jobs SET error"))),
+            (new($"204 {Running} /mails"), At(Trial("204 +errors:text=down"), Call("UPDATE jobs"), Call("INSERT INTO errors")))),
+        ["test-double"] = new(
+            "Bus stores the work durably outside of tests",
+            (Job with { Calls = [Job.Calls[0] with { Dispatcher = "Bus" }] }, Trial("200", kind: new RestartTrial())),
+            (Job, Trial("200", kind: new RestartTrial()))),
+        ["toggle"] = new(
+            "both clients want the same state",
+            (new("200 +follows") { Twice = "200" }, Overlap("200/200 +follows")),
+            (new("200 +follows") { Twice = "200" }, Overlap("200/200 +follows +follows"))),
+        ["tolerated-answer"] = new(
+            "clients accept a server error for the loser of a rare race",
+            (new("201 +users") { Twice = "409 +users" }, Overlap("500/201 +users")),
+            (new("201 +users") { Twice = "409 +users" }, Overlap("500/201 +users +users"))),
+        ["valid-alternative"] = new(
+            "both values are valid",
+            (new("200 orders#1:depot=none>north"), Trial("200 orders#1:depot=none>south")),
+            (Sale, Trial("200 stock#1:count=50>55"))),
+        ["write-counter"] = new(
+            "orders.n only counts or marks writes and attempts",
+            (new($"200 {Paid},n=11>12"), Trial($"200 {Paid},n=11>13")),
+            (new("200 orders#1:n=11>12"), Trial("200 orders#1:n=11>13"))),
+    };
+
+    public static TheoryData<string> Doubts => [.. RequestRules.Doubts.Select(static doubt => doubt.Name)];
+
+    [Theory]
+    [MemberData(nameof(Doubts))]
+    public void A_breach_that_fits_the_doubt_is_a_warning_with_its_condition(string doubt)
+    {
+        Example example = ExampleOf(doubt);
+
+        RequestVerdict? verdict = example.Lowered.Request.Judge.Judge(example.Lowered.Trial);
+
+        Assert.Equal([doubt], verdict?.Doubts);
+        Assert.EndsWith($"This is sound if {example.Condition} (doubt {doubt}).", verdict!.Explanation, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(Doubts))]
+    public void A_similar_breach_that_does_not_fit_is_an_error(string doubt)
+    {
+        (JudgedRequest request, TrialResult trial) = ExampleOf(doubt).NotLowered;
+
+        Assert.Matches("^(?!sound)[a-z-]+$", request.VerdictOf(trial));
+    }
+
+    [Fact]
+    public void Each_doubt_belongs_to_a_rule() => Assert.Empty(
+        typeof(Doubt).Assembly.GetTypes().Where(static type => type.IsSubclassOf(typeof(Doubt)) && !type.IsAbstract)
+            .Except(RequestRules.Doubts.Select(static doubt => doubt.GetType())));
+
+    private static Example ExampleOf(string doubt)
+    {
+        Assert.True(Examples.TryGetValue(doubt, out Example? example), $"Add an example of the doubt {doubt} to {nameof(DoubtTests)}.");
+        return example;
+    }
+
+    private static TrialResult Caught(TrialResult trial) => trial with { First = trial.First with { MayHaveNotified = true } };
+
+    private static TrialResult StaleUntil(string later) =>
+        Then(Trial("200 ~10", "200 ~10", new WriteAfterReadTrial(), partner: 0), $"200 ~{later}") with { Fresh = Trial("200 ~12").First };
+
+    private sealed record Example(
+        string Condition, (JudgedRequest Request, TrialResult Trial) Lowered, (JudgedRequest Request, TrialResult Trial) NotLowered);
+}

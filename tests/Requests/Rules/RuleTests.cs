@@ -1,0 +1,125 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
+using SimGraph.Tests.Requests.Judging;
+using Xunit;
+using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Requests.Rules;
+
+/// <summary>Each rule has a faulty trial, which breaks it, and a similar sound trial, which breaks no rule.</summary>
+public sealed class RuleTests
+{
+    private const string One = "stock#1:count=50>49", Two = "stock#1:count=50>48", Order = $"{One} +orders:sum=30";
+    private const string Shipped = "orders#1:state=open>shipped";
+
+    private static readonly ObservedCall Claim = Call("UPDATE jobs SET state", owner: CallOwners.Background) with { Worker = "Worker" };
+    private static readonly ObservedCall Finish = Claim with { Name = "UPDATE jobs SET done", Statements = ["UPDATE jobs SET done"] };
+    private static readonly ObservedCall Deliver = Call("deliver", ServerRole.Broker, CallOwners.Background) with { Writes = false };
+    private static readonly JudgedRequest Sale = new($"200 {One}") { Twice = $"200 {Two}" };
+    private static readonly JudgedRequest Purchase = new($"200 {Order}");
+    private static readonly JudgedRequest Job = new("200 +jobs:state=done") { Calls = [Call("INSERT INTO jobs"), Claim, Finish] };
+
+    private static readonly Dictionary<string, Example> Examples = new()
+    {
+        ["lost-update"] = new(Sale, Overlap($"200/200 {One}"), Overlap($"200/409 {One}")),
+        ["write-skew"] = new(
+            new($"200 {Shipped}") { Twice = $"200 {Shipped}" }, Overlap($"200/200 {Shipped} -items#1"), Overlap($"200/200 {Shipped}")),
+        ["double-use"] = new(
+            new("200 ~a -links#1") { Again = "200 ~b -links#1", Twice = "404 -links#1" },
+            Overlap("200/200 ~c ~d -links#1"), Overlap("200/404 ~c -links#1")),
+        ["unhandled-conflict"] = new(
+            new("201 +users") { Twice = "409 +users" }, Overlap("201/500 +users"), Overlap("201/409 +users")),
+        ["conflicting-answers"] = new(
+            new("200 ~8 t#1:n=7>8") { Twice = "200 ~9 t#1:n=7>9" }, Overlap("200/200 ~9 ~9 t#1:n=7>9"), Overlap("200/200 ~9 ~8 t#1:n=7>9")),
+        ["duplicate-row"] = new(new("201 +reviews"), Trial("201 +reviews +reviews"), Trial("201 +reviews")),
+        ["double-update"] = new(Sale, Trial($"200 {Two}"), Trial($"200 {One}")),
+        ["duplicate-call"] = new(new("200 /charges"), Trial("200 /charges /charges"), Trial("200 /charges")),
+        ["duplicate-delivery"] = new(Sale with { Calls = [Deliver] }, Redelivery($"200 {Two}"), Redelivery($"200 {One}")),
+        ["partial-write"] = new(Purchase, Trial($"500 {One}", $"200 {Two} +orders:sum=30"), Trial("500", $"200 {Order}")),
+        ["lost-write"] = new(Purchase, Trial($"200 {One}"), Trial($"200 {Order}")),
+        ["ignored-failure"] = new(
+            Sale, At(Trial($"200 {One}"), Call("DEL price", ServerRole.Cache)),
+            At(Trial($"200 {One}"), Call("GET price", ServerRole.Cache)))
+        {
+            TestFailure = "Expected 7",
+        },
+        ["fallback-value"] = new(
+            new("200 ~['nuts']"), At(Trial("200 ~[]"), Call("SELECT 1")), At(Trial("503", "200 ~['nuts']"), Call("SELECT 1"))),
+        ["wrong-status"] = new(Sale, Trial("400", $"200 {One}"), Trial("503", $"200 {One}")),
+        ["unrelated-exception"] = new(Sale, Throwing(new([], "Load", "null") { IsUnrelated = true }), Throwing(new([], "Load", "reset"))),
+        ["no-recovery"] = new(Sale, Trial("500", "500"), Trial("500", $"200 {One}")),
+        ["hang"] = new(Sale, Trial("0"), Trial("504", $"200 {One}")),
+        ["resource-leak"] = new(Sale, Trial("500", $"200 {One}") with { Leak = "connection" }, Trial("500", $"200 {One}")),
+        ["slow-call"] = new(
+            Sale, Throwing(new([], "Save", "in use") { IsInvalidUse = true }, new DelayTrial()),
+            Throwing(new([], "Save", "timeout"), new DelayTrial())),
+        ["host-stops"] = new(Job, Stopping(At(Trial(Job.Once), Claim)), At(Trial(Job.Once), Claim)),
+        ["worker-ends"] = new(Job, At(Trial(Job.Once), Claim) with { EndedWorker = "Worker" }, At(Trial(Job.Once), Claim)),
+        ["unclean-stop"] = new(Job, Restart(Job.Once) with { Stop = new("Worker", HasTimedOut: true) }, Restart(Job.Once)),
+        ["lost-work"] = new(
+            Job, Then(Restart("200 +jobs:state=new"), "200 +jobs:state=new"), Then(Restart("200 +jobs:state=new"), Job.Once)),
+        ["stuck-work"] = new(Job, Then(CrashAfterClaim(), "200 +jobs:state=running"), Then(CrashAfterClaim(), Job.Once)),
+        ["volatile-work"] = new(Job, Trial("200", kind: new CrashTrial()), Trial(Job.Once, kind: new CrashTrial())),
+        ["single-instance"] = new(Sale, OnReplica($"200/200 {One}"), OnReplica($"200/200 {Two}")),
+        ["stale-read"] = new(new("200 ~10"), CachedRead(next: "10"), CachedRead(next: "12")),
+    };
+
+    public static TheoryData<string> Rules => [.. RequestRules.All.Select(static rule => rule.Name)];
+
+    [Theory]
+    [MemberData(nameof(Rules))]
+    public void A_faulty_trial_breaks_the_rule_and_a_sound_one_does_not(string rule)
+    {
+        Assert.True(Examples.TryGetValue(rule, out Example? example), $"Add an example of the rule {rule} to {nameof(RuleTests)}.");
+
+        Assert.Equal(rule, example.Request.Judge.Judge(example.Faulty, example.TestFailure)?.Rule.Name);
+        Assert.Equal("sound", example.Request.VerdictOf(example.Sound, example.TestFailure));
+    }
+
+    [Fact]
+    public void Each_rule_is_listed() => Assert.Empty(
+        typeof(RequestRule).Assembly.GetTypes().Where(static type => type.IsSubclassOf(typeof(RequestRule)))
+            .Except(RequestRules.All.Select(static rule => rule.GetType())));
+
+    [Fact]
+    public void A_conflict_in_another_service_is_not_repaired_with_SQL()
+    {
+        var request = new JudgedRequest("200 /blob:4") { Twice = "200 /blob:4 /blob:3" };
+
+        Assert.Contains("If-Match", request.Judge.Judge(Overlap("200/200 /blob:4"))!.Repair, StringComparison.Ordinal);
+    }
+
+    private static TrialResult Restart(string outcome) => Trial(outcome, kind: new RestartTrial());
+
+    private static TrialResult Redelivery(string outcome) => At(Trial(outcome, kind: new RedeliveryTrial()), Deliver, Deliver, Deliver);
+
+    private static TrialResult Throwing(RequestError error, TrialKind? kind = null)
+    {
+        TrialResult trial = Trial("500", $"200 {One}", kind);
+        return trial with { First = trial.First with { Errors = [error] } };
+    }
+
+    private static TrialResult Stopping(TrialResult trial) => trial with { First = trial.First with { HasHostStopped = true } };
+
+    // The old worker claims the job and crashes. The new one runs the same claim.
+    private static TrialResult CrashAfterClaim()
+    {
+        TrialResult crash = At(Trial("200 +jobs:state=running", kind: new CrashTrial()), Finish, Claim);
+        return crash with { First = crash.First with { Calls = [Claim, .. crash.First.Calls] } };
+    }
+
+    private static TrialResult OnReplica(string both) =>
+        At(Trial(both, kind: new ReplicaOverlapTrial()), Call("UPDATE stock"), Call("UPDATE stock") with { IsOfReplica = true });
+
+    private static TrialResult CachedRead(string next) =>
+        Then(Trial("200 ~10", $"200 ~{next}", new WriteAfterReadTrial(), partner: 0), $"200 ~{next}")
+            with { Fresh = Trial("200 ~12").First };
+
+    private sealed record Example(JudgedRequest Request, TrialResult Faulty, TrialResult Sound)
+    {
+        public string? TestFailure { get; init; }
+    }
+}
