@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Requests.Comparison;
 internal sealed record Breach(Harm Harm, Effect Difference)
 {
     public Breach()
-        : this(Harm.Other)
+        : this(Harm.Defect)
     {
     }
 

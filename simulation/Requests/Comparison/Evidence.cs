@@ -96,7 +96,8 @@ internal sealed class Evidence
 
     /// <summary>Whether the client of a crashed request has repeated it for an hour without success.</summary>
     public bool StaysRefusedAfterCrash =>
-        Trial is { Trial.Kind: CrashTrial, HasWaited: true, Second: { } retry } && !Statuses.IsSuccess(retry.Status) && LateSuccess is null;
+        Trial is { Trial.Kind.KillsHost: true, HasWaited: true, Second: { } retry }
+        && !Trial.Later.Append(retry).Any(static attempt => Statuses.IsSuccess(attempt.Status));
 
     /// <summary>Returns the name of a matching call that its server has executed more often than without the fault.</summary>
     public string? FindRepeatedCall(Func<ObservedCall, bool> matches)

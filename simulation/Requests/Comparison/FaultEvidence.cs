@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
@@ -30,12 +29,12 @@ internal sealed class FaultEvidence
 
         ObservedCall[] handling = [.. evidence.CallsAfterFault.Where(IsOfErrorHandler)];
         HandlerWrites = evidence.Committed.Where(MayDescribeFailure).Where(part => handling.Any(part.MayBeMadeBy));
-        Effect = evidence.Committed.Without(HandlerWrites);
+        Regular = evidence.Committed.Without(HandlerWrites);
         Retried = evidence.Trial.Second is { } retry ? evidence.Expected.Reader.Read(retry).Without(HandlerWrites) : null;
-        Duplicates = Effect.DuplicatesOf(Once);
-        Doubled = Effect.Without(Once).Without(Effect.Beyond(Once)).Where(IsDoubled);
-        Unusual = Effect.Without(Once).Without(Duplicates).Without(Doubled);
-        Missing = Once.Without(Effect).Beyond(Doubled);
+        Duplicates = Regular.DuplicatesOf(Once);
+        Doubled = Regular.Without(Once).Without(Regular.Beyond(Once)).Where(IsDoubled);
+        Unusual = Regular.Without(Once).Without(Duplicates).Without(Doubled);
+        Missing = Once.Without(Regular).Beyond(Doubled);
         Refunds = Missing.Where(static part => part.Growth is not null)
             .Where(part => !evidence.Committed.At(part).Any())
             .Has(part => handling.Any(part.MayBeMadeBy));
@@ -50,8 +49,8 @@ internal sealed class FaultEvidence
     /// <summary>What an error handler has written about the failure, such as a payment in the state "failed".</summary>
     public Effect HandlerWrites { get; }
 
-    /// <summary>The committed changes without the <see cref="HandlerWrites"/>.</summary>
-    public Effect Effect { get; }
+    /// <summary>What the regular path of the request has committed: all changes without the <see cref="HandlerWrites"/>.</summary>
+    public Effect Regular { get; }
 
     /// <summary>The same after a retry of the client; null if there was none.</summary>
     public Effect? Retried { get; }
@@ -104,7 +103,7 @@ internal sealed class FaultEvidence
                 return Effect.None;
             }
 
-            bool leavesWrongRows = Effect.Rows.HasData && !both.Without(Once).Rows.IsEmpty;
+            bool leavesWrongRows = Regular.Rows.HasData && !both.Without(Once).Rows.IsEmpty;
             return leavesWrongRows ? Effect.None : both.DuplicatesOf(Once).Calls;
         }
     }
@@ -141,7 +140,7 @@ internal sealed class FaultEvidence
         }
 
         // A handler may use the usual statement with other values. But a request may not notice its cancellation, and simply continue.
-        return MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Kind is not CancellationTrial;
+        return MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Trial.First.Status != RequestOutcome.Cancelled;
     }
 
     // A handler stores a state or a message. A multiple of a usual amount is a change of money or stock, whoever has written it.

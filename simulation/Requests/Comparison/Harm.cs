@@ -3,8 +3,8 @@ namespace SimGraph.Hosting.Requests.Comparison;
 /// <summary>What is wrong in a <see cref="Breach"/>. A doubt reads it in order to know whether its condition would fit.</summary>
 internal enum Harm
 {
-    /// <summary>Something that only a general doubt can excuse, such as an exception or a deleted row.</summary>
-    Other,
+    /// <summary>Something that hardly any design intends, such as an exception or a deleted row. Few doubts apply to it.</summary>
+    Defect,
 
     /// <summary>Two overlapping requests have an effect that no sequence has.</summary>
     Conflict,

@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -18,13 +17,13 @@ internal sealed class AbruptEnd : Doubt
             return true;
         }
 
-        bool hasInterruptedRequest = evidence.Trial is { Trial.Kind: CrashTrial, Second: not null };
+        bool hasInterruptedRequest = evidence.Trial is { Trial.Kind.KillsHost: true, Second: not null };
         return hasInterruptedRequest && !breach.Difference.IsEmpty && !evidence.StaysRefusedAfterCrash;
     }
 
     public override string Condition(Breach breach, Evidence evidence)
     {
-        if (evidence.Kind is not CrashTrial)
+        if (!evidence.Kind.KillsHost)
         {
             return "the process may exit in the middle of that work";
         }

@@ -21,7 +21,7 @@ internal sealed class ClientRepeats : Doubt
         // Without a retry to look at, only what a retry would add again is certainly wrong.
         return breach.Harm == Harm.Remains
             && evidence.Fault is { Retried: null } fault
-            && !fault.Effect.Has(static part => part is { IsInsertion: true } or { Growth: not null });
+            && !fault.Regular.Has(static part => part is { IsInsertion: true } or { Growth: not null });
     }
 
     public override string Condition(Breach breach, Evidence evidence) =>

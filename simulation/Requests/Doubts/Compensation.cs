@@ -29,12 +29,12 @@ internal sealed class Compensation : Doubt
     private static bool MarksAsCancelled(FaultEvidence fault)
     {
         // A mark returns no money, and restores no row.
-        if (!fault.MarksFailure || fault.Effect.Has(static part => part is { Growth: not null } or { IsDeletion: true }))
+        if (!fault.MarksFailure || fault.Regular.Has(static part => part is { Growth: not null } or { IsDeletion: true }))
         {
             return false;
         }
 
         // A handler that refunds the balance takes the payment for failed, although the bank has received it.
-        return !fault.Refunds || fault.Effect.Calls.IsEmpty;
+        return !fault.Refunds || fault.Regular.Calls.IsEmpty;
     }
 }

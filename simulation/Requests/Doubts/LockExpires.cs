@@ -3,7 +3,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts.Experiments;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -21,7 +20,7 @@ internal sealed class LockExpires : Doubt
         RequestOutcome retry = evidence.Trial.Second!;
 
         // A crashed process cannot release its locks, so they can only expire.
-        if (evidence.Kind is CrashTrial)
+        if (evidence.Kind.KillsHost)
         {
             return true;
         }
@@ -57,7 +56,7 @@ internal sealed class LockExpires : Doubt
     private static bool OnlyTakesLease(FaultEvidence fault)
     {
         bool setsDeadline = fault.Unusual.Has(static part => part is { IsUpdate: true, Cells: [{ Deadline: not null }] });
-        bool changesNoAmount = fault.Effect.HasOnly(static part => part is { IsUpdate: true, Growth: null });
+        bool changesNoAmount = fault.Regular.HasOnly(static part => part is { IsUpdate: true, Growth: null });
         return setsDeadline && changesNoAmount;
     }
 }

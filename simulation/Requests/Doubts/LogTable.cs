@@ -58,7 +58,7 @@ internal sealed class LogTable : DoubtAboutChanges
         if (breach.Harm == Harm.Loss)
         {
             // A request may write its log on a best-effort basis.
-            return DescribesEvent(row, evidence.Expected) && !fault.Effect.IsEmpty && !evidence.Kind.ReplacesHost;
+            return DescribesEvent(row, evidence.Expected) && !fault.Regular.IsEmpty && !evidence.Kind.ReplacesHost;
         }
 
         // A row that even the retry of a failed request does not write is a partial write, as with an outbox outside the transaction.

@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -14,7 +13,7 @@ internal sealed class SkippedTransaction : Doubt
     public override bool AppliesTo(Breach breach, Evidence evidence)
     {
         // A transaction would have rolled back the rows of a failed request, and a lock would have kept two requests apart.
-        bool leavesRowsAfterFailure = evidence.Fault is { MayHaveFailed: true, Effect.Rows.IsEmpty: false } && !breach.Difference.IsEmpty;
+        bool leavesRowsAfterFailure = evidence.Fault is { MayHaveFailed: true, Regular.Rows.IsEmpty: false } && !breach.Difference.IsEmpty;
         if (evidence.Expected.Alone is { FakedGuard: not null } or { SkippedTransaction: not null })
         {
             return leavesRowsAfterFailure || evidence.Overlap is not null;

@@ -22,7 +22,7 @@ internal sealed class StoredFailure : Doubt
     public override Breach Refine(Breach breach, Evidence evidence)
     {
         FaultEvidence fault = evidence.Fault!;
-        bool keepsAmountOrDeletion = fault.Effect.Has(static part => part is { Growth: not null } or { IsDeletion: true });
+        bool keepsAmountOrDeletion = fault.Regular.Has(static part => part is { Growth: not null } or { IsDeletion: true });
         if (breach.Harm != Harm.Loss || evidence.IsBackground || keepsAmountOrDeletion)
         {
             return breach;

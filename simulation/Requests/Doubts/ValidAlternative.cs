@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -33,7 +32,7 @@ internal sealed class ValidAlternative : Doubt
 
     // If the rows say that the resumed job is done, and yet a change is missing, no other state explains that.
     private static bool EndsInOtherState(Evidence evidence) =>
-        evidence.Trial.IsResumed && evidence.Fault is not { Unusual.IsEmpty: true, HandlerWrites.IsEmpty: true, Effect.IsEmpty: false };
+        evidence.Trial.IsResumed && evidence.Fault is not { Unusual.IsEmpty: true, HandlerWrites.IsEmpty: true, Regular.IsEmpty: false };
 
     private static bool OnlyValuesDiffer(Breach breach, Evidence evidence)
     {

@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts.Experiments;
-using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
@@ -142,7 +141,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
 
     private string? FindHalfDoneState()
     {
-        if (evidence is not { IsBackground: false, Fault: { Effect.IsEmpty: false, Missing.IsEmpty: false } fault })
+        if (evidence is not { IsBackground: false, Fault: { Regular.IsEmpty: false, Missing.IsEmpty: false } fault })
         {
             return null;
         }
@@ -174,7 +173,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
         }
 
         // What a crash has left is an error if it refuses the client for good.
-        bool isRefusedAfterCrash = evidence.Trial is { Trial.Kind: CrashTrial, Second: { } retry } && !Statuses.IsSuccess(retry.Status);
+        bool isRefusedAfterCrash = evidence.Trial is { Trial.Kind.KillsHost: true, Second: { } retry } && !Statuses.IsSuccess(retry.Status);
         return isRefusedAfterCrash || ruling.Pending is not null;
     }
 }

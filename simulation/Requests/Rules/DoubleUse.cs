@@ -10,6 +10,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 /// <summary>
 /// Two overlapping copies both succeed, although a sequence refuses the second, and each gains something that the rows do not show. For
 /// example, both present one refresh token, and each gets a new session. Or both reset a password with a code that is valid once.
+/// If they gain nothing of that kind, <see cref="UnhandledConflict"/> warns.
 /// </summary>
 internal sealed class DoubleUse : RequestRule
 {
@@ -50,11 +51,11 @@ internal sealed class DoubleUse : RequestRule
             .Select(static pair => pair.First)
             .Where(AnswerReader.IsIssued)
             .Where(member => !alsoInRefusal.Contains(member.Path))
-            .Any(static member => LooksLikeToken(member.New!));
+            .Any(static member => MayGrantAccess(member.New!));
     }
 
     // A generated number is a key or a duration, a text with spaces is a message, and the W3C's form is that of a trace.
-    private static bool LooksLikeToken(string value)
+    private static bool MayGrantAccess(string value)
     {
         bool isTraceId = ActivityContext.TryParse(value, traceState: null, out _);
         return !isTraceId && Values.NumberOf(value) is null && !value.Any(char.IsWhiteSpace);

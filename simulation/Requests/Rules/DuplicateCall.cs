@@ -1,12 +1,14 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Another server has received a change twice, without a key by which it could recognize the copy. The second call may come from an
-/// overlapping copy, from the application's own retry, or from a client that repeats its request.
+/// Another server has received a change twice. The second call may come from an overlapping copy, from the application's own retry, or
+/// from a client that repeats its request. The guest has already merged the calls that the server can recognize as copies: see
+/// <see cref="RequestOutcome.Effects"/>.
 /// </summary>
 internal sealed class DuplicateCall : RequestRule
 {

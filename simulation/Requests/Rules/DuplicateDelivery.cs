@@ -37,7 +37,7 @@ internal sealed class DuplicateDelivery : RequestRule
             // The second delivery may also undo the first, for example by setting a state back.
             if (repeated.IsEmpty && !fault.Missing.Beyond(fault.HandlerWrites).IsEmpty)
             {
-                repeated = fault.Effect.WithoutTimestamps().DifferenceTo(evidence.Once.WithoutTimestamps());
+                repeated = fault.Regular.WithoutTimestamps().DifferenceTo(evidence.Once.WithoutTimestamps());
             }
         }
         else if (!evidence.Expected.IsBackground(repeated))

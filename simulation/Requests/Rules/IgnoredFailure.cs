@@ -32,7 +32,7 @@ internal sealed class IgnoredFailure : RequestRule
 
         // Otherwise another rule explains why the test fails.
         bool looksAsUsual = evidence.Trial.First.Status == evidence.Expected.Alone.Status
-            && evidence.Fault?.Effect.Is(evidence.Once) == true;
+            && evidence.Fault?.Regular.Is(evidence.Once) == true;
         if (!looksAsUsual)
         {
             return null;

@@ -18,14 +18,14 @@ internal sealed class LostWork : RequestRule
 
     public override string Repair => "Drain the queue in StopAsync, or store the work before answering and resume it after a start.";
 
-    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfUnfinishedWork;
 
     /// <summary>One worker that leaves work unfinished is one finding, however it is interrupted.</summary>
     public static string CauseOf(Evidence evidence) => $"unfinished {Workers.PlaceOf(evidence)}";
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Kind is not RestartTrial || LostWrite.FindLoss(evidence) is not { } loss)
+        if (evidence.Kind is not { ReplacesHost: true, KillsHost: false } || LostWrite.FindLoss(evidence) is not { } loss)
         {
             return null;
         }

@@ -20,7 +20,11 @@ internal sealed class LostWrite : RequestRule
 
     public override bool ShowsRetry => true;
 
-    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+    public override IReadOnlyList<Doubt> Doubts { get; } =
+    [
+        new LogTable(), new LaterCompletion(), new StoredFailure(), new OptionalCall(), new ReportedFailure(), new WriteCounter(),
+        new ValidAlternative(), new OptionalTimestamp(), new LaterCleanup(), new LookupCall(),
+    ];
 
     public override string FamilyOf(Evidence evidence) => "lost";
 
@@ -48,7 +52,7 @@ internal sealed class LostWrite : RequestRule
         }
 
         // A worker that drops its job after a failed call also loses it in a restart, and one repair helps against both.
-        bool isLeftByWorker = !evidence.Fault!.Effect.IsEmpty && Workers.HaveAbandoned(evidence, loss.Difference.Tables);
+        bool isLeftByWorker = !evidence.Fault!.Regular.IsEmpty && Workers.HaveAbandoned(evidence, loss.Difference.Tables);
         return isLeftByWorker ? loss with { WiderCause = LostWork.CauseOf(evidence) } : loss;
     }
 
@@ -71,6 +75,6 @@ internal sealed class LostWrite : RequestRule
         }
 
         // An HTTP answer with another text may report a failure. Whatever such a request leaves is judged as a partial write.
-        return fault.Effect.IsEmpty && !fault.MarksFailure;
+        return fault.Regular.IsEmpty && !fault.MarksFailure;
     }
 }

@@ -34,7 +34,8 @@ internal sealed class NoRecovery : RequestRule
             return null;
         }
 
-        // A circuit breaker that closes again, or a lock that expires after a crash, works as designed.
+        // A circuit breaker that closes again, or a lock that expires after a crash, works as designed. If only one of these two
+        // conditions holds, the doubt LockExpires lowers the breach to a warning.
         if (evidence.LateSuccess is not null && LockExpires.LooksTemporary(evidence))
         {
             return null;
@@ -51,14 +52,14 @@ internal sealed class NoRecovery : RequestRule
         }
 
         // Nothing has happened, so the retry must succeed, and have an effect.
-        if (fault.Effect.IsEmpty && !fault.MarksFailure)
+        if (fault.Regular.IsEmpty && !fault.MarksFailure)
         {
             bool isSkipped = !evidence.Once.IsEmpty && fault.Retried!.IsEmpty;
             return isSkipped || !Statuses.IsSuccess(retry.Status);
         }
 
         // If a part of the effect is there, those remains are the cause: see PartialWrite.
-        if (!fault.Effect.IsEmpty && !fault.Effect.Is(evidence.Once))
+        if (!fault.Regular.IsEmpty && !fault.Regular.Is(evidence.Once))
         {
             return false;
         }

@@ -30,8 +30,14 @@ internal sealed class PartialWrite : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
+        // A request that has succeeded, or that has left nothing but a record of its failure, has no remains.
+        if (evidence.Fault is not { MayHaveFailed: true, Regular.IsEmpty: false } fault)
+        {
+            return null;
+        }
+
         // If the retry only sends a call again, DuplicateCall says that more precisely.
-        if (evidence.Fault is not { MayHaveFailed: true, Effect.IsEmpty: false, CallsOfRetry.IsEmpty: true } fault)
+        if (!fault.CallsOfRetry.IsEmpty)
         {
             return null;
         }
@@ -41,15 +47,15 @@ internal sealed class PartialWrite : RequestRule
             return CheckCompleteRequest(evidence, fault);
         }
 
-        bool onlyStoresFailure = fault.MarksFailure && !fault.Effect.HasData;
+        bool onlyStoresFailure = fault.MarksFailure && !fault.Regular.HasData;
         if (fault.RetryCompletes || onlyStoresFailure)
         {
             return CheckTemporaryRemains(fault);
         }
 
         // No design can intend remains that lock the client out for good.
-        Harm harm = evidence.StaysRefusedAfterCrash ? Harm.Other : Harm.Remains;
-        return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Effect);
+        Harm harm = evidence.StaysRefusedAfterCrash ? Harm.Defect : Harm.Remains;
+        return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Regular);
     }
 
     // The request has failed after its last visible change, which is fine. But it may have missed an invisible one, such as the new time
@@ -58,8 +64,8 @@ internal sealed class PartialWrite : RequestRule
     {
         Expectation expected = evidence.Expected;
         bool secondUsuallyChangesNothing = expected.Orders is [var order] && expected.Reader.Read(order.Second!).Is(evidence.Once);
-        Effect addedByRetry = fault.Retried?.WithoutTimestamps().Without(fault.Effect.WithoutTimestamps()) ?? Effect.None;
-        return secondUsuallyChangesNothing && !addedByRetry.Rows.IsEmpty ? new Breach(Harm.Other, addedByRetry) : null;
+        Effect addedByRetry = fault.Retried?.WithoutTimestamps().Without(fault.Regular.WithoutTimestamps()) ?? Effect.None;
+        return secondUsuallyChangesNothing && !addedByRetry.Rows.IsEmpty ? new Breach(Harm.Defect, addedByRetry) : null;
     }
 
     private static Breach? CheckTemporaryRemains(FaultEvidence fault)
@@ -67,12 +73,12 @@ internal sealed class PartialWrite : RequestRule
         // A request replaces a row by DELETE and INSERT. If the client gives up in between, the old data is gone.
         if (fault.DeletesRow)
         {
-            return new Breach(Harm.Other, fault.Unusual);
+            return new Breach(Harm.Defect, fault.Unusual);
         }
 
         // A call and a commit cannot be atomic, so an idempotency key is the best that the application can do. A message, however,
         // announces a change that has not happened.
-        Effect remains = fault.Effect.WithoutTimestamps();
+        Effect remains = fault.Regular.WithoutTimestamps();
         return remains.Has(static part => part is { IsCall: false } or { IsMessage: true }) ? new Breach(Harm.Unfinished, remains) : null;
     }
 }

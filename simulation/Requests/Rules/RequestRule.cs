@@ -4,8 +4,8 @@ using SimGraph.Hosting.Requests.Doubts;
 namespace SimGraph.Hosting.Requests.Rules;
 
 // A rule is one claim that holds for every correct application, such as "a row that is meant once is inserted once". It checks the evidence
-// of any trial, and says only whether the claim is broken, and by what. It does not decide how bad that is: each breach is an error, unless
-// one of the rule's doubts applies. So a rule has no exceptions of its own, and each reason for a warning has a name.
+// of any trial, and says whether the claim is broken, and with what harm. It does not rank that: each breach is an error, unless one of the
+// rule's doubts applies to that harm. So each reason for a warning has a name.
 //
 // A rule reads values, keys and the order of calls, but never the meaning of a name. RequestRules lists all rules.
 /// <summary>One claim about a request under a fault.</summary>

@@ -23,10 +23,10 @@ internal static class SharedDoubts
         new Compensation(), new FailureRecord(), new LaterCompletion(), new LockExpires(), new ReportedFailure(), new OptionalCall(),
     ];
 
-    /// <summary>For the changes that are missing after a success.</summary>
-    public static IReadOnlyList<Doubt> OfLosses { get; } =
+    /// <summary>For work that a new host does not complete.</summary>
+    public static IReadOnlyList<Doubt> OfUnfinishedWork { get; } =
     [
-        new LogTable(), new LaterCompletion(), new StoredFailure(), new OptionalCall(), new ReportedFailure(), new WriteCounter(),
-        new ValidAlternative(), new OptionalTimestamp(), new LaterCleanup(), new LookupCall(), new TestDouble(),
+        new StoredFailure(), new ReportedFailure(), new WriteCounter(), new ValidAlternative(), new OptionalTimestamp(), new LaterCleanup(),
+        new LookupCall(), new TestDouble(),
     ];
 }

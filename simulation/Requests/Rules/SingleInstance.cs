@@ -30,7 +30,7 @@ internal sealed class SingleInstance : RequestRule
             return null;
         }
 
-        return new Breach(Harm.Other, breach.Difference)
+        return new Breach(Harm.Defect, breach.Difference)
         {
             Exception = breach.Exception,
             Observation = breach.Observation,

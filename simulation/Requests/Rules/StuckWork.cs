@@ -2,7 +2,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -21,7 +20,7 @@ internal sealed class StuckWork : RequestRule
     public override string Repair =>
         "Claim the work with a lease that expires, or mark it as done only after, or together with, its effect.";
 
-    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfLosses;
+    public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfUnfinishedWork;
 
     /// <summary>Whether the worker takes its work from a broker, or from a table in which it has claimed it.</summary>
     public static bool IsStored(Evidence evidence) =>
@@ -29,7 +28,7 @@ internal sealed class StuckWork : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Kind is not CrashTrial || !IsStored(evidence))
+        if (!evidence.Kind.KillsHost || !IsStored(evidence))
         {
             return null;
         }
@@ -37,7 +36,7 @@ internal sealed class StuckWork : RequestRule
         return LostWrite.FindLoss(evidence) is { } loss ? loss with { SharedCause = LostWork.CauseOf(evidence) } : null;
     }
 
-    // The old worker has written something, and the new one repeats a statement with which the old one has found the work.
+    // The old worker has written something, such as a claim. One of its statements occurs again after the crash, as a poll for jobs does.
     private static bool IsClaimed(Evidence evidence)
     {
         ObservedCall[] beforeCrash =

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -22,7 +21,7 @@ internal sealed class VolatileWork : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Kind is not CrashTrial || StuckWork.IsStored(evidence))
+        if (!evidence.Kind.KillsHost || StuckWork.IsStored(evidence))
         {
             return null;
         }

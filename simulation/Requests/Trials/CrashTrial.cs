@@ -9,6 +9,8 @@ internal sealed class CrashTrial : HeldCallTrial
 
     public override bool ReplacesHost => true;
 
+    public override bool KillsHost => true;
+
     public override IEnumerable<RequestTrial> Select(TrialSelection selection)
     {
         List<RequestTrial> trials = [];

@@ -5,7 +5,8 @@ namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>
 /// A trial that holds one call back on its way to the server, and lets something happen meanwhile. Afterwards the guest releases the
-/// call, waits for the answer and the background work, and repeats the request if it has failed.
+/// call, waits for the answer and the background work, and repeats the request if it has failed. With another
+/// <see cref="RequestTrial.Part"/>, the server executes the call, and only its answer or its commit is held.
 /// </summary>
 internal abstract class HeldCallTrial : TrialKind
 {

@@ -43,7 +43,7 @@ internal interface IHeldCall
     /// <summary>Stops the host as SIGTERM does. The call continues only if the stop waits for it.</summary>
     void StopHost();
 
-    /// <summary>Ends the host at once, as SIGKILL does. The call never arrives.</summary>
+    /// <summary>Ends the host at once, as SIGKILL does. The call never arrives. See <see cref="TrialKind.KillsHost"/>.</summary>
     void KillHost();
 
     /// <summary>Starts a new host in place of the one that has ended. Only a kind that <see cref="TrialKind.ReplacesHost"/> may.</summary>

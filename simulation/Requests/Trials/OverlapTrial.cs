@@ -30,12 +30,12 @@ internal class OverlapTrial : HeldCallTrial
         return [.. withCopy, .. beforeCommit, .. withPartners];
     }
 
-    public sealed override void Disturb(IHeldCall held) => held.SendSecondRequest();
+    public override void Disturb(IHeldCall held) => held.SendSecondRequest();
 
     public override string Condition(ObservedCall? call, string? partner) =>
         partner is null ? "two copies overlap" : $"it overlaps with {partner}";
 
-    public sealed override string Story(RequestTrial trial, ObservedCall call) => trial.Part == CallPart.Commit
+    public override string Story(RequestTrial trial, ObservedCall call) => trial.Part == CallPart.Commit
         ? "the statement has not yet committed, and the second request begins"
         : "a call of the first request is delayed, and the second request begins";
 }

@@ -39,7 +39,7 @@ internal sealed record RequestTrial
     /// <summary>The second request, as an index into <see cref="RequestPlan.Partners"/>; null for a second copy.</summary>
     public int? Partner { get; init; }
 
-    /// <summary>The part of the call that is held.</summary>
+    /// <summary>The part of the call that is held. Only a call whose answer can be lost has an answer that can be held.</summary>
     public CallPart Part { get; init; }
 
     /// <summary>Whether it is tried for only one of the routes that share its background work.</summary>

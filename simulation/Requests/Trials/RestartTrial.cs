@@ -7,7 +7,7 @@ internal class RestartTrial : HeldCallTrial
 {
     public override string Name => "Restart";
 
-    public sealed override bool ReplacesHost => true;
+    public override bool ReplacesHost => true;
 
     public override IEnumerable<RequestTrial> Select(TrialSelection selection)
     {
@@ -30,7 +30,7 @@ internal class RestartTrial : HeldCallTrial
         held.ReplaceHost();
     }
 
-    public sealed override string Condition(ObservedCall? call, string? partner) => "the host is restarted gracefully";
+    public override string Condition(ObservedCall? call, string? partner) => "the host is restarted gracefully";
 
     public override string Story(RequestTrial trial, ObservedCall call) => "the host is stopped, and a new one starts";
 

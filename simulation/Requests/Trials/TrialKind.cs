@@ -28,6 +28,9 @@ internal abstract class TrialKind
     /// <summary>Whether the host ends, and a new one takes its place.</summary>
     public virtual bool ReplacesHost => false;
 
+    /// <summary>Whether that host is killed, and so gets no chance to finish its work. Otherwise it is stopped gracefully.</summary>
+    public virtual bool KillsHost => false;
+
     /// <summary>Whether a second host runs beside the first. It receives the second request, if there is one.</summary>
     public virtual bool UsesReplica => false;
 

@@ -151,9 +151,7 @@ public sealed class DoubtTests
     }
 
     [Fact]
-    public void Each_doubt_belongs_to_a_rule() => Assert.Empty(
-        typeof(Doubt).Assembly.GetTypes().Where(static type => type.IsSubclassOf(typeof(Doubt)) && !type.IsAbstract)
-            .Except(RequestRules.Doubts.Select(static doubt => doubt.GetType())));
+    public void Each_doubt_belongs_to_a_rule() => Registrations.AssertComplete(RequestRules.Doubts, "the doubts of a rule");
 
     private static Example ExampleOf(string doubt)
     {

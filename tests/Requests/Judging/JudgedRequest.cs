@@ -13,6 +13,12 @@ namespace SimGraph.Tests.Requests.Judging;
 /// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
 /// unknown rows. A call may have <c>:body>result</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
 /// An updated row may list a column that keeps its value as <c>column==value</c>.
+/// <code>
+/// new JudgedRequest("201 stock#1:count=50&gt;49 +orders:sum=30")      // the usual outcome
+///     .VerdictOf(Trial("500 stock#1:count=50&gt;49",                  // a failure after the first write
+///         "201 stock#1:count=50&gt;48 +orders:sum=30"));              // the retry, with the changes of both requests
+/// </code>
+/// List calls as the guest reports them, which has already merged the copies that have one key.
 /// </summary>
 internal sealed record JudgedRequest(string Once)
 {
@@ -74,6 +80,7 @@ internal sealed record JudgedRequest(string Once)
             HasStruck = true, Second = second is null ? null : Outcome(second),
         };
 
+    /// <summary>Adds calls to a trial: the one that never arrives, and those after it.</summary>
     public static TrialResult At(TrialResult trial, ObservedCall call, params ObservedCall[] later) => trial with
     {
         Trial = trial.Trial with { Call = call.Name, IsBackground = call.Owner == CallOwners.Background },

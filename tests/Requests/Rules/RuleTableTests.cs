@@ -27,7 +27,12 @@ public sealed class RuleTableTests
     }
 
     [Fact]
-    public void The_reference_has_a_row_for_each_doubt() => Assert.Equal(
-        RequestRules.Doubts.Select(static doubt => doubt.Name),
-        Regex.Matches(Page, @"^\| `([a-z-]+)` \|", RegexOptions.Multiline).Select(static row => row.Groups[1].Value));
+    public void The_reference_has_a_row_for_each_doubt()
+    {
+        string[] rows = [.. Regex.Matches(Page, @"^\| `([a-z-]+)` \|", RegexOptions.Multiline).Select(static row => row.Groups[1].Value)];
+        string[] doubts = [.. RequestRules.Doubts.Select(static doubt => doubt.Name)];
+
+        Assert.All(doubts, doubt => Assert.True(rows.Contains(doubt), $"Add a row for the doubt {doubt} to docs/reference/rules.md."));
+        Assert.Empty(rows.Except(doubts));
+    }
 }

@@ -80,9 +80,16 @@ public sealed class RuleTests
     }
 
     [Fact]
-    public void Each_rule_is_listed() => Assert.Empty(
-        typeof(RequestRule).Assembly.GetTypes().Where(static type => type.IsSubclassOf(typeof(RequestRule)))
-            .Except(RequestRules.All.Select(static rule => rule.GetType())));
+    public void Each_rule_is_listed() => Registrations.AssertComplete(RequestRules.All, nameof(RequestRules));
+
+    [Fact]
+    public void No_kind_of_trial_can_lose_a_change_unnoticed()
+    {
+        IEnumerable<TrialKind> withOneRequest = TrialKinds.All.Where(static kind => kind.Fault is not null)
+            .Where(static kind => kind is not (OverlapTrial or CachedReadTrial) and { UsesReplica: false, QueuesSecondCopy: false });
+
+        Assert.All(withOneRequest, static kind => Assert.NotEqual("sound", Purchase.VerdictOf(Trial($"200 {One}", kind: kind))));
+    }
 
     [Fact]
     public void A_conflict_in_another_service_is_not_repaired_with_SQL()

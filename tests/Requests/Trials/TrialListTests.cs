@@ -61,11 +61,32 @@ public sealed class TrialListTests
     }
 
     [Fact]
+    public void Each_kind_is_tried_for_a_request_that_does_everything_and_is_in_the_guide()
+    {
+        MachineFaultKind[] faults = [.. CallFault.All.Select(static fault => fault.Kind)];
+        ObservedCall write = new("UPDATE jobs", "UPDATE jobs") { Owner = CallOwners.Request, Writes = true, Faults = faults };
+        ObservedCall post = write with { Name = "POST /runs", Protocol = HttpConversation.Traits };
+        ObservedCall work = write with { Owner = CallOwners.Background };
+        var usual = new RequestOutcome(200) { Calls = [write, post, work, work], Rows = [new("jobs", "1")], Effects = [post] };
+        var selection = new TrialSelection(usual) { Plan = new() { Route = "PUT /jobs" } };
+        var partner = new RequestOutcome(200) { Calls = [write with { Owner = CallOwners.Other }, post with { Owner = CallOwners.Other }] };
+        IEnumerable<RequestTrial> trials = TrialList.WithOneHost(selection).Concat(TrialList.WithNewHosts(selection))
+            .Concat(TrialList.OfCache(new(usual, write, partner), partner: 0));
+        TrialKind[] tried = [.. trials.Select(static trial => trial.Kind).Distinct()];
+        string guide = File.ReadAllText(RepositoryFiles.Find("docs", "guide", "integration-tests.md"));
+
+        // Screening or the campaign start these by themselves, and a plain hold is injected only on request.
+        Assert.Equal(
+            ["Once", "Sequence", "PartnerFirst", "Hold", "BacklogDelay", "Simultaneous"],
+            TrialKinds.All.Except(tried).Select(static kind => kind.Name));
+        Assert.All(tried, kind => Assert.True(
+            guide.Contains($"\n| {kind.Title} |", StringComparison.Ordinal), $"Add '{kind.Title}' to the table of faults in the guide."));
+    }
+
+    [Fact]
     public void Each_kind_is_listed_and_survives_a_recording()
     {
-        IEnumerable<Type> declared = typeof(TrialKind).Assembly.GetTypes()
-            .Where(static type => type.IsSubclassOf(typeof(TrialKind)) && !type.IsAbstract);
-        Assert.Empty(declared.Except(TrialKinds.All.Select(static kind => kind.GetType())));
+        Registrations.AssertComplete(TrialKinds.All, nameof(TrialKinds));
 
         Assert.All(TrialKinds.All, static kind =>
         {
