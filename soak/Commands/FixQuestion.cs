@@ -98,7 +98,7 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     private FixAnswer SearchTests()
     {
         var known = KnownFailure.Of(_plan, _recorded);
-        Announce($"Trying {FindingText.List(known.IsSwept ? known.Context.Routes : known.Tests)} again.");
+        Announce($"Trying {(known.IsSwept ? FindingText.List(known.Context.Routes) : FindingText.List(known.Tests))} again.");
         var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = _plan.Test!.Requests?.AcceptedTables ?? [] };
         using var assembly = new TestAssembly(scenario, terminal.Interrupted);
         FixAnswer answer = new TestFixCheck(known, assembly, options).Run(terminal.Interrupted);

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
@@ -32,17 +32,17 @@ internal sealed class EarlyFindings(FindingFiles files)
         select line;
 
     private static bool HaveSameCause(TestFinding early, TestFinding final) => early.Result.Signature == final.Result.Signature
-        || (early.Result.RequestVerdict?.Site is { } site && site == final.Result.RequestVerdict?.Site);
+        || (early.Request?.Verdict.Site is { } site && site == final.Request?.Verdict.Site);
 
     private static string PlaceOf(TestFinding finding)
     {
-        if (finding.Result is not { RequestVerdict: not null, Requests.Trials: [var trial, ..] })
+        if (finding.Request is not { } request)
         {
             string[] texts = [.. TestFailureText.StackOf(finding.Result), finding.Result.Message];
             return SourceFiles.FirstPlaceIn(string.Join('\n', texts)) ?? finding.Test;
         }
 
-        var places = new CallPlaces(trial.First.Calls);
+        CallPlaces places = request.Story().Places;
         return places.Deciding is { } call ? places.TextOf(call) : finding.Test;
     }
 

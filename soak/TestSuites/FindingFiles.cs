@@ -63,8 +63,8 @@ internal sealed class FindingFiles(string folder)
     {
         if (finding.IsOfRequest)
         {
-            string cause = finding.Result.RequestVerdict?.Name ?? (finding.Result.IsDeadlock ? "deadlock" : "race");
-            string route = finding.Run.Requests!.Trial!.IsBackground ? "background" : finding.Run.Requests.Route;
+            string cause = finding.Request?.Verdict.Name ?? (finding.Result.IsDeadlock ? "deadlock" : "race");
+            string route = finding.Run.Requests!.Trial!.IsBackground ? "background" : $"{finding.Run.Requests.Route}";
             string words = string.Concat($"{route} {cause}".TakeLast(NameLengthMax)
                 .Select(static one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : ' '));
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));

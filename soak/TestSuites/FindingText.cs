@@ -1,10 +1,10 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
@@ -13,6 +13,8 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
+// This is where a finding becomes text. The terminal, result files, the baseline and soak sessions all read the Finding that it returns,
+// as they do for scenarios, and the page takes its title and explanation from here. So all outputs use the same words.
 /// <summary>Describes a failure of tests as a <see cref="Finding"/>: what failed, why, and the story.</summary>
 internal static class FindingText
 {
@@ -36,35 +38,35 @@ internal static class FindingText
             Heading = $"{LabelOf(found)}: {TitleOf(found)}",
             Story = Story(found, linesMax),
             Locations = LocationsOf(found).Distinct(),
+            Routes = found.IsOfRequest ? [.. found.Routes.Select(static route => route.ToString())] : [],
             Command = found.Command,
             Notes = [new("recording", recording ?? string.Empty)],
         };
         if (found.Run.IsSimultaneous)
         {
-            return finding with { Violation = violation with { Name = result.Signature, Detail = null }, Routes = found.Routes };
+            return finding with { Violation = violation with { Name = result.Signature, Detail = null } };
         }
 
-        return result.RequestVerdict is not { } verdict ? finding : finding with
+        return found.Request is not { } request ? finding : finding with
         {
-            Violation = violation with { Name = verdict.Cause, Detail = null },
-            Rule = verdict.Rule.Name,
-            OtherRules = found.OtherRules,
-            Doubts = found.Doubts,
-            Routes = found.Routes,
+            Violation = violation with { Name = request.Verdict.Cause, Detail = null },
+            Rule = request.Verdict.Rule.Name,
+            OtherRules = request.OtherRules,
+            Doubts = request.Doubts,
         };
     }
 
     /// <summary>The lines of the report without its calls or events, which the page draws.</summary>
     public static IEnumerable<string> Explain(TestFinding finding) => Explain(finding, int.MaxValue).Concat(Others(finding));
 
-    public static string List(IReadOnlyList<string> names, int max = NamesMax) =>
+    public static string List<T>(IReadOnlyList<T> names, int max = NamesMax) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
 
     public static string LabelOf(TestFinding finding) => finding.IsAccepted ? "accepted" : Finding.LabelOf(finding.Rank);
 
     public static string TitleOf(TestFinding finding) => finding switch
     {
-        { Result.RequestVerdict: { } verdict } => verdict.Title,
+        { Request: { } request } => request.Verdict.Title,
         { Result.Stop: { } stop } => stop.Title,
         { Run.IsSimultaneous: true } => $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}",
 
@@ -107,15 +109,14 @@ internal static class FindingText
 
     private static IEnumerable<SourceLocation> LocationsOf(TestFinding finding)
     {
-        string?[] frames = [];
-        if (finding.Result is { RequestVerdict: not null, Requests.Trials: [var trial, ..] }
-            && new CallPlaces(trial.First.Calls) is { Deciding: { } call } places)
+        // Only the stacks of exceptions, which .NET prints, have to be searched for the lines of a request.
+        if (finding.Request is { } request)
         {
-            frames = [places.MainFrameOf(call), .. places.FramesOf(call)];
+            return request.Story().Frames.Select(finding.Sources.At).OfType<SourceLocation>()
+                .Concat(TestText.Lines(request.Verdict.Explanation, int.MaxValue).SelectMany(finding.Sources.In));
         }
 
-        return frames.OfType<string>()
-            .Concat(finding.Result.Explanation)
+        return finding.Result.Explanation
             .Concat(TestFailureText.StackOf(finding.Result))
             .Concat(Story(finding, int.MaxValue))
             .SelectMany(finding.Sources.In);
@@ -127,8 +128,7 @@ internal static class FindingText
         IEnumerable<string> explanation = Explain(finding, linesMax);
         IEnumerable<string> lines = finding switch
         {
-            { Result: { RequestVerdict: not null, Requests.Trials: [var trial, ..] } } =>
-                TestText.Lines(string.Join('\n', new RequestStory(trial).Lines()), int.MaxValue).Concat(explanation),
+            { Request: { } request } => TestText.Lines(string.Join('\n', request.Story().Lines()), int.MaxValue).Concat(explanation),
             { Run.IsSimultaneous: true } or { Result.Stop: not null } => explanation,
             _ => explanation.Concat(new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines()),
         };
@@ -140,22 +140,25 @@ internal static class FindingText
 
     private static string[] Explain(TestFinding finding, int linesMax) => finding switch
     {
-        { Result.RequestVerdict: { } verdict } => OfRequest(finding, verdict, linesMax),
+        { Request: { } request } => OfRequest(request, finding.Test, linesMax),
         { Run.IsSimultaneous: true } => SimultaneousText.Story(finding),
         _ => OfTest(finding, linesMax),
     };
 
-    private static string[] Others(TestFinding finding) =>
-        finding.OtherTests.Concat(finding.Routes.Skip(1)).ToArray() is [_, ..] others ? [$"Also: {TestText.Line(List(others))}"] : [];
+    private static string[] Others(TestFinding finding)
+    {
+        string[] others = [.. finding.OtherTests, .. finding.Routes.Skip(1).Select(static route => route.ToString())];
+        return others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
+    }
 
-    private static string[] OfRequest(TestFinding finding, RequestVerdict verdict, int linesMax) =>
+    private static string[] OfRequest(RequestFinding request, string test, int linesMax) =>
     [
-        .. TestText.Lines(verdict.Explanation, linesMax),
-        .. verdict.Advice,
-        .. finding.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
-        .. finding.Doubts.Except(verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
-        .. verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(finding, verdict)}", 1),
-        .. TestText.Lines($"Test: {finding.Test}", 1),
+        .. TestText.Lines(request.Verdict.Explanation, linesMax),
+        .. request.Verdict.Advice,
+        .. request.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
+        .. request.Doubts.Except(request.Verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
+        .. request.Verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(request)}", 1),
+        .. TestText.Lines($"Test: {test}", 1),
     ];
 
     private static string[] OfTest(TestFinding finding, int linesMax) =>
@@ -174,8 +177,9 @@ internal static class FindingText
         return [.. lines, .. TestText.Lines(innermost, 1).Except(lines)];
     }
 
-    private static string AcceptanceOf(TestFinding finding, RequestVerdict verdict)
+    private static string AcceptanceOf(RequestFinding request)
     {
+        RequestVerdict verdict = request.Verdict;
         if (verdict.AcceptableTable is { } table)
         {
             return $"table {table}";
@@ -186,9 +190,9 @@ internal static class FindingText
             return $"rule {verdict.Rule.Name}";
         }
 
-        string? others = finding is { Routes.Count: > 1 } or { OtherRules: not [] }
+        string? others = request is { Routes.Count: > 1 } or { OtherRules: not [] }
             ? " # and such a line for each further route or rule" : null;
-        return $"rule {verdict.Rule.Name} {finding.Run.Requests!.Route}{others}";
+        return $"rule {verdict.Rule.Name} {request.Plan.Route}{others}";
     }
 
     private static IEnumerable<string> Conditions(TestFinding finding)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -20,7 +20,7 @@ internal static class RouteText
             return [];
         }
 
-        ILookup<RouteState, string> states = routes.ToLookup(static one => one.State, static one => one.Route);
+        ILookup<RouteState, Route> states = routes.ToLookup(static one => one.State, static one => one.Route);
         int tried = routes.Count(static route => route.Trials > 0);
         string? unselected = search.Unselected is [] ? null : $", {search.Unselected.Count} not selected";
         string? elsewhere = search.OfOtherShards is [] ? null : $", {search.OfOtherShards.Count} in other shards";
@@ -59,7 +59,7 @@ internal static class RouteText
             return null;
         }
 
-        string[] routes = AllRoutes(search);
+        Route[] routes = AllRoutes(search);
         if (patterns.FirstOrDefault(one => !routes.Any(route => RoutePattern.Matches(one, route))) is not { } pattern)
         {
             return null;
@@ -70,12 +70,12 @@ internal static class RouteText
         return TestText.Line($"--route: no route matches {Spelling.Quote(pattern)}; {hint}");
     }
 
-    private static string[] AllRoutes(RouteTotals search) =>
+    private static Route[] AllRoutes(RouteTotals search) =>
         [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
 
     private static List<string> Gaps(IReadOnlyList<RouteCoverage> routes)
     {
-        IGrouping<CoverageGap, string>[] gaps =
+        IGrouping<CoverageGap, Route>[] gaps =
         [
             .. from route in routes
                where route.IsReached
@@ -93,7 +93,7 @@ internal static class RouteText
 
         if (gaps.Length > GapsMax)
         {
-            IEnumerable<string> others = gaps.Skip(GapsMax).SelectMany(static gap => gap);
+            IEnumerable<Route> others = gaps.Skip(GapsMax).SelectMany(static gap => gap);
             lines.AddRange(Listed("Partly checked for other reasons, which --junit lists", others));
         }
 
@@ -107,10 +107,11 @@ internal static class RouteText
         _ => "No test",
     };
 
-    private static string[] Sorted(IEnumerable<string> routes) => [.. routes.Distinct().Order(StringComparer.Ordinal)];
+    private static string[] Sorted(IEnumerable<Route> routes) =>
+        [.. routes.Select(static route => route.ToString()).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>A short list follows its label. A long one is wrapped below it, and no route is split.</summary>
-    private static List<string> Listed(string label, IEnumerable<string> routes)
+    private static List<string> Listed(string label, IEnumerable<Route> routes)
     {
         const string Indent = "    ";
         string[] names = [.. Sorted(routes).Select(TestText.Line)];

@@ -34,7 +34,7 @@ internal static class SuiteBaseline
         {
             // Any other line may be needed by a route that was left out.
             return report.Search is { Unselected: [], OfOtherShards: [] }
-                || report.Search?.Coverage.Any(route => line.Names(route.Route)) == true;
+                || report.Search?.Coverage.Any(route => line.Names(route.Route.ToString())) == true;
         }
 
         if (report.IsShard || report.IsFiltered)

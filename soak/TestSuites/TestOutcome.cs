@@ -48,7 +48,7 @@ internal static class TestOutcome
             .. unlisted,
             .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
             .. from route in report.Search?.Unselected ?? []
-               select new ResultRow(Routes, Routes, route, default) { Title = route, SkipReason = "not selected by --route" },
+               select new ResultRow(Routes, Routes, $"{route}", default) { Title = $"{route}", SkipReason = "not selected by --route" },
             .. report.Unfinished.Select(static one => new ResultRow(one.Assembly, one.Test.Class, one.Test.Method, default)
             {
                 SkipReason = one.IsSlow ? "set aside as slow" : "not reached",
@@ -68,9 +68,9 @@ internal static class TestOutcome
     {
         string[] gaps = [.. route.Gaps.Select(RouteText.Describe)];
         string[] generated = route.Generated is [] ? [] : [$"Generated, and not compared in full: {string.Join(", ", route.Generated)}"];
-        return new ResultRow(Routes, Routes, route.Route, TimeSpan.Zero)
+        return new ResultRow(Routes, Routes, $"{route.Route}", TimeSpan.Zero)
         {
-            Title = route.Route,
+            Title = $"{route.Route}",
             SkipReason = route.State switch
             {
                 RouteState.NotReached => "not reached: no test has sent it a request",

@@ -20,6 +20,9 @@ internal static partial class ViolationSignature
 
     public static string Join(string check, string? detail) => detail is null ? check : $"{check} ({detail})";
 
+    /// <summary>Returns the check of a signature that a file has stored.</summary>
+    public static string CheckOf(string signature) => signature.Split(" (")[0];
+
     public static bool IsOfCheck(string signature, string check) =>
         signature == check || signature.StartsWith($"{check} (", StringComparison.Ordinal);
 

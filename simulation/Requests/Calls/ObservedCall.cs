@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Requests.Calls;
 
@@ -27,20 +28,17 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether the database has aborted the transaction because it conflicts with another (SQLSTATE 40001).</summary>
     public bool IsSerializationFailure { get; init; }
 
-    /// <summary>The innermost line of the user's code, such as <c>Transfers.cs:21</c>.</summary>
-    public string? Source { get; init; }
+    /// <summary>The user's frames, innermost first. They include the methods that await the call.</summary>
+    public IReadOnlyList<SourceFrame> Stack { get; init; } = [];
 
-    /// <summary>The file of <see cref="Source"/>.</summary>
-    public string? File { get; init; }
+    /// <summary>The innermost frame that has a source line; null without symbols.</summary>
+    public SourceFrame? Source => Stack.FirstOrDefault(static frame => frame.File is not null);
 
-    /// <summary>The innermost line in another file, which tells the callers of a shared method apart.</summary>
-    public string? OuterSource { get; init; }
+    /// <summary>The innermost frame in another file, which tells the callers of a shared method apart.</summary>
+    public SourceFrame? OuterSource => Stack.FirstOrDefault(frame => frame.File is not null && frame.File != Source!.File);
 
     /// <summary>The frame of <see cref="Stack"/> that the web framework has called for the route; null outside a route.</summary>
-    public string? Handler { get; init; }
-
-    /// <summary>The user's frames, innermost first, one on each line. They include the methods that await the call.</summary>
-    public string? Stack { get; init; }
+    public SourceFrame? Handler { get; init; }
 
     /// <summary>The user's outermost method, such as the loop of a background service.</summary>
     public string? Worker { get; init; }
@@ -99,6 +97,9 @@ internal sealed record ObservedCall(string Name, string Text)
 
     /// <summary>Whether it sends messages to an <see cref="HttpQueue"/>.</summary>
     public bool IsQueued { get; init; }
+
+    /// <summary>Returns what the calls from one statement have in common: the lines of both sources.</summary>
+    public (string? Inner, string? Outer) SourceLines() => (Source?.Place, OuterSource?.Place);
 
     /// <summary>Whether it carries a message that is delivered at least once, so that its consumer must expect copies.</summary>
     public bool IsMessage() => IsQueued || Protocol.Role == ServerRole.Broker;

@@ -11,7 +11,7 @@ internal static class Workers
     {
         ObservedCall? call = evidence.IsBackground ? evidence.FaultedCall : null;
         call ??= LaterWork.WritesOf(evidence.Expected.Alone).FirstOrDefault();
-        return call is { Owner: CallOwners.Background, Worker: { } worker } ? worker : evidence.Expected.Plan.Route;
+        return call is { Owner: CallOwners.Background, Worker: { } worker } ? worker : evidence.Expected.Plan.Route.ToString();
     }
 
     /// <summary>

@@ -1,7 +1,9 @@
+using SimGraph.Hosting.Requests.Routes;
+
 namespace SimGraph.Hosting.Requests.Coverage;
 
 /// <summary>How far a route has been checked. A method that tests call directly counts as a route.</summary>
-internal sealed record RouteCoverage(string Route)
+internal sealed record RouteCoverage(Route Route)
 {
     /// <summary>Whether a test has sent it a request.</summary>
     public bool IsReached { get; init; }

@@ -62,8 +62,13 @@ internal sealed class OutcomeText(Evidence evidence)
 
         ObservedCall? write = LaterWork.WritesOf(Expected.Alone).DistinctBy(static call => call.Name)
             .LastOrDefault(call => difference.Has(part => part.MayBeMadeBy(call)));
-        return write?.Worker is null ? null
-            : $"It is still missing after an hour. Without the fault, {write.Worker} completes it ({write.OuterSource ?? write.Source}).";
+        if (write?.Worker is null)
+        {
+            return null;
+        }
+
+        string? place = (write.OuterSource ?? write.Source)?.Place;
+        return $"It is still missing after an hour. Without the fault, {write.Worker} completes it ({place}).";
     }
 
     /// <summary>Returns the places that differ from the expected effect, for the table on the page; null if there are none.</summary>

@@ -14,9 +14,9 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
 
     private RequestTrial Trial => evidence.Trial.Trial;
 
-    private string Route => evidence.Expected.Plan.Route;
+    private string Route => evidence.Expected.Plan.Route.ToString();
 
-    private string? PartnerRoute => Trial.Partner is { } index ? evidence.Expected.Plan.Partners[index].Route : null;
+    private string? PartnerRoute => Trial.Partner is { } index ? evidence.Expected.Plan.Partners[index].Route.ToString() : null;
 
     public RequestVerdict ToVerdict()
     {
@@ -92,7 +92,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
         // One worker serves many routes, and has several calls.
         if (evidence.IsBackground)
         {
-            return evidence.FaultedCall?.File is { } file ? $"background work in {file}" : "background work";
+            return evidence.FaultedCall?.Source?.File is { } file ? $"background work in {file}" : "background work";
         }
 
         return string.Join(" and ", new SortedSet<string>(StringComparer.Ordinal) { Route, PartnerRoute ?? Route });
@@ -106,7 +106,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             return null;
         }
 
-        bool isFileOfWorker = worker.Contains(Path.GetFileNameWithoutExtension(call.File ?? worker), StringComparison.Ordinal);
+        bool isFileOfWorker = worker.Contains(Path.GetFileNameWithoutExtension(call.Source?.File ?? worker), StringComparison.Ordinal);
         return isFileOfWorker ? null : $" of {worker}";
     }
 
@@ -136,7 +136,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             return null;
         }
 
-        return $"{ruling.Rule.Name} {call.Name} {call.Source} {call.OuterSource} {previous.Source} {previous.OuterSource}";
+        return $"{ruling.Rule.Name} {call.Name} {call.SourceLines()} {previous.SourceLines()}";
     }
 
     private string? FindHalfDoneState()

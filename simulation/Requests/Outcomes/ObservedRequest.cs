@@ -1,12 +1,13 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Outcomes;
 
 /// <summary>A request of a test to its application.</summary>
 /// <param name="Number">Its position in its test, from 0. Direct requests and handlers are counted separately.</param>
 /// <param name="Route">Such as <c>POST /orders/{id}/pay</c>, or <c>OrderService.PayAsync</c> for a direct request.</param>
-internal sealed record ObservedRequest(int Number, string Route)
+internal sealed record ObservedRequest(int Number, Route Route)
 {
     /// <summary>The name of its test.</summary>
     public string Test { get; init; } = string.Empty;

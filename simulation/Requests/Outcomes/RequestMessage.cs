@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Requests.Routes;
+
 namespace SimGraph.Hosting.Requests.Outcomes;
 
 /// <summary>An HTTP request that can be sent again.</summary>
@@ -10,7 +12,7 @@ internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<s
     private const string NoAddress = "http://localhost/not-recorded";
 
     /// <summary>See <see cref="ObservedRequest.Route"/>.</summary>
-    public string Route { get; init; } = string.Empty;
+    public Route Route { get; init; } = Route.None;
 
     /// <summary>For a partner. A recording keeps this in place of the content.</summary>
     public RequestOrigin? Origin { get; init; }
@@ -22,10 +24,10 @@ internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<s
     /// Returns the address with the path values of another request, as far as their routes begin alike. A request of another test has
     /// the keys of that test's rows, so it would otherwise not touch the same row.
     /// </summary>
-    public string UrlWithKeysOf(string route, string url)
+    public string UrlWithKeysOf(Route route, string url)
     {
         var own = new Uri(Url);
-        string[] pattern = Segments(Route.Split(' ', 2)[^1]), otherPattern = Segments(route.Split(' ', 2)[^1]);
+        string[] pattern = Segments(Route.Pattern ?? string.Empty), otherPattern = Segments(route.Pattern ?? string.Empty);
         string[] path = Segments(own.AbsolutePath), otherPath = Segments(new Uri(url).AbsolutePath);
         int shared = pattern.Zip(otherPattern, AreAlike).TakeWhile(static alike => alike).Count();
         if (path.Length != pattern.Length || otherPath.Length != otherPattern.Length || !pattern.Take(shared).Any(IsParameter))

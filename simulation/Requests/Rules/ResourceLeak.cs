@@ -46,7 +46,7 @@ internal sealed class ResourceLeak : RequestRule
         return new Breach(Harm.ConstantLeak)
         {
             Observation = $"Each request leaves one more {resource} in use, even without the fault.",
-            SharedCause = $"{Name} in {evidence.FaultedCall?.File}",
+            SharedCause = $"{Name} in {evidence.FaultedCall?.Source?.File}",
         };
     }
 }

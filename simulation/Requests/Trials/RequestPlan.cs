@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
@@ -63,17 +64,17 @@ internal sealed record RequestPlan
     public bool Waits { get; init; }
 
     /// <summary>The route of the target, which a verdict names.</summary>
-    public string Route { get; init; } = string.Empty;
+    public Route Route { get; init; } = Route.None;
 
     /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
 
-    internal bool IsDeletion => Route.Split(' ')[0] == "DELETE";
+    internal bool IsDeletion => Route.HttpMethod == "DELETE";
 
     /// <summary>Whether HTTP lets a client repeat this change when it gets no answer (RFC 9110, section 9.2.2).</summary>
-    internal bool IsIdempotent => Route.Split(' ')[0] is "PUT" or "DELETE";
+    internal bool IsIdempotent => Route.HttpMethod is "PUT" or "DELETE";
 
-    internal bool IsQuery => Route.Split(' ')[0] is "GET" or "HEAD";
+    internal bool IsQuery => Route.HttpMethod is "GET" or "HEAD";
 
     /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
     public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with

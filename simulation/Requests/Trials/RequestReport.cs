@@ -1,13 +1,14 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>What a run has observed for its <see cref="RequestPlan"/>.</summary>
 internal sealed record RequestReport
 {
-    /// <summary>All routes of the hosts that have been started, in the form of <see cref="ObservedRequest.Route"/>.</summary>
-    public IReadOnlyList<string> Routes { get; init; } = [];
+    /// <summary>All routes of the hosts that have been started.</summary>
+    public IReadOnlyList<Route> Routes { get; init; } = [];
 
     /// <summary>The requests that have ended, except the target.</summary>
     public IReadOnlyList<ObservedRequest> Requests { get; init; } = [];

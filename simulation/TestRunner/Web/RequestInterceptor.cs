@@ -18,7 +18,7 @@ internal sealed class RequestInterceptor(
     private readonly CancellationToken _stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
     private readonly List<RequestDelegate> _copies = [];
 
-    public Action<string>? AddRoute { get; set; }
+    public Action<WebRoute>? AddRoute { get; set; }
 
     public WebHostParts Parts => (
         services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
@@ -80,7 +80,7 @@ internal sealed class RequestInterceptor(
         }
     }
 
-    private async Task ContinueAsync(HttpContext context, Action<string, int> report)
+    private async Task ContinueAsync(HttpContext context, Action<WebRoute, int> report)
     {
         int status = StatusCodes.Status500InternalServerError;
         try

@@ -6,22 +6,23 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace SimGraph.TestRunner.Web;
 
-/// <summary>Names a route by its method and its pattern, such as <c>POST /orders/{id}</c>.</summary>
+/// <summary>Finds the method and the pattern of a route, such as <c>POST</c> and <c>/orders/{id}</c>.</summary>
 internal static class RouteNames
 {
-    public static List<string> Of(IServiceProvider services) =>
+    public static List<(string Method, string Pattern)> Of(IServiceProvider services) =>
     [
         .. from endpoint in services.GetService<EndpointDataSource>()?.Endpoints.OfType<RouteEndpoint>() ?? []
            from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is [_, ..] named ? named : ["*"]
            where !IsFallback(endpoint)
            where method is not ("GET" or "HEAD" or "*") || !endpoint.Metadata.Any(MarksContent)
-           select $"{method} {PathOf(endpoint.RoutePattern)}",
+           select (method, PathOf(endpoint.RoutePattern)),
     ];
 
-    public static string Of(HttpContext context)
+    public static (string Method, string Pattern) Of(HttpContext context)
     {
         Endpoint? endpoint = context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint();
-        return $"{context.Request.Method} {(endpoint is RouteEndpoint route ? PathOf(route.RoutePattern) : context.Request.Path.Value)}";
+        string? pattern = endpoint is RouteEndpoint route ? PathOf(route.RoutePattern) : context.Request.Path.Value;
+        return (context.Request.Method, pattern ?? string.Empty);
     }
 
     // These endpoints only build links, or answer the requests that match nothing else.

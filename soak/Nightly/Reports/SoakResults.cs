@@ -29,7 +29,7 @@ internal static class SoakResults
     {
         Finding stored = Finding.Of(new Violation(failure.Class, failure.Name, failure.Message), failure.Scenario) with
         {
-            Rule = failure.Name.Split(" (")[0],
+            Rule = ViolationSignature.CheckOf(failure.Name),
             Heading = SoakReport.TitleOf(failure),
             Story = report.DetailsOf(failure).Split('\n'),
         };

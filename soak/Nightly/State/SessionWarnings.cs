@@ -33,7 +33,7 @@ internal static class SessionWarnings
 
     private static IEnumerable<KeyValuePair<string, long>> OfFinding(TestFinding finding) => finding switch
     {
-        { Rank: FindingRank.Warning, Result.RequestVerdict: { } verdict } =>
+        { Rank: FindingRank.Warning, Request.Verdict: { } verdict } =>
             [new(SafeText.Of($"{Prefix}{verdict.Title} (rule {verdict.Rule.Name})"), finding.Failures)],
         { Rank: FindingRank.Warning, Margin: { } margin } =>
             [new($"{Prefix}a margin of {(long)margin.TotalMilliseconds,3} ms fails {finding.Test}", finding.Failures)],

@@ -46,7 +46,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         };
         return RunSummaryViolation.Of(finding, found.Run.Seed, found.Failures) with
         {
-            Message = string.Join('\n', finding.Story.Prepend(found.Result.RequestVerdict?.Title).OfType<string>()),
+            Message = string.Join('\n', finding.Story.Prepend(found.Request?.Verdict.Title).OfType<string>()),
             Artifact = JsonSerializer.Serialize(run),
         };
     }

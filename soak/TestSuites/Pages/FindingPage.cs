@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
@@ -24,13 +25,13 @@ internal static class FindingPage
         string[] explanation = [.. FindingText.Explain(finding)];
         IEnumerable<(SourceLocation, int)> ofSteps =
             from step in steps.Index()
-            from location in finding.Sources.In(step.Item.Frames ?? step.Item.Place ?? step.Item.Text)
+            from location in LocationsOf(step.Item, finding.Sources)
             select (location, step.Index + 1);
         return new PageFinding(id, RankOf(finding), FindingText.TitleOf(finding))
         {
             Explanation = explanation,
             Steps = steps,
-            Rows = finding.Result.RequestVerdict?.Rows,
+            Rows = finding.Request?.Verdict.Rows,
             Sources = [.. SourceReader.ExcerptsOf(described.Locations.Select(static location => (location, 0)).Concat(ofSteps))],
             Command = finding.Command,
             Threads = hasThreads && run.Events is not [] ? PageData.Encode(run, described.Heading, string.Join('\n', explanation)) : null,
@@ -47,21 +48,26 @@ internal static class FindingPage
 
     private static IEnumerable<SequenceStep> StepsOf(TestFinding finding, RecordedRun run) => finding.Result switch
     {
-        { RequestVerdict: { } verdict, Requests.Trials: [var trial, ..] } =>
-            new RequestDiagram(finding.Run.Requests!, trial).Steps(verdict),
+        { Finding: { } request } => new RequestDiagram(request).Steps(),
         { Race: { } race } => [StepOf(race.First), new("no synchronization") { IsFault = true }, StepOf(race.Second)],
         { Stop: { } stop } => stop.Steps.Select(StepOf),
         _ when finding.Run.IsSimultaneous => StepsOfCopies(finding),
-        _ => run.Story.Lines.Select(line => StepOf(line, run, finding.Result)),
+        _ => StepsOfThreads(run, new TestTrace(finding.Result, showsClock: false)),
     };
+
+    private static IEnumerable<SequenceStep> StepsOfThreads(RecordedRun run, TestTrace trace) =>
+        run.Story.Lines.Select(line => StepOf(line, run, trace));
+
+    private static IEnumerable<SourceLocation> LocationsOf(SequenceStep step, SourceFiles sources) =>
+        step.Frames is { } frames ? frames.Select(sources.At).OfType<SourceLocation>().Distinct() : sources.In(step.Place ?? step.Text);
 
     // The run also has the earlier requests of the test, so only the last events at the reported lines are drawn.
     private static IEnumerable<SequenceStep> StepsOfCopies(TestFinding finding)
     {
         const int EventsMax = 8;
-        string[] places = [.. finding.Sources.In(finding.Result.Message).Select(static one => $" {Path.GetFileName(one.Path)}:{one.Line}")];
+        string[] places = [.. finding.Sources.In(finding.Result.Message).Select(static one => $"{Path.GetFileName(one.Path)}:{one.Line}")];
         IEnumerable<SequenceStep> steps = finding.Result.Timeline
-            .Where(one => places.Any(place => one.Text.EndsWith(place, StringComparison.Ordinal))).TakeLast(EventsMax)
+            .Where(one => places.Contains(one.Place)).TakeLast(EventsMax)
             .Select(static one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread)));
         var start = new SequenceStep($"copies of {finding.Run.Requests!.Route} arrive at the same time") { IsFault = true };
         return [start, .. steps, new(FindingText.TitleOf(finding)) { IsError = true }];
@@ -73,7 +79,7 @@ internal static class FindingPage
     private static SequenceStep StepOf(StopStep step) =>
         new(step.Text, new(step.IsOfWork ? "its work" : "the owner", LaneRole.Thread)) { Place = step.Place };
 
-    private static SequenceStep StepOf(StoryLine line, RecordedRun run, TestRunResult result)
+    private static SequenceStep StepOf(StoryLine line, RecordedRun run, TestTrace trace)
     {
         static Lane OfMachine(string name) => new(name, name == TestPlan.MachineName ? LaneRole.Host : LaneRole.Server);
         if (run.Messages.FirstOrDefault(one => one.Sent == line.Event) is { } message && message.From != message.To)
@@ -86,11 +92,13 @@ internal static class FindingPage
         }
 
         // The timeline of the viewer has one lane for all further threads.
-        ThreadEvent? own = result.Timeline.FirstOrDefault(one => line.Text == $"{one.Thread} {one.Text}");
-        return run.Events.ElementAtOrDefault((int)line.Event - 1) switch
+        TraceRecord? happened = run.Events.ElementAtOrDefault((int)line.Event - 1);
+        if (happened is { Kind: TraceKind.Client, Machine: { } lane })
         {
-            { Kind: TraceKind.Client, Machine: { } thread } => new(own?.Text ?? line.Text, new(own?.Thread ?? thread, LaneRole.Thread)),
-            var other => new(line.Text) { IsFault = other?.Kind == TraceKind.Fault, IsError = other?.Kind == TraceKind.Violation },
-        };
+            ThreadEvent? own = trace.SourceOf(happened);
+            return new(own?.Text ?? line.Text, new(own?.Thread ?? lane, LaneRole.Thread));
+        }
+
+        return new(line.Text) { IsFault = happened?.Kind == TraceKind.Fault, IsError = happened?.Kind == TraceKind.Violation };
     }
 }

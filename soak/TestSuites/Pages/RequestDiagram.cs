@@ -1,6 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
@@ -10,34 +9,37 @@ using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 namespace SimGraph.Soak.TestSuites.Pages;
 
 /// <summary>Draws the story of a trial, with the requests and the answers of its client.</summary>
-internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
+internal sealed class RequestDiagram(RequestFinding finding)
 {
     private const int CallsMax = 40, TextLengthMax = 260;
 
-    private readonly RequestStory _story = new(result, CallsMax);
+    private readonly RequestStory _story = new(finding.Result, CallsMax);
     private readonly List<(ObservedCall? Call, SequenceStep Step)> _rows = [];
-    private readonly Lane _client = new(plan.IsDirect || plan.IsHandler ? "test" : "client", LaneRole.Client);
 
-    private RequestOutcome Outcome => result.First;
+    private RequestPlan Plan => finding.Plan;
+
+    private RequestOutcome Outcome => finding.Result.First;
+
+    private Lane Client => new(Plan.IsDirect || Plan.IsHandler ? "test" : "client", LaneRole.Client);
 
     private bool HasOther => Outcome.OtherStatus is not null || Outcome.Calls.Any(static call => call.Owner == CallOwners.Other);
 
     private Lane First => new(HasOther ? "first request" : "request", LaneRole.Host);
 
-    private Lane Second => new("second request", result.Trial.Kind.UsesReplica ? LaneRole.Replica : LaneRole.Host);
+    private Lane Second => new("second request", finding.Trial.Kind.UsesReplica ? LaneRole.Replica : LaneRole.Host);
 
-    public List<SequenceStep> Steps(RequestVerdict verdict)
+    public List<SequenceStep> Steps()
     {
-        _rows.Add((null, new(plan.Route, _client, First)));
-        foreach ((ObservedCall call, string label, string text) in _story.Entries)
+        _rows.Add((null, new($"{Plan.Route}", Client, First)));
+        foreach ((StoryEntryKind kind, ObservedCall call, string text) in _story.Entries)
         {
-            if (label is RequestStory.FaultLabel or RequestStory.GapLabel)
-            {
-                _rows.Add((call, new(text) { IsFault = label == RequestStory.FaultLabel }));
-            }
-            else if (label != RequestStory.AnswerLabel)
+            if (kind == StoryEntryKind.Call)
             {
                 _rows.Add((call, StepOf(call, LaneOf(call), _story.Places)));
+            }
+            else if (kind != StoryEntryKind.Answer)
+            {
+                _rows.Add((call, new(text) { IsFault = kind == StoryEntryKind.Fault }));
             }
         }
 
@@ -49,8 +51,8 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         int last = _rows.FindLastIndex(row => row.Call is { } call && PrecedesAnswer(call));
         _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
         List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
-        steps.AddRange(verdict.Rows is null || HasOther ? [] : MissingWrites(verdict));
-        return (verdict.Rule.ShowsRetry || result.Trial.Kind is CachedReadTrial) && result.Second is { } next
+        steps.AddRange(finding.Verdict.Rows is null || HasOther ? [] : MissingWrites());
+        return (finding.Verdict.Rule.ShowsRetry || finding.Trial.Kind is CachedReadTrial) && finding.Result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 
@@ -66,23 +68,23 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
             IsError = call.IsError,
             IsLost = lost is not null,
             Place = places.TextOf(call),
-            Frames = string.Join('\n', places.FramesOf(call)),
+            Frames = places.FramesOf(call),
         };
     }
 
     // A repair must include the writes that the request has never reached.
-    private IEnumerable<SequenceStep> MissingWrites(RequestVerdict verdict)
+    private IEnumerable<SequenceStep> MissingWrites()
     {
         const int WritesMax = 5;
-        IReadOnlyList<ObservedCall> usual = plan.References is [var alone, ..] ? alone.First.Calls : [];
+        IReadOnlyList<ObservedCall> usual = Plan.References is [var alone, ..] ? alone.First.Calls : [];
         var places = new CallPlaces(usual);
-        ObservedCall[] missing = UnsentWrites.Of(usual, Outcome.Calls, verdict.IncompleteTables);
+        ObservedCall[] missing = UnsentWrites.Of(usual, Outcome.Calls, finding.Verdict.IncompleteTables);
         foreach (ObservedCall call in missing.Take(WritesMax))
         {
             yield return new($"never sent: {RequestStory.Shortened(call.Text)}")
             {
                 Place = places.TextOf(call),
-                Frames = string.Join('\n', places.FramesOf(call)),
+                Frames = places.FramesOf(call),
             };
         }
 
@@ -94,8 +96,8 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {
-        CallOwners.Request => !result.AnswersEarly || call.Step < Outcome.Calls.FirstOrDefault(static one => one.Fault is not null)?.Step,
-        CallOwners.Other => result.Trial is { Kind: OverlapTrial or WriteDuringReadTrial, IsBackground: false },
+        CallOwners.Request => !finding.Result.AnswersEarly || call.Step < Outcome.FaultedCall?.Step,
+        CallOwners.Other => finding.Trial is { Kind: OverlapTrial or WriteDuringReadTrial, IsBackground: false },
         _ => false,
     };
 
@@ -104,8 +106,8 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
         static bool IsOfOther((ObservedCall? Call, SequenceStep Step) row) => row.Call?.Owner == CallOwners.Other;
         int afterFault = _rows.FindIndex(static row => row.Step.IsFault) + 1;
         int start = _rows.Exists(IsOfOther) ? _rows.FindIndex(IsOfOther) : afterFault > 0 ? afterFault : _rows.Count;
-        string route = result.Trial.Partner is { } partner ? plan.Partners[partner].Route : plan.Route;
-        _rows.Insert(start, (null, new(route, _client, Second)));
+        string route = $"{finding.PartnerRoute ?? Plan.Route}";
+        _rows.Insert(start, (null, new(route, Client, Second)));
         if (Outcome.OtherStatus is { } status)
         {
             int last = Math.Max(start, _rows.FindLastIndex(IsOfOther));
@@ -115,12 +117,12 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
 
     private IEnumerable<SequenceStep> StepsOfNext(RequestOutcome next)
     {
-        var lane = new Lane(result.Trial.Kind is CachedReadTrial ? "next request" : "retry", LaneRole.Host);
+        var lane = new Lane(finding.Trial.Kind is CachedReadTrial ? "next request" : "retry", LaneRole.Host);
         ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
         var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
         IEnumerable<SequenceStep> steps = calls.Take(CallsMax).Select(call => StepOf(call, lane, places));
-        return [new(plan.Route, _client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];
+        return [new($"{Plan.Route}", Client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];
     }
 
     private Lane LaneOf(ObservedCall call) => call.Owner switch
@@ -133,9 +135,9 @@ internal sealed class RequestDiagram(RequestPlan plan, TrialResult result)
     private SequenceStep AnswerOf(Lane lane, int status)
     {
         bool isLost = status is RequestOutcome.Hung or RequestOutcome.Cancelled
-            || (status == RequestOutcome.Dropped && result.Trial.Kind.ReplacesHost);
+            || (status == RequestOutcome.Dropped && finding.Trial.Kind.ReplacesHost);
         string ofMethod = Statuses.IsSuccess(status) ? "returns" : "throws";
-        string text = plan.IsDirect || plan.IsHandler ? ofMethod : $"{status}";
-        return new(isLost ? "no answer" : text, lane, _client) { IsAnswer = true, IsLost = isLost, IsError = !Statuses.IsSuccess(status) };
+        string text = Plan.IsDirect || Plan.IsHandler ? ofMethod : $"{status}";
+        return new(isLost ? "no answer" : text, lane, Client) { IsAnswer = true, IsLost = isLost, IsError = !Statuses.IsSuccess(status) };
     }
 }

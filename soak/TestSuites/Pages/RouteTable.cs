@@ -22,8 +22,8 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         .. search.Coverage.Select(RowOf).Concat(RowsOfBackground())
             .OrderBy(route => route.Cells.Min(cell => PositionOf(cell.Finding)) ?? findings.Length)
             .ThenBy(static route => route.Cells is []).ThenBy(static route => route.Name, StringComparer.Ordinal),
-        .. search.Unselected.Select(static route => new PageRoute(route, "not selected")),
-        .. search.OfOtherShards.Select(static route => new PageRoute(route, "in another shard")),
+        .. search.Unselected.Select(static route => new PageRoute($"{route}", "not selected")),
+        .. search.OfOtherShards.Select(static route => new PageRoute($"{route}", "in another shard")),
     ];
 
     private int? PositionOf(string? id) => id is null ? null : Array.FindIndex(findings, one => one.Shown.Id == id);
@@ -36,7 +36,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
     {
         // A fault of background work concerns the route only if it has damaged the effect of the request.
         bool IsOwn(TrialOutcome outcome) => !outcome.IsBackground
-            || findings.Any(one => one.Found.Causes.Contains(outcome.Cause) && one.Found.Result.RequestVerdict?.Rows is not null);
+            || findings.Any(one => one.Found.Request is { Verdict.Rows: not null } request && request.Causes.Contains(outcome.Cause));
         List<PageRoute.Cell> cells = CellsOf(route.Outcomes.Where(IsOwn));
 
         // An overlap that fails on one host is not repeated with a replica, so the remaining trials there prove nothing.
@@ -58,14 +58,14 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
             RouteState.PartlyChecked => "partly checked",
             _ => "not reached",
         };
-        return new PageRoute(route.Route, state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
+        return new PageRoute($"{route.Route}", state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
     }
 
     private List<PageRoute.Cell> CellsOf(IEnumerable<TrialOutcome> outcomes) =>
     [
         .. from outcome in outcomes
            group outcome.Cause by outcome.Fault into causes
-           select CellOf(causes.Key, finding => finding.Causes.Intersect(causes).Any(), causes.All(static cause => cause is null)),
+           select CellOf(causes.Key, finding => causes.Any(finding.Explains), causes.All(static cause => cause is null)),
     ];
 
     private PageRoute.Cell CellOf(string fault, Predicate<TestFinding> explains, bool hasPassed) =>

@@ -63,7 +63,7 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(
             [(CallOwners.Request, "SqlRoute.cs"), (CallOwners.Other, "SqlRoute.cs")],
             multiplexed.Trials.First(static one => one.Trial.Kind is OverlapTrial).First.Calls
-                .Select(static call => (call.Owner, call.File)));
+                .Select(static call => (call.Owner, call.Source?.File)));
 
         RequestReport Screen(string method) => Run(method, new() { Target = 0 });
 

@@ -26,18 +26,18 @@ public sealed class DeploymentTrialTests(PatchingFixture fixture)
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);
 
-        TestFinding[] swept = [.. report.Findings.Where(static found => found.Result.RequestVerdict is not null)];
+        TestFinding[] swept = [.. report.Findings.Where(static found => found.Request is not null)];
         Assert.Equal(
             Findings,
-            swept.Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict!.Rule.Name} {found.Rank}")
+            swept.Select(static found => $"{string.Join(' ', found.Routes)} {found.Request!.Verdict.Rule.Name} {found.Rank}")
                 .Order(StringComparer.Ordinal));
-        var gaps = report.Search!.Coverage.ToDictionary(static route => route.Route, static route => route.Gaps);
+        var gaps = report.Search!.Coverage.ToDictionary(static route => $"{route.Route}", static route => route.Gaps);
         Assert.Empty(gaps["POST /lease"]);
 
         // More than four other routes write the table of these two.
         Assert.Equal([RequestGaps.StartChangesData, CheckLimits.Partners.Gap], gaps["POST /reset"]);
         Assert.Equal([RequestGaps.StaticState("Depot.Stock.StaticGate"), CheckLimits.Partners.Gap], gaps["POST /static"]);
-        TestFinding crash = swept.Single(static found => found.Routes is ["POST /job"]);
+        TestFinding crash = swept.Single(static found => found.Routes is [{ Pattern: "/job" }]);
         Assert.Equal(crash.Result.Hash, assembly.Run(crash.Run, cancellation).Hash);
     }
 }

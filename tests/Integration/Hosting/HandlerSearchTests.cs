@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -26,9 +27,9 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
         using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport shared = Sweep("Shared_connection");
-        Assert.Equal(["Send(Found)"], shared.Findings.Single(static found => found.IsMinor).Routes);
+        Assert.Equal([Route.OfMessage("Send", "Found")], shared.Findings.Single(static found => found.IsMinor).Routes);
         Assert.Equal(
-            "Wallets.TransferAtomicallyAsync",
+            Route.OfMethod("Wallets", "TransferAtomicallyAsync"),
             shared.Search!.Coverage.Single(static route => route.Gaps.Contains(CallGaps.SharedConnection)).Route);
         Assert.All(
             Sweep("InMemory_provider").Search!.Coverage.Where(static route => route.IsReached),
@@ -40,13 +41,14 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
             Assert.Equal(
                 Errors,
                 report.Findings.Where(static found => !found.IsMinor)
-                    .Select(static found => $"{string.Join(' ', found.Routes)} {found.Result.RequestVerdict?.Rule.Name}")
+                    .Select(static found => $"{string.Join(' ', found.Routes)} {found.Request?.Verdict.Rule.Name}")
                     .Order(StringComparer.Ordinal));
             IReadOnlyList<RouteCoverage> routes = report.Search!.Coverage;
-            Assert.Equal("Send(Join)", routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
-            Assert.Equal("Wallets.AddAsync", routes.Single(static route => route.Gaps.Contains(RequestGaps.Direct)).Route);
-            Assert.Equal("* /upload", routes.Single(static route => !route.IsReached).Route);
-            Assert.DoesNotContain(routes, static route => route.Route == "Wallets.Open");
+            Assert.Equal(
+                Route.OfMessage("Send", "Join"), routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
+            Assert.Equal(Route.Parse("Wallets.AddAsync"), routes.Single(static route => route.Gaps.Contains(RequestGaps.Direct)).Route);
+            Assert.Equal(Route.Parse("* /upload"), routes.Single(static route => !route.IsReached).Route);
+            Assert.DoesNotContain(routes, static route => route.Route == Route.Parse("Wallets.Open"));
             return report;
         }
     }
@@ -60,11 +62,12 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
 
         Assert.Collection(
-            report.Findings.Select(static found => found.Result.Message).Order(StringComparer.Ordinal),
+            report.Findings.Select(static found => $"{found.Request}").Order(StringComparer.Ordinal),
             static text => Assert.Contains("sound if the real ILocks is a lock", text, StringComparison.Ordinal),
             static text => Assert.Contains("sound if the transaction of Atomically", text, StringComparison.Ordinal));
         Assert.Equal(
-            "Wallets.TransferAtomicallyAsync", report.Search!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
+            Route.OfMethod("Wallets", "TransferAtomicallyAsync"),
+            report.Search!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
     }
 
     private static SuiteReport Run(TestAssembly assembly, Func<TestMethod, bool> selects)

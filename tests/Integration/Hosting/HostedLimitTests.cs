@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 
@@ -55,14 +56,17 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     public async Task A_cached_read_with_a_third_writer_has_a_gap()
     {
         using TestAssembly assembly = await BuildAsync();
-        var writer = new RequestMessage("POST", "http://localhost/visits/1", [], string.Empty) { Route = "POST /visits/{count}" };
+        var writer = new RequestMessage("POST", "http://localhost/visits/1", [], string.Empty)
+        {
+            Route = Route.Parse("POST /visits/{count}"),
+        };
 
         Assert.Empty(GapsWith(writers: 2));
         Assert.Equal([CheckLimits.CachePartners.Gap], GapsWith(writers: 3));
 
         IReadOnlyList<CoverageGap> GapsWith(int writers)
         {
-            var plan = new RequestPlan { Target = 0, Route = "GET /visits", Partners = [.. Enumerable.Repeat(writer, writers)] };
+            var plan = new RequestPlan { Target = 0, Route = Route.Parse("GET /visits"), Partners = [.. Enumerable.Repeat(writer, writers)] };
             return Run(assembly, "Requests.Cached_read", plan).Requests!.Gaps;
         }
     }
@@ -86,7 +90,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
 
         TestFinding race = Assert.Single(Search(assembly, "Large_upload").Findings);
 
-        Assert.Equal((TestVerdict.CollectionRace, "POST /uploads"), (race.Result.Verdict, Assert.Single(race.Routes)));
+        Assert.Equal((TestVerdict.CollectionRace, "POST /uploads"), (race.Result.Verdict, $"{Assert.Single(race.Routes)}"));
     }
 
     private static TestRunResult Run(TestAssembly assembly, string test, RequestPlan? plan)

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 
@@ -25,7 +26,7 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
             ],
             HeadingsOf(routes));
         Assert.All(routes.Findings, static found => Assert.Single(found.Routes));
-        Assert.Contains("GET /sound/guests", routes.Search!.SimultaneousRoutes);
+        Assert.Contains(Route.Parse("GET /sound/guests"), routes.Search!.SimultaneousRoutes);
         TestFinding deadlock = routes.Findings.Single(static found => found.Result.IsDeadlock);
         Assert.Matches(@"(?s)Lobby\.Close.*Lobby\.Open", deadlock.Result.Message);
         Assert.Equal(deadlock.Result.Hash, assembly.Run(deadlock.Run, cancellation).Hash);

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
@@ -24,6 +25,8 @@ internal sealed record JudgedRequest(string Once)
 {
     /// <summary>The hour in which all executions end.</summary>
     public const string Now = "2030-01-01T10";
+
+    private static Route Cancel => Hosting.Requests.Routes.Route.OfHttp("POST", "/cancel");
 
     public string Route { get; init; } = "POST /checkout";
 
@@ -60,11 +63,11 @@ internal sealed record JudgedRequest(string Once)
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
             };
-            RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = "POST /cancel" };
+            RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = Cancel };
             TrialResult[] again = TwiceAgain is null ? [] : [twice with { Second = Outcome(TwiceAgain) }];
             return new RequestJudge(new RequestPlan
             {
-                Route = Route,
+                Route = Hosting.Requests.Routes.Route.Parse(Route),
                 References = IsDirect ? [once] : [once, twice, .. again, .. Orders],
                 IsDirect = IsDirect,
                 IsHandler = IsHandler,

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using Xunit;
 
 namespace SimGraph.Tests.Requests.Outcomes;
@@ -14,9 +15,9 @@ public sealed class RequestMessageTests
     [InlineData("DELETE /orders/{id}", "/base/orders/2", "/base/orders/2")]
     public void A_partner_takes_the_keys_that_its_route_shares(string route, string path, string expected)
     {
-        var partner = new RequestMessage(route.Split(' ')[0], $"http://localhost{path}", [], string.Empty) { Route = route };
+        var partner = new RequestMessage("POST", $"http://localhost{path}", [], string.Empty) { Route = Route.Parse(route) };
 
-        string url = partner.UrlWithKeysOf("PUT /orders/{id}/lines/{line}", "http://localhost/orders/7/lines/a%20b");
+        string url = partner.UrlWithKeysOf(Route.Parse("PUT /orders/{id}/lines/{line}"), "http://localhost/orders/7/lines/a%20b");
 
         Assert.Equal($"http://localhost{expected}", url);
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using Xunit;
@@ -68,7 +69,7 @@ public sealed class TrialListTests
         ObservedCall post = write with { Name = "POST /runs", Protocol = HttpConversation.Traits };
         ObservedCall work = write with { Owner = CallOwners.Background };
         var usual = new RequestOutcome(200) { Calls = [write, post, work, work], Rows = [new("jobs", "1")], Effects = [post] };
-        var selection = new TrialSelection(usual) { Plan = new() { Route = "PUT /jobs" } };
+        var selection = new TrialSelection(usual) { Plan = new() { Route = Route.Parse("PUT /jobs") } };
         var partner = new RequestOutcome(200) { Calls = [write with { Owner = CallOwners.Other }, post with { Owner = CallOwners.Other }] };
         IEnumerable<RequestTrial> trials = TrialList.WithOneHost(selection).Concat(TrialList.WithNewHosts(selection))
             .Concat(TrialList.OfCache(new(usual, write, partner), partner: 0));

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Simulation.Viewer.Suites;
 
 /// <summary>A row of a sequence diagram: an arrow between two lanes, a note on one, or a band across all.</summary>
@@ -29,8 +32,13 @@ internal sealed record SequenceStep(string Text, SequenceStep.Lane? From = null,
     /// <summary>Such as <c>Db.cs:20 ← Transfers.cs:14</c>.</summary>
     public string? Place { get; init; }
 
-    /// <summary>The frames of <see cref="Place"/>, one on each line.</summary>
-    public string? Frames { get; init; }
+    /// <summary>The frames of <see cref="Place"/>; null if only that text is known.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<SourceFrame>? Frames { get; init; }
+
+    /// <summary>The tooltip of <see cref="Place"/>, with one frame on each line.</summary>
+    [JsonPropertyName("frames")]
+    public string? Tooltip => Frames is null ? null : string.Join('\n', Frames);
 
     internal sealed record Lane(string Name, LaneRole Role);
 }

@@ -7,6 +7,7 @@ using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
@@ -29,12 +30,19 @@ internal sealed partial class SourceFiles(IReadOnlyList<string> programs)
     public IEnumerable<SourceLocation> In(string text) =>
         text.Split('\n').SelectMany(static line => Place.Matches(line), Find).OfType<SourceLocation>().Distinct();
 
+    /// <summary>Returns the line of a frame; null if its file is unknown or ambiguous.</summary>
+    public SourceLocation? At(SourceFrame frame) =>
+        NameOf(frame.File ?? string.Empty) is [_, ..] name ? Find(name, frame.Line, context: frame.Method) : null;
+
     private static string NameOf(string url) => Place.Match($"{url}:1").Groups["name"].Value;
 
-    private SourceLocation? Find(string context, Match place)
+    private SourceLocation? Find(string context, Match place) =>
+        Find(place.Groups["name"].Value, int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture), context);
+
+    // Several files may have the same name. The context decides if it has the whole path, or a type that only one of them declares.
+    private SourceLocation? Find(string name, int line, string context)
     {
-        int line = int.Parse(place.Groups["line"].Value, CultureInfo.InvariantCulture);
-        SourceFile[] files = [.. ByName[place.Groups["name"].Value].Where(file => file.Lines.Contains(line))];
+        SourceFile[] files = [.. ByName[name].Where(file => file.Lines.Contains(line))];
         files = Preferring(files, file => context.Contains(file.Url, StringComparison.Ordinal));
         files = Preferring(files, file => file.Types.Any(type => Regex.IsMatch(context, $@"(?<![\w.]){Regex.Escape(type)}[.+\[](?!\w+:)")));
         return files.DistinctBy(static file => file.Url).ToArray() is [var only] ? only.Locate(line) : null;

@@ -1,7 +1,9 @@
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Exploration;
 
@@ -13,7 +15,8 @@ internal static class RequestResults
     /// <summary>Executes the references that the plan of a recorded trial lacks. Any other plan is returned unchanged.</summary>
     public static HostedPlan WithReferences(HostedPlan plan, Func<HostedPlan, ScenarioOutcome> execute)
     {
-        if (plan.Test is not { Requests: { Trial: not null, References: [], Route: not [] } recorded, IsSimultaneous: false } run)
+        if (plan.Test is not { Requests: { Trial: not null, References: [] } recorded, IsSimultaneous: false } run
+            || recorded.Route == Route.None)
         {
             return plan;
         }
@@ -42,10 +45,10 @@ internal static class RequestResults
         return result with
         {
             Verdict = TestVerdict.Request,
-            RequestVerdict = verdict,
+            Finding = new RequestFinding(plan, trial, verdict),
             Test = run.Tests[^1].Name,
             Signature = verdict.Cause,
-            Message = string.Join('\n', [verdict.Title, verdict.Explanation, .. verdict.Advice]),
+            Message = string.Empty,
             Step = trial.First.Step,
             ExceptionType = null,
             IsHarmless = false,

@@ -55,7 +55,7 @@ internal static class TestResults
 
     public static Violation ViolationOf(TestRunResult result, long step, TimeSpan at) =>
         new Violation(ClassOf(result.Verdict), result.Test ?? TestPlan.MachineName, TextOf(result), step, at) { Detail = result.Signature }
-            .WithException(result.ExceptionType, result.Message)
+            .WithException(result.ExceptionType, TextOf(result))
             .With(SectionKind.Note, result.Explanation.Select(static line => $"Why: {line}"));
 
     public static ViolationClass ClassOf(TestVerdict verdict) => verdict switch
@@ -68,7 +68,12 @@ internal static class TestResults
         _ => ViolationClass.Safety,
     };
 
-    private static string TextOf(TestRunResult result) => result.Stop is { } stop ? $"{stop.Title}\n{result.Message}" : result.Message;
+    private static string TextOf(TestRunResult result) => result switch
+    {
+        { Finding: { } finding } => finding.ToString(),
+        { Stop: { } stop } => $"{stop.Title}\n{result.Message}",
+        _ => result.Message,
+    };
 
     // The process has died or was stuck in one step, or a service has failed before the tests began.
     private static TestRunResult OfLostSession(RunResult world, TestRun run)

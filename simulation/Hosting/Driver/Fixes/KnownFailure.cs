@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Fixes;
@@ -31,6 +32,6 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
         finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name);
 
     /// <summary>The routes that a check must cover. Older soak state has them only as a part of the name.</summary>
-    public IReadOnlyList<string> RoutesAmong(IEnumerable<string> all) =>
+    public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) =>
         Context.Routes is [] ? [.. all.Where(route => $"{Name} ".Contains($" {route} ", StringComparison.Ordinal))] : Context.Routes;
 }

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -55,7 +56,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private FixAnswer SweepRequest(ILookup<string, TestMethod> listed, CancellationToken cancellation)
     {
-        SuiteOptions search = options with { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = _before.Routes };
+        string[] patterns = [.. _before.Routes.Select(static route => route.ToString())];
+        SuiteOptions search = options with { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = patterns };
         string[] tests = [.. known.Tests.Union(_before.Senders)];
         SuiteReport report = Explore(search, _before.NeedsOtherTests ? null : tests, cancellation);
 
@@ -66,7 +68,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         }
 
         IReadOnlyList<RouteCoverage> coverage = report.Search!.Coverage;
-        IReadOnlyList<string> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
+        IReadOnlyList<Route> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
         FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
             ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Search) : JudgeCoverage(routes, coverage));
@@ -172,12 +174,12 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         return null;
     }
 
-    private static FixAnswer JudgeCopies(IReadOnlyList<string> routes, RouteTotals search) =>
+    private static FixAnswer JudgeCopies(IReadOnlyList<Route> routes, RouteTotals search) =>
         routes.Except(search.SimultaneousRoutes).FirstOrDefault() is { } untried
             ? FixAnswer.CannotTell($"no simultaneous copy of {untried} has succeeded.")
             : FixAnswer.Fixed($"simultaneous copies of {string.Join(" and ", routes)} no longer show it.");
 
-    private FixAnswer JudgeCoverage(IReadOnlyList<string> routes, IReadOnlyList<RouteCoverage> coverage)
+    private FixAnswer JudgeCoverage(IReadOnlyList<Route> routes, IReadOnlyList<RouteCoverage> coverage)
     {
         RouteCoverage[] states = [.. routes.Select(name => coverage.FirstOrDefault(one => one.Route == name) ?? new RouteCoverage(name))];
         if (states is [])

@@ -11,18 +11,11 @@ internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
     /// <summary>The method of <see cref="ObservedCall.Handler"/>.</summary>
     public string? Handler { get; init; }
 
-    public ObservedCall AddTo(ObservedCall call)
+    public ObservedCall AddTo(ObservedCall call) => call with
     {
-        SourceFrame? inner = Frames.Find(static frame => frame.File is not null);
-        return call with
-        {
-            Owner = Owner,
-            Source = inner?.Place,
-            File = inner?.File,
-            Worker = Frames.LastOrDefault()?.Method,
-            OuterSource = Frames.Find(frame => frame.File is not null && frame.File != inner?.File)?.Place,
-            Handler = Frames.Find(frame => frame.Method == Handler)?.ToString(),
-            Stack = Frames is [] ? null : string.Join('\n', Frames),
-        };
-    }
+        Owner = Owner,
+        Stack = Frames.ToArray(),
+        Worker = Frames.LastOrDefault()?.Method,
+        Handler = Frames.Find(frame => frame.Method == Handler),
+    };
 }

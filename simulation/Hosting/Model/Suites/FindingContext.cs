@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Model.Suites;
@@ -13,7 +14,7 @@ internal sealed record FindingContext
     public int Runs { get; init; }
 
     /// <summary>For a request: its route, that of its partner, and the others that have shown it.</summary>
-    public IReadOnlyList<string> Routes { get; init; } = [];
+    public IReadOnlyList<Route> Routes { get; init; } = [];
 
     /// <summary>The tests that send the distinct requests of these routes, and the requests that overlap them.</summary>
     public IReadOnlyList<string> Senders { get; init; } = [];

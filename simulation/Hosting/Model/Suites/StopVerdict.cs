@@ -6,6 +6,9 @@ namespace SimGraph.Hosting.Model.Suites;
 /// <param name="IsError">False if the stop cannot wait, or if the test may be the cause.</param>
 internal sealed record StopVerdict(string Title, string Method, bool IsError)
 {
+    /// <summary>The names of the classes that it is about: that of the owner, and usually that of the work.</summary>
+    public IReadOnlyList<string> Classes { get; init; } = [];
+
     public IReadOnlyList<StopStep> Steps { get; init; } = [];
 
     /// <summary>The signatures of the leaks of the test, under which a baseline may list it.</summary>

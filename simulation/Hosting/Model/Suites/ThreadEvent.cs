@@ -17,6 +17,9 @@ internal sealed record ThreadEvent(long Order, string Thread, ThreadEventKind Ki
     /// <summary>The accessed field, the started thread, the line of a call, or the test that begins or ends.</summary>
     public string? Target { get; init; }
 
+    /// <summary>The source line of the event, such as <c>Cart.cs:11</c>; null if it has none.</summary>
+    public string? Place { get; init; }
+
     /// <summary>The ticks of the wall clock when a test begins or ends.</summary>
     public long WallTicks { get; init; }
 

@@ -4,6 +4,9 @@
 // Relay gives the response of a copy to the client of the original request. For IsAnonymous, see RequestOutcome.
 global using WebAnswer = (int Status, string? Location, byte[] Body, bool IsAnonymous, System.Func<System.Threading.Tasks.Task> Relay);
 
+// The HTTP method and the pattern of an endpoint.
+global using WebRoute = (string Method, string Pattern);
+
 // Each header has the form "name:value".
 global using WebMessage = (string Method, string Url, string[] Headers, byte[] Body);
 
@@ -11,7 +14,7 @@ global using WebMessage = (string Method, string Url, string[] Headers, byte[] B
 // and status. Send executes a copy, and calls the action in the execution context of its handler.
 global using WebArrival = (
     (string Method, string Url, string[] Headers, byte[] Body)? Message,
-    System.Func<System.Action<string, int>, System.Threading.Tasks.Task> Continue,
+    System.Func<System.Action<(string Method, string Pattern), int>, System.Threading.Tasks.Task> Continue,
     System.Func<
         (string Method, string Url, string[] Headers, byte[] Body), System.Action, System.Threading.CancellationToken,
         System.Threading.Tasks.Task<

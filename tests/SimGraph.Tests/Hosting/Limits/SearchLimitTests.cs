@@ -8,6 +8,7 @@ using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -20,7 +21,7 @@ namespace SimGraph.Tests.Hosting.Limits;
 /// <summary>Exceeds the limits of the searches that plan runs, with scripted results.</summary>
 public sealed class SearchLimitTests
 {
-    private const string Route = "POST /0";
+    private const string FirstRoute = "POST /0";
 
     private static readonly TestMethod Test = ScriptedSuite.Test("Bank.Pays");
     private static readonly ObservedCall Update = new("UPDATE accounts", "UPDATE accounts")
@@ -98,7 +99,7 @@ public sealed class SearchLimitTests
         return survey.Gaps;
     }
 
-    private static ObservedRequest RequestOf(int number) => new(number, $"POST /{number}")
+    private static ObservedRequest RequestOf(int number) => new(number, Route.OfHttp("POST", $"/{number}"))
     {
         Test = Test.Name,
         Status = 200,
@@ -131,8 +132,8 @@ public sealed class SearchLimitTests
             { Target: not null } => Passed(screening),
             _ => Passed(new() { Requests = requests }),
         });
-        SuiteReport report = suite.Explore(new SuiteOptions { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = [Route] });
-        return report.Search!.Coverage.Single(static one => one.Route == Route).Gaps;
+        SuiteReport report = suite.Explore(new SuiteOptions { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = [FirstRoute] });
+        return report.Search!.Coverage.Single(static one => one.Route == Route.Parse(FirstRoute)).Gaps;
 
         static TestRunResult Passed(RequestReport report) => ScriptedSuite.Passed with { Requests = report };
     }

@@ -20,10 +20,11 @@ public sealed class CallPatternTests
     [Fact]
     public void Equal_statements_from_different_lines_are_no_loop()
     {
-        ObservedCall debit = Update with { Stack = "Bank.cs:21" }, credit = Update with { Stack = "Bank.cs:22" };
+        ObservedCall debit = Update with { Stack = [new("Bank.Move", "Bank.cs", 21)] };
+        ObservedCall credit = Update with { Stack = [new("Bank.Move", "Bank.cs", 22)] };
 
         Assert.False(DirectRequests.MayBeLoop([debit, credit]));
-        Assert.True(DirectRequests.MayBeLoop([debit, credit, debit, credit]));
+        Assert.True(DirectRequests.MayBeLoop([debit, credit, debit with { Stack = [.. debit.Stack] }, credit]));
         Assert.True(DirectRequests.MayBeLoop([debit, debit, credit, credit]));
     }
 }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
@@ -17,7 +18,7 @@ public sealed class TrialLogTests
         var paid = new RowChange("orders", "1") { Kind = RowChangeKind.Updated, Columns = [new("paid", "f", "t")] };
         TrialResult first = new(new(Reference.Once), new RequestOutcome(200) { Rows = [paid] });
         TrialResult second = new(new(Reference.Sequence), new RequestOutcome(secondStatus));
-        var log = new TrialLog("POST /pay") { IsFinished = true };
+        var log = new TrialLog(Route.Parse("POST /pay")) { IsFinished = true };
 
         log.AddOmissions(new RequestJudge(new RequestPlan { References = [first, second] }).Expected, idle: []);
 

@@ -1,7 +1,10 @@
+using System.Text.Json;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.TestSuites;
@@ -43,18 +46,22 @@ public sealed class ReportPageTests
 
         Assert.Equal([A, "UPDATE accounts", "the connection is reset", "UPDATE accounts", "500"], steps.Select(static step => step.Text));
         Assert.Equal([false, false, false, true, false], steps.Select(static step => step.IsLost));
+
+        // The script of the page shows this member as a tooltip.
+        JsonElement sent = JsonSerializer.SerializeToElement(steps[1], JsonSerializerOptions.Web);
+        Assert.Equal("Bank.Move (Bank.cs:7)\nApi.Post (Api.cs:3)", sent.GetProperty("frames").GetString());
     }
 
     [Fact]
     public void The_diagram_names_the_first_unsent_writes_and_counts_the_others()
     {
-        TestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0];
-        TrialResult trial = found.Result.Requests!.Trials[0];
+        RequestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0].Request!;
+        TrialResult trial = found.Result;
         var write = new ObservedCall("UPDATE accounts", "UPDATE accounts") { Owner = CallOwners.Request, Writes = true };
         TrialResult With(int writes) => trial with { First = trial.First with { Calls = [.. Enumerable.Repeat(write, writes)] } };
 
-        var diagram = new RequestDiagram(found.Run.Requests! with { References = [With(writes: 9)] }, With(writes: 1));
-        string[] steps = [.. diagram.Steps(found.Result.RequestVerdict!).Select(static step => step.Text)];
+        var diagram = new RequestDiagram(found with { Plan = found.Plan with { References = [With(writes: 9)] }, Result = With(1) });
+        string[] steps = [.. diagram.Steps().Select(static step => step.Text)];
 
         Assert.Equal(5, steps.Count("never sent: UPDATE accounts"));
         Assert.Contains("never sent: 3 more", steps);
@@ -66,12 +73,15 @@ public sealed class ReportPageTests
         SuiteReport report = new ScriptedRoutes(A).ToSuite().Explore(Faults);
         IEnumerable<string> FaultsShown(string? cause)
         {
-            var route = new RouteCoverage(A) { Outcomes = [new("overlap", false, cause), new("second replica", false, null)] };
+            var route = new RouteCoverage(Route.Parse(A))
+            {
+                Outcomes = [new("overlap", false, cause), new("second replica", false, null)],
+            };
             return ReportPage.Of(report with { Search = new() { Coverage = [route] } }).Faults;
         }
 
         Assert.Equal(["overlap", "second replica"], FaultsShown(cause: null));
-        Assert.Equal(["overlap"], FaultsShown(report.Findings[0].Causes[0]));
+        Assert.Equal(["overlap"], FaultsShown(report.Findings[0].Request!.Causes[0]));
     }
 
     [Fact]

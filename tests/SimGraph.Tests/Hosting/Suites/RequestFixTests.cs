@@ -2,7 +2,9 @@ using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Reports;
@@ -76,8 +78,8 @@ public sealed class RequestFixTests
         var suite = new ScriptedSuite([.. Found.Run.Tests, ScriptedSuite.Test("Bank.Refunds")], run =>
         {
             TestRunResult result = usual.Run(run, CancellationToken.None);
-            return result is { Test: "Bank.Refunds", RequestVerdict: { } verdict }
-                ? result with { RequestVerdict = verdict with { Rule = new LostUpdate() } } : result;
+            return result is { Test: "Bank.Refunds", Finding: { } found }
+                ? result with { Finding = found with { Verdict = found.Verdict with { Rule = new LostUpdate() } } } : result;
         });
 
         Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Search).Findings)).OtherRules);
@@ -86,7 +88,8 @@ public sealed class RequestFixTests
     [Fact]
     public void Every_route_that_has_shown_it_must_be_tried_again()
     {
-        TestFinding shared = (Found with { Routes = [.. Found.Routes, "GET /health"] }).Among([], [], static _ => []);
+        RequestFinding request = Found.Request! with { Routes = [.. Found.Routes, Route.Parse("GET /health")] };
+        TestFinding shared = (Found with { Result = Found.Result with { Finding = request } }).Among([], [], static _ => []);
         Assert.Equal(FixState.CannotTell, Check(Known with { Context = shared.Context! }, Nothing));
     }
 
@@ -96,9 +99,8 @@ public sealed class RequestFixTests
         RequestPlan plan = Found.Run.Requests!;
         TestFinding background = Found with
         {
-            Routes = ["GET /balance"],
             Run = Found.Run with { Requests = plan with { Trial = plan.Trial! with { IsBackground = true } } },
-            Result = Found.Result with { Signature = "host-stops" },
+            Result = Found.Result with { Signature = "host-stops", Finding = Found.Request! with { Routes = [Route.Parse("GET /a")] } },
         };
 
         Assert.Equal([background.Key], Found.Among([background], [], static _ => []).Context!.Others!.Keys);

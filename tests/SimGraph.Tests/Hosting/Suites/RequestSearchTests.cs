@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
@@ -18,7 +19,7 @@ namespace SimGraph.Tests.Hosting.Suites;
 /// <summary>Two scripted tests each read a balance, and then send a transfer that updates two accounts.</summary>
 public sealed class RequestSearchTests
 {
-    private const string Transfer = "POST /transfers";
+    private static readonly Route Transfer = Route.Parse("POST /transfers");
 
     private static readonly SuiteOptions Default = new() { InjectsFaults = true, OnlyTrials = true, Time = TimeSpan.FromMilliseconds(1) };
     private static readonly ObservedCall Read = Call("SELECT * FROM accounts");
@@ -41,7 +42,7 @@ public sealed class RequestSearchTests
             @"(?s)error: POST /transfers leaves a partial write.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
             + @"of 2 of 3 routes: 4 trials in 3 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
             TextOf(report));
-        Assert.Contains(Transfer, Assert.Single(TestOutcome.Of(report), static row => row.HasFailed).Failures[0].Summary);
+        Assert.Contains($"{Transfer}", Assert.Single(TestOutcome.Of(report), static row => row.HasFailed).Failures[0].Summary);
     }
 
     [Fact]
@@ -86,7 +87,7 @@ public sealed class RequestSearchTests
         SuiteReport report = Suite(Half, Half).Explore(new SuiteOptions { InjectsFaults = true, Time = TimeSpan.FromMilliseconds(40) });
 
         Assert.Single(report.Findings);
-        Assert.Equal(["GET /balance"], from one in report.Search!.Coverage where one.Gaps is not [] select one.Route);
+        Assert.Equal([Route.Parse("GET /balance")], from one in report.Search!.Coverage where one.Gaps is not [] select one.Route);
         Assert.All(report.Tests, static test => Assert.Equal(1, test.Runs));
     }
 
@@ -115,7 +116,8 @@ public sealed class RequestSearchTests
         Assert.Equal(7, TestCommand.ExitCodeOf(suite.Explore(Default)));
     }
 
-    private static ObservedCall Call(string text) => new(text, text) { Owner = CallOwners.Request, Server = "db", Source = "Bank.cs:7" };
+    private static ObservedCall Call(string text) =>
+        new(text, text) { Owner = CallOwners.Request, Server = "db", Stack = [new("Bank.Move", "Bank.cs", 7)] };
 
     private static ObservedCall Lost(ObservedCall call) => call with { Fault = MachineFaultKind.RequestLost };
 
@@ -152,10 +154,10 @@ public sealed class RequestSearchTests
 
     private static RequestReport Listing(TestMethod test) => new()
     {
-        Routes = ["GET /balance", "GET /health", Transfer],
+        Routes = [Route.Parse("GET /balance"), Route.Parse("GET /health"), Transfer],
         Requests =
         [
-            new(0, "GET /balance") { Test = test.Name, Status = 200, Calls = [Read] },
+            new(0, Route.Parse("GET /balance")) { Test = test.Name, Status = 200, Calls = [Read] },
             new(1, Transfer) { Test = test.Name, Status = 200, Calls = Whole.Calls },
         ],
     };

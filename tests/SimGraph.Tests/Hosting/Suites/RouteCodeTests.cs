@@ -17,18 +17,18 @@ public sealed class RouteCodeTests
     {
         using var methods = new OwnMethods([typeof(RouteCodeTests).Assembly.Location]);
         var code = new RouteCode(methods);
-        string[] frames = MapRoutes([new Prices()]);
+        SourceFrame[] frames = MapRoutes([new Prices()]);
 
-        ulong[] hashes = [.. frames.Select(frame => code.HashOf([new("SELECT", "SELECT") { Stack = frame }]))];
+        ulong[] hashes = [.. frames.Select(frame => code.HashOf([new("SELECT", "SELECT") { Stack = [frame] }]))];
 
         Assert.Equal(hashes[0], hashes[1]);
         Assert.NotEqual(hashes[0], hashes[2]);
         Assert.Contains(methods.At(frames[3]).SelectMany(methods.CalledBy), static callee => callee.DeclaringType.Name == nameof(Prices));
     }
 
-    private static string[] MapRoutes(IPrices[] prices)
+    private static SourceFrame[] MapRoutes(IPrices[] prices)
     {
-        List<string> frames = [];
+        List<SourceFrame> frames = [];
         frames.Add(Map(static async () => await Task.Run(
             static async () => await Task.FromResult(10))));
         frames.Add(Map(static async () => await Task.Run(
@@ -39,8 +39,8 @@ public sealed class RouteCodeTests
         return [.. frames];
     }
 
-    private static string Map(Delegate handler, [CallerLineNumber] int line = 0) =>
-        StackCapture.FrameOf(handler.Method, "Shop.cs", line).ToString();
+    private static SourceFrame Map(Delegate handler, [CallerLineNumber] int line = 0) =>
+        StackCapture.FrameOf(handler.Method, "Shop.cs", line);
 
     private sealed class Prices : IPrices
     {

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;
@@ -41,7 +42,7 @@ public sealed class RouteScheduleTests
         SuiteReport part = hurried.Explore(Search with { Time = TimeSpan.FromMilliseconds(50) });
         SuiteReport whole = patient.Explore(Search with { Time = TimeSpan.FromHours(1) });
 
-        Assert.Equal([C], Assert.Single(part.Findings).Routes);
+        Assert.Equal([Route.Parse(C)], Assert.Single(part.Findings).Routes);
         Assert.All(part.Search!.Coverage, static route => Assert.Equal([RequestGaps.Unfinished], route.Gaps));
         Assert.Equal([A, B, C, A, B, C], ScreeningsOf(patient));
         Assert.Equal(RowsOf(hurried.Explore(Search)), RowsOf(whole));
@@ -86,7 +87,7 @@ public sealed class RouteScheduleTests
     [InlineData("/add", false)]
     [InlineData("/add/1/more", false)]
     public void A_pattern_may_fill_in_the_parameters_of_a_route(string pattern, bool matches) =>
-        Assert.Equal(matches, RoutePattern.Matches(pattern, "POST /add/{id:int}"));
+        Assert.Equal(matches, RoutePattern.Matches(pattern, Route.Parse("POST /add/{id:int}")));
 
     [Theory]
     [InlineData(true)]

@@ -1,8 +1,10 @@
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
 using static SimGraph.Tests.Hosting.Suites.RequestSearchTests;
 
 namespace SimGraph.Tests.Hosting.Suites;
@@ -22,7 +24,7 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
     public static IEnumerable<string> ScreeningsOf(ScriptedSuite suite) =>
         from run in suite.Runs
         where run.Requests is { Target: not null, Trial: null }
-        select run.Requests!.Route;
+        select $"{run.Requests!.Route}";
 
     public ScriptedSuite ToSuite() => new([ScriptedSuite.Test("Bank.Pays")], run => run.Requests switch
     {
@@ -47,16 +49,17 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
         Requests =
         [
             .. from route in new[] { A, B, C }
-               let transfer = usual.Requests[1] with { Route = route }
+               let transfer = usual.Requests[1] with { Route = Route.Parse(route) }
                select route == Edited ? transfer with { Calls = [.. transfer.Calls.Skip(1)] } : transfer,
         ],
     };
 
     private RequestReport Usual(TestRun run)
     {
-        RequestOutcome outcome = Faulty.Contains(run.Requests!.Route) ? RequestSearchTests.Half : Nothing;
-        const string Stack = "Bank.Move (Bank.cs:7)\nApi.Post (Api.cs:3)";
-        outcome = outcome with { Calls = [.. outcome.Calls.Select(static call => call with { OuterSource = "Api.cs:3", Stack = Stack })] };
-        return Suite(outcome, outcome).Run(run with { Requests = run.Requests with { Route = "POST /transfers" } }, default).Requests!;
+        RequestOutcome outcome = Faulty.Contains($"{run.Requests!.Route}") ? RequestSearchTests.Half : Nothing;
+        SourceFrame[] stack = [new("Bank.Move", "Bank.cs", 7), new("Api.Post", "Api.cs", 3)];
+        outcome = outcome with { Calls = [.. outcome.Calls.Select(call => call with { Stack = stack })] };
+        RequestPlan transfer = run.Requests with { Route = Route.Parse("POST /transfers") };
+        return Suite(outcome, outcome).Run(run with { Requests = transfer }, default).Requests!;
     }
 }

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.TestSuites;
@@ -23,6 +23,8 @@ public sealed class SourceLineTests
 
         SourceLocation found = Assert.Single(files.In($"Unknown.cs:3 ← SourceLineTests.cs:{line} ← SourceLineTests.cs:9999"));
 
+        Assert.Equal(found, files.At(new("Tests.Locates", "SourceLineTests.cs", line)));
+        Assert.Null(files.At(new("Tests.Locates", File: null, line)));
         Assert.False(found.IsOutdated);
         Assert.Contains("new StackFrame", File.ReadLines(found.Path).ElementAt(found.Line - 1), StringComparison.Ordinal);
     }
@@ -51,14 +53,17 @@ public sealed class SourceLineTests
     {
         static ObservedCall At(int line) => new("UPDATE", "UPDATE")
         {
-            Stack = $"Db.Run (Db.cs:5)\nRepo.Save (Repo.cs:8)\nBank.Pay (Bank.cs:{line})\nApi.Post (Api.cs:3)\nLog.Invoke (Log.cs:9)",
-            OuterSource = "Repo.cs:8",
-            Handler = "Api.Post (Api.cs:3)",
+            Stack =
+            [
+                new("Db.Run", "Db.cs", 5), new("Repo.Save", "Repo.cs", 8), new("Bank.Pay", "Bank.cs", line), new("Api.Post", "Api.cs", 3),
+                new("Log.Invoke", "Log.cs", 9),
+            ],
+            Handler = new("Api.Post", "Api.cs", 3),
         };
         var places = new CallPlaces([At(13), At(14)]);
 
         Assert.Equal("Db.cs:5 ← Bank.cs:14 ← Api.cs:3", places.TextOf(At(14)));
-        Assert.Equal("Bank.Pay (Bank.cs:14)", places.MainFrameOf(At(14)));
+        Assert.Equal(new("Bank.Pay", "Bank.cs", 14), places.MainFrameOf(At(14)));
     }
 
     [Theory]

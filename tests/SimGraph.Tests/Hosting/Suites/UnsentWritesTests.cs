@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Soak.TestSuites.Pages;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;
@@ -34,5 +34,8 @@ public sealed class UnsentWritesTests
     public void A_write_through_a_view_is_kept() => Assert.Equal([Credit], UnsentWrites.Of([Debit, Credit], [Debit], ["balances"]));
 
     private static ObservedCall Update(string table, string value, int line) =>
-        new($"UPDATE {table}", $"UPDATE {table} {value}") { Owner = CallOwners.Request, Writes = true, Source = $"Bank.cs:{line}" };
+        new($"UPDATE {table}", $"UPDATE {table} {value}")
+        {
+            Owner = CallOwners.Request, Writes = true, Stack = [new("Bank.Move", "Bank.cs", line)],
+        };
 }

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
@@ -30,7 +31,7 @@ public sealed class RouteStateTests
     public void A_long_list_of_routes_is_wrapped_between_routes()
     {
         string[] routes = [.. Enumerable.Range(100, 128).Select(static number => $"GET /orders/{number}")];
-        var search = new RouteTotals { Coverage = [.. routes.Select(static route => new RouteCoverage(route))] };
+        var search = new RouteTotals { Coverage = [.. routes.Select(static route => new RouteCoverage(Route.Parse(route)))] };
 
         List<string> lines = RouteText.Lines(ReportWith(GapKind.NotTried) with { Search = search });
 
@@ -56,9 +57,10 @@ public sealed class RouteStateTests
 
     private static SuiteReport ReportWith(GapKind kind)
     {
-        var whole = new RouteCoverage("POST /a") { IsReached = true, Trials = 1, Generated = ["orders.id"] };
-        RouteCoverage part = whole with { Route = "POST /b", Gaps = [new(kind, "Why.", "How.")] };
-        var search = new RouteTotals { Trials = 3, Coverage = [whole, part, part with { Route = "POST /c" }, new("POST /d")] };
+        var whole = new RouteCoverage(Route.Parse("POST /a")) { IsReached = true, Trials = 1, Generated = ["orders.id"] };
+        RouteCoverage part = whole with { Route = Route.Parse("POST /b"), Gaps = [new(kind, "Why.", "How.")] };
+        RouteCoverage[] routes = [whole, part, part with { Route = Route.Parse("POST /c") }, new(Route.Parse("POST /d"))];
+        var search = new RouteTotals { Trials = 3, Coverage = routes };
         return TestOutputsTests.Report(TestOutputsTests.Finding("Pays")) with { Findings = [], Search = search };
     }
 

@@ -1,13 +1,12 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
 /// <summary>Finds methods in the user's own assemblies. Only the bodies of those that are asked for are read.</summary>
-internal sealed partial class OwnMethods : IDisposable
+internal sealed class OwnMethods : IDisposable
 {
     private readonly ModuleDefinition[] _modules;
     private readonly ILookup<string, TypeDefinition> _byName;
@@ -25,32 +24,28 @@ internal sealed partial class OwnMethods : IDisposable
             .ToLookup(static one => one.Base, static one => one.Type);
     }
 
-    [GeneratedRegex(@"^(?<method>.*?)( \(.*:(?<line>\d+)\))?$", RegexOptions.CultureInvariant)]
-    private static partial Regex Frame { get; }
-
     public static OwnMethods Beside(string program)
     {
         IEnumerable<string> names = File.Exists(program) ? OwnAssemblies.Of(program) : [];
         return new OwnMethods(names.Select(name => Path.Join(Path.GetDirectoryName(program), $"{name}.dll")));
     }
 
-    /// <summary>Returns the methods of a frame such as <c>Shop.Map (Shop.cs:12)</c>. Only the line tells lambdas apart.</summary>
-    public IEnumerable<MethodDefinition> At(string frame)
+    /// <summary>Returns the methods of a frame. Only the line tells lambdas apart.</summary>
+    public IEnumerable<MethodDefinition> At(SourceFrame frame)
     {
-        GroupCollection parts = Frame.Match(frame).Groups;
-        string name = parts["method"].Value;
+        string name = frame.Method;
 
         // Type arguments, a method and a local function may follow the name of the type.
         string? owner = Enumerable.Range(0, name.Length).Where(end => name[end] is '.' or '[' or '+')
             .Select(end => name[..end]).LastOrDefault(_bySourceName.Contains);
         IEnumerable<MethodDefinition> methods = _bySourceName[owner ?? name].SelectMany(static type => type.Methods);
-        if (!int.TryParse(parts["line"].Value, CultureInfo.InvariantCulture, out int line))
+        if (frame.File is null)
         {
             return methods.Where(method => method.Name == name.Split('.')[^1]);
         }
 
         MethodDefinition[] found =
-            [.. methods.Where(method => method.DebugInformation.SequencePoints.Any(point => point.StartLine == line))];
+            [.. methods.Where(method => method.DebugInformation.SequencePoints.Any(point => point.StartLine == frame.Line))];
 
         // The method that maps a route on the line of its lambda also reaches all other routes.
         return found.Except(found.Where(outer => CalledBy(outer).SelectMany(WithStateMachine).Except([outer]).Any(found.Contains)));

@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// <item><see cref="Select"/> the distinct requests.</item>
 /// <item><see cref="Screen"/> all trials of a request in one run, which is cheap but restores only the rows in between.</item>
 /// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
-/// <item><see cref="RequestCauses.Explain"/> the confirmed trials of all requests by the fewest causes.</item>
+/// <item>Explain the confirmed trials of all requests by the fewest causes, which the campaign does in <c>RequestCauses</c>.</item>
 /// </list>
 /// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
 /// </summary>
@@ -124,7 +124,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     {
         var own = new TrialRun(_tests, suspect.Plan with { Waits = suspect.Expected is { NeedsTime: true } });
         yield return own;
-        if (own.Result.RequestVerdict is { } early && !Log.IsConfirmed(early))
+        if (own.Finding?.Verdict is { } early && !Log.IsConfirmed(early))
         {
             // The run may be the first to show the breach, and so has not yet tried its doubt.
             RequestPlan full = own.Plan with { Waits = own.Plan.Waits || early.NeedsTime, Retries = own.Plan.Retries || early.NeedsRetry };
@@ -148,14 +148,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             yield break;
         }
 
-        Log.Count(observed, own.Result.RequestVerdict, isDecided: !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked));
+        Log.Count(observed, own.Finding?.Verdict, isDecided: !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked));
         if (suspect.Expected is { } expected && new RequestJudge(own.Plan).Judge(observed with { Later = [] })?.Cause == expected.Cause)
         {
             // Screening was right, whatever the following hour has changed.
             _attempts.Remove((expected.Cause, expected.IsError));
         }
 
-        if (own.Result.RequestVerdict is not { } verdict || Log.IsConfirmed(verdict))
+        if (own.Finding?.Verdict is not { } verdict || Log.IsConfirmed(verdict))
         {
             yield break;
         }

@@ -2,6 +2,7 @@ using System.Net;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
@@ -63,17 +64,17 @@ internal sealed class RequestTargets
     /// <summary>Returns all routes with what is known before their trials.</summary>
     public IEnumerable<RouteCoverage> Coverage()
     {
-        string[] declared = [.. _listings.SelectMany(static listing => listing.Routes).Distinct()];
-        ILookup<string, ObservedRequest> successful = _successful.ToLookup(static one => one.Request.Route, static one => one.Request);
+        Route[] declared = [.. _listings.SelectMany(static listing => listing.Routes).Distinct()];
+        ILookup<Route, ObservedRequest> successful = _successful.ToLookup(static one => one.Request.Route, static one => one.Request);
 
         // A path that matches no route is listed under its own text. A method counts only if it calls a server.
-        IEnumerable<string> reached =
+        IEnumerable<Route> reached =
             from request in All
             where (HttpStatusCode)request.Status is not (HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
                 || declared.Contains(request.Route)
             where request is not { IsHttp: false, Calls: [], Gaps: [] }
             select request.Route;
-        HashSet<string> withAnyMethod = [.. reached.Select(static route => $"* {route.Split(' ', 2)[^1]}")];
+        IEnumerable<Route> withAnyMethod = from route in reached where route.Pattern is not null select Route.OfHttp("*", route.Pattern!);
         return declared.Except(withAnyMethod).Select(static route => new RouteCoverage(route))
             .Concat(reached.Distinct()
                 .Select(route => new RouteCoverage(route) { IsReached = true, Gaps = GapsOf([.. successful[route]]) }));

@@ -6,6 +6,7 @@ using System.Text.RegularExpressions;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
@@ -23,7 +24,7 @@ internal sealed partial class RouteCode(OwnMethods methods)
 
     public ulong HashOf(IReadOnlyList<ObservedCall> calls)
     {
-        IEnumerable<string> frames = calls.SelectMany(static call => call.Stack?.Split('\n') ?? []).Distinct();
+        IEnumerable<SourceFrame> frames = calls.SelectMany(static call => call.Stack).Distinct();
         HashSet<MethodDefinition> reached = [.. frames.SelectMany(methods.At)];
         var waiting = new Stack<MethodDefinition>(reached);
         ulong sum = Hash(calls.Select(static call => call.Name).Distinct().Order(StringComparer.Ordinal));

@@ -14,8 +14,8 @@ internal static class TestData
            select request,
     ];
 
-    // A mediator's route names its message.
-    private static bool IsEntry(ObservedRequest request) => request.IsHttp || request.Route.EndsWith(')');
+    // Endpoints and mediators are how clients reach the application, so their requests never only prepare data.
+    private static bool IsEntry(ObservedRequest request) => request.IsHttp || request.Route.Message is not null;
 
     private static bool Writes(ObservedRequest request) =>
         request.Calls.Any(static call => call.Writes && !call.Statements.All(static one => SqlText.Commits(one)));
@@ -31,9 +31,7 @@ internal static class TestData
         bool isPlain = request.Calls.Count(static call => !call.IsInTransaction) <= 1
             && !request.Calls.Any(static call => !call.Writes && TableNames.ReadBy(call).Any());
         return isPlain
-            ? later.Any(next => IsEntry(next) || (Writes(next) && ClassOf(next) != ClassOf(request)))
+            ? later.Any(next => IsEntry(next) || (Writes(next) && next.Route.Class != request.Route.Class))
             : later.Any(static next => IsEntry(next) && Writes(next));
     }
-
-    private static string ClassOf(ObservedRequest request) => request.Route.Split('.')[0];
 }

@@ -4,13 +4,14 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
 /// <summary>What the search of one request has tried, found and left out.</summary>
-internal sealed class TrialLog(string route)
+internal sealed class TrialLog(Route route)
 {
     /// <summary>In place of a cause: the trial has neither passed nor failed.</summary>
     public const string Undecided = "undecided";
@@ -22,7 +23,7 @@ internal sealed class TrialLog(string route)
     private readonly List<CoverageGap> _gaps = [];
     private readonly SortedSet<string> _generated = new(StringComparer.Ordinal);
 
-    public string Route => route;
+    public Route Route => route;
 
     public bool IsFinished { get; set; }
 
@@ -46,7 +47,7 @@ internal sealed class TrialLog(string route)
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 
-    public bool IsConfirmed(RequestVerdict verdict) => Confirmed.Exists(known => known.Result.RequestVerdict?.Covers(verdict) == true);
+    public bool IsConfirmed(RequestVerdict verdict) => Confirmed.Exists(known => known.Finding?.Verdict.Covers(verdict) == true);
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 

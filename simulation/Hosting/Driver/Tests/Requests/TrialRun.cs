@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
@@ -16,5 +17,8 @@ internal sealed class TrialRun(IReadOnlyList<TestMethod> tests, RequestPlan plan
         set;
     }
 
-    public bool IsError => Result.RequestVerdict?.IsError ?? true;
+    /// <summary>Null unless its trial has broken a rule.</summary>
+    public RequestFinding? Finding => Result.Finding;
+
+    public bool IsError => Finding?.Verdict.IsError ?? true;
 }

@@ -49,7 +49,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
     {
         bool isWarning = result switch
         {
-            { RequestVerdict: { } verdict } => !verdict.IsError,
+            { Finding.Verdict: { } verdict } => !verdict.IsError,
             _ when smallest.IsSimultaneous => result.Verdict == TestVerdict.DataRace,
             _ => MarginOf(smallest) is not null || needsLowMemory || result.IsMereLeak || TestEnvironment.Of(smallest).IsAbroad,
         };
@@ -156,7 +156,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         TestFinding Described(TestFinding finding)
         {
             TestRunResult described = assembly.Run(finding.Run with { IsDescribed = true }, cancellation);
-            return IsSame(finding.Result, described) ? finding with { Result = described } : finding;
+            return IsSame(finding.Result, described) ? finding with { Result = described with { Finding = finding.Request } } : finding;
         }
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
@@ -9,15 +10,15 @@ internal sealed record RouteTotals
     public IReadOnlyList<RouteCoverage> Coverage { get; init; } = [];
 
     /// <summary>The routes of this shard that <see cref="SuiteOptions.Routes"/> leaves out.</summary>
-    public IReadOnlyList<string> Unselected { get; init; } = [];
+    public IReadOnlyList<Route> Unselected { get; init; } = [];
 
-    public IReadOnlyList<string> OfOtherShards { get; init; } = [];
+    public IReadOnlyList<Route> OfOtherShards { get; init; } = [];
 
     /// <summary>Those of <see cref="SuiteOptions.AcceptedTables"/> that a request has changed.</summary>
     public IReadOnlyList<string> UsedAcceptedTables { get; init; } = [];
 
     /// <summary>The routes of which simultaneous copies have run.</summary>
-    public IReadOnlyList<string> SimultaneousRoutes { get; init; } = [];
+    public IReadOnlyList<Route> SimultaneousRoutes { get; init; } = [];
 
     public int Calls { get; init; }
 

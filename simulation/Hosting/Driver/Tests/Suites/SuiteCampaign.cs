@@ -147,7 +147,7 @@ internal sealed class SuiteCampaign(
 
             // A further route can give a finding another signature or another site.
             (FindingRank, string?)[] keys =
-                [(found.Rank, found.Result.Signature), (found.Rank, found.Result.RequestVerdict?.Site ?? found.Result.Signature)];
+                [(found.Rank, found.Result.Signature), (found.Rank, found.Request?.Verdict.Site ?? found.Result.Signature)];
             if (!_announced.Overlaps(keys))
             {
                 // The other findings of its routes are still unknown.
@@ -184,6 +184,6 @@ internal sealed class SuiteCampaign(
 
     // The stop at the end of a test shows the same work with more detail than a restart does.
     private static bool ShowsStop(TestFinding own, TestFinding searched) =>
-        searched.Result is { RequestVerdict.Rule: UncleanStop, Requests.Trials: [{ Stop.Class: { } work }] }
-        && own.Rank <= searched.Rank && own.Result.Stop?.Title.Contains($"{work}.", StringComparison.Ordinal) == true;
+        searched.Request is { Verdict.Rule: UncleanStop, Result.Stop.Class: { } work }
+        && own.Rank <= searched.Rank && own.Result.Stop?.Classes.Contains(work) == true;
 }

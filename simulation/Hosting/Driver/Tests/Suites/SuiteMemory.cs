@@ -1,6 +1,7 @@
 using System.Text.Json;
 using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
@@ -19,9 +20,9 @@ internal sealed class SuiteMemory(string folder)
     public static long CampaignsOf(Dictionary<string, TestMemory> tests) => tests.Values.Max(static test => (long?)test.Campaign) ?? 0;
 
     /// <summary>Returns the tests of an assembly by their names.</summary>
-    public Dictionary<string, TestMemory> Read(string assembly) => Read<TestMemory>(KeyOf(TestsFormat, assembly));
+    public Dictionary<string, TestMemory> Read(string assembly) => Read<string, TestMemory>(KeyOf(TestsFormat, assembly));
 
-    public RouteHistory ReadRoutes(string assembly) => new(Read<RouteMemory>(KeyOf(RoutesFormat, assembly)));
+    public RouteHistory ReadRoutes(string assembly) => new(Read<Route, RouteMemory>(KeyOf(RoutesFormat, assembly)));
 
     public void Write(string assembly, Dictionary<string, TestMemory> tests) =>
         _cache.Add(KeyOf(TestsFormat, assembly), JsonSerializer.SerializeToUtf8Bytes(tests));
@@ -31,7 +32,8 @@ internal sealed class SuiteMemory(string folder)
 
     private static string KeyOf(string format, string assembly) => ContentCache.KeyOf([], format, Path.GetFullPath(assembly));
 
-    private Dictionary<string, T> Read<T>(string key)
+    private Dictionary<TKey, TValue> Read<TKey, TValue>(string key)
+        where TKey : notnull
     {
         using FileStream? file = _cache.Open(key);
         if (file is null)
@@ -41,6 +43,6 @@ internal sealed class SuiteMemory(string folder)
 
         byte[] content = new byte[file.Length - ContentCache.ChecksumBytes];
         file.ReadExactly(content);
-        return JsonSerializer.Deserialize<Dictionary<string, T>>(content)!;
+        return JsonSerializer.Deserialize<Dictionary<TKey, TValue>>(content)!;
     }
 }

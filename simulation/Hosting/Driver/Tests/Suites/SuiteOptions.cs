@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
@@ -90,9 +90,9 @@ internal sealed record SuiteOptions
     /// <summary>Receives each finding of the search with its recording when it is confirmed. A later one may still explain it.</summary>
     public Action<TestFinding>? Confirmed { get; init; }
 
-    public bool Owns(string route) => RouteShard?.Invoke(route) ?? true;
+    public bool Owns(Route route) => RouteShard?.Invoke(route.ToString()) ?? true;
 
-    public bool IsSelected(string route) => Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route));
+    public bool IsSelected(Route route) => Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route));
 
     /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
     public SuiteOptions Validated() => Jobs < 1 || (Seeds is null && Limit is null) || Seeds < 0 || Limit < TimeSpan.Zero

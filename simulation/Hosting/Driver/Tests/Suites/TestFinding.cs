@@ -1,13 +1,16 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
+// What has failed is in the result of one run, and for a request in its RequestFinding. This record adds what only the campaign knows:
+// how often the failure occurs, its smallest run, its recording, and whether the baseline accepts it.
 /// <summary>One way in which a test fails.</summary>
 /// <param name="Rank">How much it matters.</param>
 /// <param name="Assembly">The file name of the test assembly, without its extension.</param>
@@ -42,17 +45,14 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
     public IReadOnlyList<string> OtherTests { get; init; } = [];
 
-    /// <summary>The routes whose searches have shown it.</summary>
-    public IReadOnlyList<string> Routes { get; init; } = [];
+    /// <summary>Null unless a trial has broken a rule. It has all that reports say about the request.</summary>
+    public RequestFinding? Request => Result.Finding;
 
-    /// <summary>The causes of the failed trials that it explains.</summary>
-    public IReadOnlyList<string> Causes { get; init; } = [];
+    /// <summary>For a race or a deadlock between requests: the routes that have shown it.</summary>
+    public IReadOnlyList<Route> RacingRoutes { get; init; } = [];
 
-    /// <summary>The further rules that other requests have broken with the same signature and rank.</summary>
-    public IReadOnlyList<string> OtherRules { get; init; } = [];
-
-    /// <summary>See <see cref="RequestFinding.Doubts"/>.</summary>
-    public IReadOnlyList<string> Doubts { get; init; } = [];
+    /// <summary>The routes that have shown it; none if it is about a test.</summary>
+    public IReadOnlyList<Route> Routes => Request?.Routes ?? RacingRoutes;
 
     /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
     public IReadOnlyList<string> Prerequisites { get; init; } = [];
@@ -86,7 +86,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>Its signature, followed by those that count as the same finding.</summary>
     public IReadOnlyList<string> Signatures =>
-        [Result.Signature, .. Result.RequestVerdict?.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
+        [Result.Signature, .. Request?.Verdict.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
 
     /// <summary>Whether it is about a route, whichever test has sent the request.</summary>
     public bool IsOfRequest => Result.Verdict == TestVerdict.Request || Run.IsSimultaneous;
@@ -94,20 +94,31 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
 
     /// <summary>Whether the report only counts it.</summary>
-    public bool IsMinor => Result is { IsHarmless: true } or { RequestVerdict.IsMinor: true } && !IsForbidden;
+    public bool IsMinor => Result is { IsHarmless: true } or { Finding.Verdict.IsMinor: true } && !IsForbidden;
 
     /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
     public (FindingRank, bool, bool, TimeSpan) Order =>
         (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
 
+    /// <summary>Whether it stands for the trials that have failed with a cause.</summary>
+    public bool Explains(string? cause)
+    {
+        if (Request is { } request)
+        {
+            return request.Causes.Contains(cause);
+        }
+
+        return Run is { Requests.Trial: not null, IsSimultaneous: false } && Result.Signature == cause;
+    }
+
     /// <summary>Adds its <see cref="Context"/>.</summary>
     /// <param name="all">The findings of its campaign.</param>
     /// <param name="coverage">The routes of its campaign.</param>
     /// <param name="sendersOf">Returns the <see cref="FindingContext.Senders"/> of a route.</param>
-    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<string, IEnumerable<string>> sendersOf)
+    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<Route, IEnumerable<string>> sendersOf)
     {
         var own = FindingContext.Of(Run);
-        string[] routes = [.. own.Routes.Union(Routes)];
+        Route[] routes = [.. own.Routes.Union(Routes)];
 
         // A defect of background work shows at whichever route is searched first.
         bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test

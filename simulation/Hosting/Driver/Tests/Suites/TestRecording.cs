@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
@@ -48,8 +47,7 @@ internal static class TestRecording
             Repeat = finding.Command,
             Break = breakCommand,
             Protocols = ServerProtocols.All,
-            Story = result is { Verdict: TestVerdict.Request, Requests.Trials: [var trial, ..] }
-                ? new RequestStory(trial).Over(trace.Events) : new TestStory(trace, finding).Select(violation),
+            Story = finding.Request?.Story().Over(trace.Events) ?? new TestStory(trace, finding).Select(violation),
             Similar = finding.Passing is { } passing ? Compare(title, trace.Events, passing, showsClock) : null,
         };
     }

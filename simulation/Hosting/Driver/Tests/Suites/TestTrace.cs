@@ -59,7 +59,7 @@ internal sealed class TestTrace
     // The namespace is in the heading of the finding.
     private static string Short(string? test) => string.Join('.', (test ?? "the test").Split('.').TakeLast(2));
 
-    private static string Of(TestRunResult result) => result.RequestVerdict?.Title ?? Short(result.Test) + result.Verdict switch
+    private static string Of(TestRunResult result) => result.Finding?.Verdict.Title ?? Short(result.Test) + result.Verdict switch
     {
         TestVerdict.UnobservedException => " has ended, and no code has observed the exception of its task",
         TestVerdict.Leak => " has ended, and its resource is still there",

@@ -30,7 +30,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
         {
             _origins[child] = line;
             _ = NameOf(parent);
-            Timeline.Add(parent, ThreadEventKind.Start, $"starts {NameOf(child)} at {line}", NameOf(child));
+            Timeline.Add(parent, ThreadEventKind.Start, $"starts {NameOf(child)} at {line}", NameOf(child), place: line);
         }
     }
 
@@ -38,7 +38,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     {
         if (_calls++ < StacksMax && SourceAccess.LineOfCaller() is { } line)
         {
-            Timeline.Add(strand, ThreadEventKind.Call, $"{action} at {line}", line);
+            Timeline.Add(strand, ThreadEventKind.Call, $"{action} at {line}", line, place: line);
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
 
         // The compiler links nested closures through fields of its own.
         bool isOfCompiler = access.Target.Contains("CS$<>", StringComparison.Ordinal);
-        access.Event = isOfCompiler ? null : Timeline.Add(strand, kind, access.Action, access.Target);
+        access.Event = isOfCompiler ? null : Timeline.Add(strand, kind, access.Action, access.Target, place: access.Line);
         foreach (Episode episode in _episodes)
         {
             if (episode.Strand == strand)
@@ -105,7 +105,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
         (ThreadEventKind kind, string text) = stall > TimeSpan.Zero
             ? (ThreadEventKind.Stall, string.Create(CultureInfo.InvariantCulture, $"STALL {stall.TotalMilliseconds:0.###} ms"))
             : (ThreadEventKind.Switch, "SWITCH");
-        Timeline.Add(strand, kind, $"{text}: {NameOf(strand)} pauses {place}");
+        Timeline.Add(strand, kind, $"{text}: {NameOf(strand)} pauses {place}", place: line);
     }
 
     public void OnResume(Strand strand)

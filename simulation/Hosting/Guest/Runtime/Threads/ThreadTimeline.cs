@@ -20,7 +20,7 @@ internal sealed class ThreadTimeline(Func<(long Events, TimeSpan At, long Step)>
     public string NameOf(Strand strand) => _names.GetValueOrDefault(strand) ?? (_names[strand] =
         _names.Count < Letters ? $"thread {(char)('A' + _names.Count)}" : FormattableString.Invariant($"thread {_names.Count + 1}"));
 
-    public ThreadEvent Add(Strand strand, ThreadEventKind kind, string text, string? target = null, long wallTicks = 0)
+    public ThreadEvent Add(Strand strand, ThreadEventKind kind, string text, string? target = null, long wallTicks = 0, string? place = null)
     {
         if (_events.Count >= 2 * EventsKept)
         {
@@ -34,7 +34,7 @@ internal sealed class ThreadTimeline(Func<(long Events, TimeSpan At, long Step)>
 
         (long after, TimeSpan at, long step) = now();
         var happened = new ThreadEvent(++_order, NameOf(strand), kind, text) { After = after, At = at, Step = step };
-        _events.Add(happened with { Target = target, WallTicks = wallTicks });
+        _events.Add(happened with { Target = target, WallTicks = wallTicks, Place = place });
         return _events[^1];
     }
 

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
@@ -17,9 +18,9 @@ internal sealed class ApplicationCode(HostedProcess process)
     private bool IsInTestAssembly => _isInTestAssembly ??= !process.Assemblies.Entry!.GetReferencedAssemblies()
         .Any(name => process.Assemblies.IsOwn(Path.Join(Path.GetDirectoryName(process.Command.Program), $"{name.Name}.dll")));
 
-    /// <summary>Returns a name such as <c>OrderService.PayAsync</c>.</summary>
-    public static string NameOf(MethodBase method) =>
-        $"{Outermost(method.DeclaringType!).Name.Split('`')[0]}.{CallSites.NameOf(method).Split('.')[^1]}";
+    /// <summary>Returns a route such as <c>OrderService.PayAsync</c>.</summary>
+    public static Route RouteOf(MethodBase method) =>
+        Route.OfMethod(Outermost(method.DeclaringType!).Name.Split('`')[0], CallSites.NameOf(method).Split('.')[^1]);
 
     /// <summary>Identifies the statements that some methods are executing on the current thread.</summary>
     public static string PositionsOf(IReadOnlyList<MethodBase> methods) => string.Join(
@@ -34,8 +35,7 @@ internal sealed class ApplicationCode(HostedProcess process)
     /// <param name="test">The running test.</param>
     public int EntryIn(MethodBase[] stack, TestMethod test)
     {
-        int start = Array.FindLastIndex(
-            stack, method => IsOfTests(method) && NameOf(method).EndsWith($".{test.Method}", StringComparison.Ordinal));
+        int start = Array.FindLastIndex(stack, method => IsOfTests(method) && RouteOf(method).Method == test.Method);
         if (start < 0)
         {
             return -1;
@@ -46,8 +46,8 @@ internal sealed class ApplicationCode(HostedProcess process)
         return entry < 0 || IsSetUp(Outermost(stack[entry].DeclaringType!)) ? -1 : entry;
     }
 
-    /// <summary>Returns a name such as <c>Orders.PayAsync</c> or <c>Send(PayOrder)</c>; null if the call is no request.</summary>
-    public string? RouteOf(HandlerCall call)
+    /// <summary>Returns a route such as <c>Orders.PayAsync</c> or <c>Send(PayOrder)</c>; null if the call is no request.</summary>
+    public Route? RouteOf(HandlerCall call)
     {
         Type service = call.Service.Instance.GetType();
         if (IsSetUp(service) || call.Arguments.Any(static argument => argument is Delegate or (IDisposable and not Stream)))
@@ -57,12 +57,12 @@ internal sealed class ApplicationCode(HostedProcess process)
 
         if (call.Arguments is [{ } message, ..] && IsOfApplication(message.GetType()) && Dispatches(call.Method))
         {
-            return $"{call.Method.Name}({MessageName(message.GetType())})";
+            return Route.OfMessage(call.Method.Name, MessageName(message.GetType()));
         }
 
         // A proxy for interceptors has no name of its own.
         Type named = service.Assembly.IsDynamic ? call.Service.Type : service;
-        return IsOfApplication(named) ? $"{Outermost(named).Name.Split('`')[0]}.{call.Method.Name}" : null;
+        return IsOfApplication(named) ? Route.OfMethod(Outermost(named).Name.Split('`')[0], call.Method.Name) : null;
     }
 
     /// <summary>Whether a class has the shape of a message handler: it implements a generic interface with a single method.</summary>

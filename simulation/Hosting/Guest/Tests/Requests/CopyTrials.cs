@@ -2,6 +2,7 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -96,8 +97,8 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     // Another worker may have a single job, and end by itself.
     private string? Ended(string[] workers, TrialResult result)
     {
-        string? stack = result.First.FaultedCall?.Stack;
+        IReadOnlyList<SourceFrame> stack = result.First.FaultedCall?.Stack ?? [];
         string[] ended = workers is [] ? [] : Array.FindAll(copies.Hosts.Workers(haveEnded: true), worker => workers.Contains(worker));
-        return Array.Find(ended, worker => stack?.Contains(worker, StringComparison.Ordinal) == true);
+        return Array.Find(ended, worker => stack.Any(frame => frame.Method.Contains(worker, StringComparison.Ordinal)));
     }
 }

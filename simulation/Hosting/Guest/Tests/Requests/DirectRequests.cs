@@ -5,6 +5,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -23,7 +24,7 @@ internal sealed class DirectRequests(RequestRun run)
 
     /// <summary>Whether the first call recurs. A loop of the test around a synchronous method looks like one request.</summary>
     public static bool MayBeLoop(IReadOnlyList<ObservedCall> calls) =>
-        calls.Skip(1).Any(call => (call.Name, call.Stack) == (calls[0].Name, calls[0].Stack));
+        calls.Skip(1).Any(call => call.Name == calls[0].Name && call.Stack.SequenceEqual(calls[0].Stack));
 
     public void Watch()
     {
@@ -51,13 +52,13 @@ internal sealed class DirectRequests(RequestRun run)
 
         // After an await, the callers are not on the stack of the thread, and a method that only returns the task of another is gone.
         MethodBase[] callers = stack[(entry + 1)..];
-        (string name, string positions) =
-            Caller.Unsimulated(() => (ApplicationCode.NameOf(stack[entry]), ApplicationCode.PositionsOf(callers)));
+        (Route route, string positions) =
+            Caller.Unsimulated(() => (ApplicationCode.RouteOf(stack[entry]), ApplicationCode.PositionsOf(callers)));
         if (_open is null || !(positions.Length == 0 ? _open.Methods.Contains(stack[entry])
-            : (name, positions) == (_open.Request.Route, _open.Positions)))
+            : (route, positions) == (_open.Request.Route, _open.Positions)))
         {
             End(hasFailed: false);
-            ObservedRequest request = run.Begin(name, isDirect: true);
+            ObservedRequest request = run.Begin(route, isDirect: true);
             run.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(stack[entry].DeclaringType!));
             _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions);
         }

@@ -8,6 +8,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Faults;
@@ -74,7 +75,7 @@ internal sealed class RequestRun
 
     public World World => Session.Process.Machine.World;
 
-    public List<string> Routes { get; } = [];
+    public List<Route> Routes { get; } = [];
 
     public List<TrialResult> References { get; } = [];
 
@@ -124,10 +125,10 @@ internal sealed class RequestRun
     public int NewOwner() => _nextOwner++;
 
     /// <summary>Numbers a request of the current test.</summary>
-    public ObservedRequest Begin(string route, bool isDirect) =>
+    public ObservedRequest Begin(Route route, bool isDirect) =>
         new(isDirect ? _counts.Direct++ : _counts.Web++, route) { Test = _test!.Name, IsDirect = isDirect };
 
-    public ObservedRequest BeginHandler(string route) => new(_counts.Handler++, route) { Test = _test!.Name, IsHandler = true };
+    public ObservedRequest BeginHandler(Route route) => new(_counts.Handler++, route) { Test = _test!.Name, IsHandler = true };
 
     public bool IsTarget(ObservedRequest request) => request.Number == Plan.Target && request.Test == Session.Run.Tests[^1].Name
         && request.IsHandler == Plan.IsHandler && (request.IsHandler || request.IsDirect == Plan.IsDirect);
@@ -228,7 +229,7 @@ internal sealed class RequestRun
         ILookup<int, ObservedCall> calls = Calls.Calls.ToLookup(static call => call.Owner);
         return new RequestReport
         {
-            Routes = [.. Routes.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+            Routes = [.. Routes.Distinct().OrderBy(static route => route.ToString(), StringComparer.Ordinal)],
             Requests =
                 [.. _listed.OrderBy(static one => one.Owner).Select(one => Completed(one.Request, [.. calls[one.Owner]], one.Owner))],
             References = References,

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
@@ -20,8 +21,8 @@ internal sealed class WebRequests(RequestRun run)
         }
 
         var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
-            .CreateDelegate<Action<Func<WebArrival, Task>, Action<string>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
-        watch(HandleAsync, run.Plan.Target is null ? run.Routes.Add : null, run.Hosts.OnPipeline, new StubCalls(run.Calls).Begin);
+            .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebRoute>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
+        watch(HandleAsync, run.Plan.Target is null ? AddRoute : null, run.Hosts.OnPipeline, new StubCalls(run.Calls).Begin);
     }
 
     // The driver keeps the listed requests of all tests in memory. RequestTargets reports the gap if it needs an omitted body.
@@ -41,6 +42,10 @@ internal sealed class WebRequests(RequestRun run)
         };
     }
 
+    private static Route RouteOf(WebRoute route) => Route.OfHttp(route.Method, route.Pattern);
+
+    private void AddRoute(WebRoute route) => run.Routes.Add(RouteOf(route));
+
     private Task HandleAsync(WebArrival arrival)
     {
         int owner = run.Calls.Owner.Value = run.NewOwner();
@@ -50,14 +55,14 @@ internal sealed class WebRequests(RequestRun run)
             return arrival.Continue(static (_, _) => { });
         }
 
-        ObservedRequest request = run.Begin(string.Empty, isDirect: false);
+        ObservedRequest request = run.Begin(Route.None, isDirect: false);
         if (run.IsTarget(request) && arrival.Message is not null)
         {
             return HoldAsync(arrival);
         }
 
         return arrival.Continue((route, status) =>
-            run.List(owner, WithMessage(request with { Route = route, Status = status }, arrival.Message)));
+            run.List(owner, WithMessage(request with { Route = RouteOf(route), Status = status }, arrival.Message)));
     }
 
     // The thread ends with its trials or with the process. It has no execution context, so the copies inherit nothing from the original.

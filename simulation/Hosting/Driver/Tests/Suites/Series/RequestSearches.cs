@@ -3,9 +3,9 @@ using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
@@ -63,7 +63,7 @@ internal sealed class RequestSearches
 
     public RouteProgress Progress()
     {
-        ILookup<string, TrialLog> routes = Logs.ToLookup(static log => log.Route);
+        ILookup<Route, TrialLog> routes = Logs.ToLookup(static log => log.Route);
         IEnumerable<TrialLog>[] open = [.. routes.Where(static logs => logs.Any(static log => !log.IsFinished))];
         int begun = open.Count(static logs => logs.Any(static log => log.Tried.Count > 0));
         int busyJobs = Math.Clamp(open.Length + _copies.UnfinishedRoutes.Count(), 1, _options.Jobs);
@@ -79,9 +79,9 @@ internal sealed class RequestSearches
             return;
         }
 
-        IEnumerable<string> unfinished = Logs.Where(static log => !log.IsFinished).Select(static log => log.Route)
+        IEnumerable<Route> unfinished = Logs.Where(static log => !log.IsFinished).Select(static log => log.Route)
             .Concat(_copies.UnfinishedRoutes.Where(route => _history.UrgencyOf(route) == RouteUrgency.Raced));
-        foreach (string route in _targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSearched))
+        foreach (Route route in _targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSearched))
         {
             _history.Set(route, RouteUrgency.Usual);
         }
@@ -107,24 +107,13 @@ internal sealed class RequestSearches
 
     /// <summary>Returns one finding for each cause, whichever requests have shown it.</summary>
     public IEnumerable<TestFinding> Findings(string assembly) =>
-        FindingsOfSearches(assembly).Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
-
-    private IEnumerable<TestFinding> FindingsOfSearches(string assembly) =>
-        from found in RequestCauses.Explain(_searches, [.. Confirmed])
-        select new TestFinding(found.Shown.IsError ? FindingRank.Error : FindingRank.Warning, assembly, found.Shown.Run, found.Shown.Result)
-        {
-            Failures = found.Searches.Sum(log => log.TrialsWith(found.Shown.Result.Signature)),
-            Runs = found.Searches.Sum(static log => log.Tried.Count),
-            Routes = [.. found.Searches.Select(static log => log.Route).Distinct()],
-            Causes = found.Causes,
-            OtherRules = [.. OtherRulesOf(found).Distinct()],
-            Doubts = found.Doubts,
-        };
+        RequestCauses.Explain(assembly, Logs, Confirmed)
+            .Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
 
     /// <summary>The tests that another search of a route needs for the same trials.</summary>
-    public IEnumerable<string> SendersOf(string route) => SendersOfSearches(route).Concat(_copies.SendersOf(route));
+    public IEnumerable<string> SendersOf(Route route) => SendersOfSearches(route).Concat(_copies.SendersOf(route));
 
-    private IEnumerable<string> SendersOfSearches(string route) =>
+    private IEnumerable<string> SendersOfSearches(Route route) =>
         from target in _targets.Distinct()
         where target.Request.Route == route
         from sent in _targets.PartnersOf(target).Chosen.Prepend(target)
@@ -146,14 +135,6 @@ internal sealed class RequestSearches
         Elapsed = _schedule.Elapsed,
     };
 
-    private static IEnumerable<string> OtherRulesOf(RequestFinding found) =>
-        from log in found.Searches
-        from run in log.Confirmed
-        where run.Result.Signature == found.Shown.Result.Signature && run.IsError == found.Shown.IsError
-        let rule = run.Result.RequestVerdict?.Rule.Name
-        where rule != found.Shown.Result.RequestVerdict?.Rule.Name
-        select rule;
-
     // Such a race is a finding of that test already.
     private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
         .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
@@ -168,7 +149,7 @@ internal sealed class RequestSearches
         RouteHistory history = _options.Memory.ReadRoutes(_path);
         using var methods = OwnMethods.Beside(_path);
         var code = new RouteCode(methods);
-        foreach (IGrouping<string, RequestTarget> route in _targets.Successful.GroupBy(static one => one.Request.Route))
+        foreach (IGrouping<Route, RequestTarget> route in _targets.Successful.GroupBy(static one => one.Request.Route))
         {
             history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)]));
         }
@@ -176,9 +157,9 @@ internal sealed class RequestSearches
         return history;
     }
 
-    private IEnumerable<string> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
+    private IEnumerable<Route> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
 
-    private bool IsSearched(string route) => _options.IsSelected(route) && _options.Owns(route);
+    private bool IsSearched(Route route) => _options.IsSelected(route) && _options.Owns(route);
 
     private bool IsChanged(string name) => Logs.SelectMany(static log => log.Tables).Any(table => TableNames.Matches(name, table));
 }

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
@@ -19,7 +20,7 @@ internal sealed class RouteSchedule
     private readonly SimultaneousSeries _copies;
     private readonly RouteHistory _history;
     private readonly bool _isTimed;
-    private readonly HashSet<string> _routes = [];
+    private readonly HashSet<Route> _routes = [];
 
     /// <param name="all">The searches of all shards.</param>
     /// <param name="copies">The simultaneous copies of this shard.</param>
@@ -29,7 +30,7 @@ internal sealed class RouteSchedule
     {
         (_all, _copies, _history) = (all, copies, history);
         _isTimed = options is { OnlyTrials: false, Limit: not null };
-        foreach (string route in all.Select(static search => search.Log.Route).Where(options.Owns))
+        foreach (Route route in all.Select(static search => search.Log.Route).Where(options.Owns))
         {
             Add(route);
         }
@@ -45,7 +46,7 @@ internal sealed class RouteSchedule
     public TimeSpan Elapsed => new TimeSpan(_begun.Values.Sum(static search => search.Elapsed.Ticks)) + _copies.Elapsed;
 
     /// <summary>Schedules the searches of a route, unless that has been done.</summary>
-    public void Add(string route)
+    public void Add(Route route)
     {
         if (!_routes.Add(route))
         {
@@ -115,7 +116,7 @@ internal sealed class RouteSchedule
         return (_isTimed ? DepthOfCopies : 0, RouteUrgency.Usual);
     }
 
-    private IEnumerable<string> FinishedRoutes() => from one in _open where one.Search.Log.IsFinished select one.Search.Log.Route;
+    private IEnumerable<Route> FinishedRoutes() => from one in _open where one.Search.Log.IsFinished select one.Search.Log.Route;
 
     private bool CanRun(RequestSearch search) => !_begun.TryGetValue(search, out RequestSeries? series) || series.HasMore;
 

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
@@ -14,8 +15,8 @@ internal sealed class SimultaneousSeries : RunSeries
     private readonly RequestTarget[] _targets;
     private readonly List<TestRun> _runs;
     private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
-    private readonly List<string> _tried = [];
-    private readonly Dictionary<string, List<string>> _routesOfRaces = new(StringComparer.Ordinal);
+    private readonly List<Route> _tried = [];
+    private readonly Dictionary<string, List<Route>> _routesOfRaces = new(StringComparer.Ordinal);
     private readonly HashSet<int> _begun = [];
     private readonly List<RouteCoverage> _omissions = [];
     private int? _preferred;
@@ -34,13 +35,13 @@ internal sealed class SimultaneousSeries : RunSeries
         RunsMax = _runs.Count;
     }
 
-    public IReadOnlyList<string> TriedRoutes => _tried;
+    public IReadOnlyList<Route> TriedRoutes => _tried;
 
     public int FailedRuns => _failed.Count;
 
     public int WaitingRuns => _runs.Count - _begun.Count;
 
-    public IEnumerable<string> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
+    public IEnumerable<Route> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
     protected override double Promise => 1;
 
@@ -48,7 +49,7 @@ internal sealed class SimultaneousSeries : RunSeries
     public IEnumerable<RouteCoverage> Omissions() =>
         _omissions.Concat(UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }));
 
-    public IEnumerable<string> SendersOf(string route) =>
+    public IEnumerable<string> SendersOf(Route route) =>
         _targets.Where(target => target.Request.Route == route).Select(static target => target.Test.Name);
 
     public IEnumerable<TestFinding> Findings(string assembly) =>
@@ -60,11 +61,11 @@ internal sealed class SimultaneousSeries : RunSeries
         {
             Failures = cause.Count(),
             Runs = Runs,
-            Routes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
+            RacingRoutes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
         };
 
     /// <summary>Makes the run of one of these routes the next. Returns false if none is waiting.</summary>
-    public bool Prefer(IEnumerable<string> routes)
+    public bool Prefer(IEnumerable<Route> routes)
     {
         IEnumerable<int?> waiting =
             from route in routes
@@ -119,11 +120,11 @@ internal sealed class SimultaneousSeries : RunSeries
         RunsMax = _runs.Count;
     }
 
-    // The route of a mediator names its message in parentheses. Any other service may be meant for a single worker.
+    // Endpoints and mediators serve several clients at once. Any other service may be meant for a single worker.
     private static bool CanOverlap(ObservedRequest request) =>
-        request.Message is not null || (request is { IsHandler: true, Calls: not [] } && request.Route.EndsWith(')'));
+        request.Message is not null || request is { IsHandler: true, Calls: not [], Route.Message: not null };
 
-    private static string RouteOf(TestRun run) => run.Requests!.Route;
+    private static Route RouteOf(TestRun run) => run.Requests!.Route;
 
     private static TestRun RunOf(RequestTarget target) => new([target.Test], TestRun.QuietSeed)
     {
@@ -143,7 +144,7 @@ internal sealed class SimultaneousSeries : RunSeries
     {
         foreach (RaceWarning race in races.Where(static race => race.Kind != RaceKind.LazyInitialization))
         {
-            if (_routesOfRaces.TryGetValue(race.Subject, out List<string>? routes))
+            if (_routesOfRaces.TryGetValue(race.Subject, out List<Route>? routes))
             {
                 routes.Add(RouteOf(run));
             }

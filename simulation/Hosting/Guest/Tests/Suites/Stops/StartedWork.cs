@@ -58,6 +58,8 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
         ? null
         : origin?.HostCall;
 
+    public string ClassName => NameOf(Class);
+
     private Type Class { get; } = ClassOf(code as Type ?? code.DeclaringType!);
 
     public static string NameOf(Type type) => type.Name.Split('`')[0];

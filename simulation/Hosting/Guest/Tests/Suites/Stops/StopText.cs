@@ -25,14 +25,20 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
         Exception? failure = (second.Result?.Exception ?? stop.Call.Result?.Exception)?.InnerException;
         string title = $"{stop.Name} {(second.HasFailed || stop.Call.HasFailed ? "fails" : "hangs")} if a second call overlaps the first";
         string? cause = failure is null ? null : $"{TestFailureText.Of(failure).Message}\n";
-        return (new(title, stop.FullName, IsError: false), $"{cause}Repair: Keep the task of the first call, and return it again.");
+        var verdict = new StopVerdict(title, stop.FullName, IsError: false) { Classes = [StartedWork.NameOf(stop.Owner.Type)] };
+        return (verdict, $"{cause}Repair: Keep the task of the first call, and return it again.");
     }
 
     public (StopVerdict, string) TimesOut(ObservedStop stop, StartedWork work) =>
         Compose(stop, work, $"{stop.Name} times out, because {work.Name} does not end", isError: true, PassToken);
 
-    public (StopVerdict, string) Hangs(ObservedStop stop, StartedWork work) =>
-        Compose(stop, work, $"{stop.Name} hangs if it is called earlier", isError: false, PassToken, Waiting(work));
+    public (StopVerdict, string) Hangs(ObservedStop stop, StartedWork work)
+    {
+        // The finding is about the stop, and so does not stand for other findings about the work.
+        (StopVerdict verdict, string story) =
+            Compose(stop, work, $"{stop.Name} hangs if it is called earlier", isError: false, PassToken, Waiting(work));
+        return (verdict with { Classes = [StartedWork.NameOf(stop.Owner.Type)] }, story);
+    }
 
     public (StopVerdict, string) Continues(ObservedStop stop)
     {
@@ -79,7 +85,11 @@ internal sealed class StopText(HostedProcess process, OwnCode own)
             CultureInfo.InvariantCulture, $"{(line.At - lines[0].At).TotalSeconds,7:0.000} s  {line.Text.PadRight(width)}  {line.Place}"));
 
         // All applications have the same host, so its work identifies the finding.
-        var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError) { Steps = lines };
+        var verdict = new StopVerdict(title, stop.Owner.IsHost ? $"{stop.Name}: {work.Name}" : stop.FullName, isError)
+        {
+            Classes = [StartedWork.NameOf(stop.Owner.Type), work.ClassName],
+            Steps = lines,
+        };
         repair = stop.Owner.IsHost ? (work.IsTimer ? DisposeTimer : UseService) : repair;
         return (verdict, string.Join('\n', story.Select(static line => line.TrimEnd()).Append($"Repair: {repair}")));
     }

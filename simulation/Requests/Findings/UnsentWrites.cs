@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 
-namespace SimGraph.Soak.TestSuites.Pages;
+namespace SimGraph.Hosting.Requests.Findings;
 
 /// <summary>Finds the writes that a request has not sent because of a fault, and that can explain its missing changes.</summary>
 internal static class UnsentWrites
@@ -15,7 +15,7 @@ internal static class UnsentWrites
 
         // Values distinguish a debit from a credit. A write with generated values is matched by its source line instead.
         RemovePairs(unsent, sent, static call => call.Text);
-        RemovePairs(unsent, sent, static call => $"{call.Name} {call.Source} {call.OuterSource}");
+        RemovePairs(unsent, sent, static call => $"{call.Name} {call.SourceLines()}");
 
         // A view or a trigger changes a table that no statement names, so any write may then be the cause.
         bool hasUnnamedTable = tables.Any(table => !usual.Any(call => TableNames.IsWritten(table, call)));

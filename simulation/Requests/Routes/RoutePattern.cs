@@ -1,16 +1,19 @@
 using System.IO.Enumeration;
 
-namespace SimGraph.Hosting.Driver.Tests.Requests;
+namespace SimGraph.Hosting.Requests.Routes;
 
 /// <summary>A route or its path, in upper or lower case, in which <c>*</c> stands for any text. Parameters may have values.</summary>
 internal static class RoutePattern
 {
-    public static bool Matches(string pattern, string route) =>
+    public static bool Matches(string pattern, Route route) =>
         FormsOf(route).Any(form => FillsIn(pattern, form) || FileSystemName.MatchesSimpleExpression(pattern, form));
 
     /// <summary>Sorts routes by the pairs of letters that they share with a pattern, the most similar first.</summary>
-    public static IEnumerable<string> Nearest(string pattern, IEnumerable<string> routes) =>
-        routes.OrderByDescending(route => PairsOf(route).Intersect(PairsOf(pattern)).Count()).ThenBy(static route => route.Length);
+    public static IEnumerable<Route> Nearest(string pattern, IEnumerable<Route> routes) =>
+        from route in routes
+        let text = route.ToString()
+        orderby PairsOf(text).Intersect(PairsOf(pattern)).Count() descending, text.Length
+        select route;
 
     private static bool FillsIn(string pattern, string route)
     {
@@ -19,7 +22,7 @@ internal static class RoutePattern
             || segment.First.Equals(segment.Second, StringComparison.OrdinalIgnoreCase));
     }
 
-    private static string[] FormsOf(string route) => [route, route.Split(' ', 2)[^1]];
+    private static string[] FormsOf(Route route) => route.Pattern is { } path ? [route.ToString(), path] : [route.ToString()];
 
     private static IEnumerable<(char, char)> PairsOf(string text) => text.ToUpperInvariant().Zip(text.ToUpperInvariant().Skip(1));
 }

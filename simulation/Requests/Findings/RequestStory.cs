@@ -7,17 +7,18 @@ using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Driver.Tests.Requests;
+namespace SimGraph.Hosting.Requests.Findings;
 
+// A request may make hundreds of calls, and a report has room for a dozen. The story keeps the faulted call and its neighbors, then the
+// writes, and then the nearest reads, and counts the rest. A held call is listed where it arrives, so that the order is the server's. The
+// terminal prints the entries as lines, and the page draws them as a diagram.
 /// <summary>The calls of a trial around its fault, with their source lines.</summary>
 internal sealed partial class RequestStory
 {
-    public const string FaultLabel = "FAULT", GapLabel = "…", AnswerLabel = "api → client";
-
     private const int TextLengthMax = 140;
     private const int AnswerLengthMax = 50;
 
-    private readonly List<(ObservedCall Call, string Label, string Text)> _lines = [];
+    private readonly List<StoryEntry> _lines = [];
     private readonly RequestTrial _trial;
     private readonly ObservedCall[] _calls;
 
@@ -45,8 +46,8 @@ internal sealed partial class RequestStory
         if (_trial.Kind is HeldCallTrial && fault < 0)
         {
             var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
-            _lines.Add((answer, AnswerLabel, $"{result.First.Status}"));
-            _lines.Add((answer, FaultLabel, _trial.Kind.Story(_trial, answer)));
+            _lines.Add(new(StoryEntryKind.Answer, answer, $"{result.First.Status}"));
+            _lines.Add(new(StoryEntryKind.Fault, answer, _trial.Kind.Story(_trial, answer)));
         }
         else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind is OverlapTrial || IsHeldForReplica))
         {
@@ -60,7 +61,20 @@ internal sealed partial class RequestStory
 
     public CallPlaces Places { get; }
 
-    public IReadOnlyList<(ObservedCall Call, string Label, string Text)> Entries => _lines;
+    public IReadOnlyList<StoryEntry> Entries => _lines;
+
+    /// <summary>The frames of the calls that it shows, beginning with the one that a repair most likely changes.</summary>
+    public IEnumerable<SourceFrame> Frames
+    {
+        get
+        {
+            IEnumerable<SourceFrame> shown = _lines.Where(static line => line.Kind == StoryEntryKind.Call)
+                .SelectMany(line => Places.FramesOf(line.Call));
+            return Places.Deciding is { } call ? [Places.MainFrameOf(call)!, .. Places.FramesOf(call), .. shown] : shown;
+        }
+    }
+
+    private int FaultPosition => _lines.FindIndex(static line => line.Kind == StoryEntryKind.Fault);
 
     private bool IsHeldForReplica => _trial.Kind is ReplicaWorkerTrial;
 
@@ -71,15 +85,15 @@ internal sealed partial class RequestStory
     private static partial Regex StartOfGuid { get; }
 
     public IEnumerable<string> Lines() =>
-        _lines.Select(line => $"{line.Label.PadRight(_lines.Max(static one => one.Label.Length))}  {line.Text}");
+        _lines.Select(line => $"{LabelOf(line).PadRight(_lines.Max(one => LabelOf(one).Length))}  {line.Text}");
 
     /// <summary>Links each line to the event that has sent its call.</summary>
     public Story Over(IReadOnlyList<TraceRecord> events)
     {
         long EventOf(ObservedCall call) => (events.FirstOrDefault(one => one.Step == call.Step && one.Kind == TraceKind.Send)
             ?? events.LastOrDefault(one => one.Step <= call.Step))?.Number ?? 0;
-        StoryLine[] lines = [.. _lines.Select(line => new StoryLine(EventOf(line.Call), line.Call.At, $"{line.Label} {line.Text}"))];
-        return new Story(lines, lines.ElementAtOrDefault(_lines.FindIndex(static line => line.Label == FaultLabel))?.Event ?? 0);
+        StoryLine[] lines = [.. _lines.Select(line => new StoryLine(EventOf(line.Call), line.Call.At, $"{LabelOf(line)} {line.Text}"))];
+        return new Story(lines, lines.ElementAtOrDefault(FaultPosition)?.Event ?? 0);
     }
 
     // The tables and the conditions of a query matter more than its columns. A GUID looks as it does in the key of a row.
@@ -104,7 +118,7 @@ internal sealed partial class RequestStory
 
     private void MoveFaultToRedelivery(ObservedCall first)
     {
-        int fault = _lines.FindIndex(static line => line.Label == FaultLabel);
+        int fault = FaultPosition;
         if (_lines.FindIndex(fault + 1, line => line.Call.Name == first.Name) is >= 0 and var again)
         {
             _lines.Insert(again, _lines[fault] with { Call = _lines[again].Call });
@@ -116,7 +130,7 @@ internal sealed partial class RequestStory
     {
         if (omitted is [var first, ..])
         {
-            _lines.Add((first, GapLabel, omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
+            _lines.Add(new(StoryEntryKind.Gap, first, omitted is [_] ? "1 more call" : $"{omitted.Length} more calls"));
         }
     }
 
@@ -126,13 +140,22 @@ internal sealed partial class RequestStory
         CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
         string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
         string line = $"{Shortened(call.Text)}{outcome}    {Places.TextOf(call)}";
-        _lines.Add((call, call.IsDelivery() ? $"{call.Server} → consumer" : $"{CallerOf(call)} → {call.Server}", line.TrimEnd()));
+        _lines.Add(new(StoryEntryKind.Call, call, line.TrimEnd()));
         if (fault is not null)
         {
             bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind is CrashTrial;
-            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), (call, FaultLabel, _trial.Kind.Story(_trial, call)));
+            _lines.Insert(_lines.Count - (followsCall ? 0 : 1), new(StoryEntryKind.Fault, call, _trial.Kind.Story(_trial, call)));
         }
     }
+
+    private string LabelOf(StoryEntry line) => line.Kind switch
+    {
+        StoryEntryKind.Fault => "FAULT",
+        StoryEntryKind.Gap => "…",
+        StoryEntryKind.Answer => "api → client",
+        _ when line.Call.IsDelivery() => $"{line.Call.Server} → consumer",
+        _ => $"{CallerOf(line.Call)} → {line.Call.Server}",
+    };
 
     private string CallerOf(ObservedCall call) => call.Owner switch
     {

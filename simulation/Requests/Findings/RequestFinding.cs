@@ -1,0 +1,119 @@
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Trials.Caches;
+
+namespace SimGraph.Hosting.Requests.Findings;
+
+// This record is made when the run of a single trial breaks a rule, and every report reads it: the terminal, the page, result files, the
+// baseline and soak sessions. It changes once on that way. One defect usually breaks many trials, so the gravest of their findings is
+// joined with the others, and then also has their routes, causes, doubts and rules.
+/// <summary>A defect of a request, as the run of one trial has confirmed it.</summary>
+/// <param name="Plan">The plan of that run, with the executions without faults.</param>
+/// <param name="Result">What the trial has shown.</param>
+/// <param name="Verdict">What is wrong with that.</param>
+internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, RequestVerdict Verdict)
+{
+    /// <summary>The routes whose searches have shown it.</summary>
+    public IReadOnlyList<Route> Routes { get; init; } = [Plan.Route];
+
+    /// <summary>The causes of all failed trials that it explains.</summary>
+    public IReadOnlyList<string> Causes { get; init; } = [Verdict.Cause];
+
+    /// <summary>The doubts of all trials that it stands for; none for an error.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = Verdict.Doubts;
+
+    /// <summary>The further rules that other trials have broken with the same cause and rank.</summary>
+    public IReadOnlyList<string> OtherRules { get; init; } = [];
+
+    public RequestTrial Trial => Result.Trial;
+
+    /// <summary>The route of the other request of an overlap; null if that is a copy, or if there is none.</summary>
+    public Route? PartnerRoute => Trial.Partner is { } index ? Plan.Partners[index].Route : null;
+
+    /// <summary>Selects the calls that a report shows.</summary>
+    public RequestStory Story() => new(Result);
+
+    /// <summary>Whether the repair of this finding also repairs another, which then needs no report.</summary>
+    public bool Explains(RequestFinding other)
+    {
+        // A warning never stands for an error.
+        if (other.Verdict.IsError && !Verdict.IsError)
+        {
+            return false;
+        }
+
+        return Verdict.Cause == other.Verdict.WiderCause || ExplainsReplicas(other) || ExplainsPair(other) || LeavesSameState(other);
+    }
+
+    /// <summary>Returns this finding as the one that stands for a group.</summary>
+    /// <param name="members">The findings with the same cause or the same source lines, including this one.</param>
+    /// <param name="neighbors">All findings of the requests that have shown those.</param>
+    /// <param name="all">The findings of all requests.</param>
+    public RequestFinding JoinedWith(
+        IReadOnlyList<RequestFinding> members, IEnumerable<RequestFinding> neighbors, IEnumerable<RequestFinding> all)
+    {
+        IEnumerable<string> causes =
+            from other in all
+            where members.Any(member => ReferenceEquals(member, other) || member.Explains(other))
+            select other.Verdict.Cause;
+        IEnumerable<string> doubts = members.Prepend(this).Where(member => member.Verdict.IsMinor == Verdict.IsMinor)
+            .SelectMany(static member => member.Verdict.Doubts);
+        IEnumerable<string> rules =
+            from other in neighbors
+            where (other.Verdict.Cause, other.Verdict.IsError) == (Verdict.Cause, Verdict.IsError)
+            select other.Verdict.Rule.Name;
+        return this with
+        {
+            Routes = [.. members.Select(static member => member.Plan.Route).Distinct()],
+            Causes = [.. causes.Distinct()],
+            Doubts = Verdict.IsError ? [] : [.. doubts.Distinct()],
+            OtherRules = [.. rules.Except([Verdict.Rule.Name])],
+        };
+    }
+
+    /// <summary>The message of its violation, which a recording keeps.</summary>
+    public override string ToString() => string.Join('\n', [Verdict.Title, Verdict.Explanation, .. Verdict.Advice]);
+
+    // A request that is wrong on one host is wrong on two.
+    private bool ExplainsReplicas(RequestFinding replicas)
+    {
+        if (Plan.Route != replicas.Plan.Route || Verdict.IsMinor)
+        {
+            return false;
+        }
+
+        return (Trial.Kind, replicas.Trial.Kind)
+            is (OverlapTrial { UsesReplica: false }, ReplicaOverlapTrial) or (WriteAfterReadTrial, WriteOnReplicaTrial);
+    }
+
+    // A request that loses the update of its own copy also loses that of any other request.
+    private bool ExplainsPair(RequestFinding pair)
+    {
+        if (pair.PartnerRoute is not { } partner || Trial is not { Kind: OverlapTrial, Partner: null })
+        {
+            return false;
+        }
+
+        bool isOneOfPair = Plan.Route == pair.Plan.Route || Plan.Route == partner;
+        return isOneOfPair && Verdict.Name == pair.Verdict.Name && pair.Verdict.Tables.All(Verdict.Tables.Contains);
+    }
+
+    // Two writes without a transaction may be parted by a swallowed exception, or by a crash. One transaction repairs both.
+    private bool LeavesSameState(RequestFinding other)
+    {
+        if (other.Verdict is not { IsError: false, HalfDoneState: not null } warning)
+        {
+            return false;
+        }
+
+        if (Verdict.HalfDoneState != warning.HalfDoneState || Verdict.Cause == warning.Cause)
+        {
+            return false;
+        }
+
+        // Of two equally grave findings, only one may explain the other, or neither would be reported.
+        int order = Verdict.Gravity.CompareTo(warning.Gravity);
+        return order == 0 ? string.CompareOrdinal(Verdict.Cause, warning.Cause) < 0 : order > 0;
+    }
+}

@@ -1,0 +1,69 @@
+using System.Text.Json.Serialization;
+
+namespace SimGraph.Hosting.Requests.Routes;
+
+// Requests with the same route are searched, reported and accepted together. A test can reach its application in three ways:
+//
+//   POST /orders/{id}/pay    HttpMethod and Pattern
+//   Orders.PayAsync          Class and Method, which the test calls
+//   Send(PayOrder)           the Method of a mediator, and its Message
+//
+// The guest creates a route where it observes the request. Its text is for people and files, and only the readers of files parse it.
+/// <summary>The entry of an application that a request uses.</summary>
+[JsonConverter(typeof(RouteJson))]
+internal sealed record Route
+{
+    private Route()
+    {
+    }
+
+    /// <summary>Stands for a route that is not known, such as that of a request which the web framework has not yet matched.</summary>
+    public static Route None { get; } = new();
+
+    /// <summary>Such as <c>POST</c>, or <c>*</c> for an endpoint that accepts every method.</summary>
+    public string? HttpMethod { get; private init; }
+
+    /// <summary>Such as <c>/orders/{id}</c>. A request that matches no endpoint has its own path.</summary>
+    public string? Pattern { get; private init; }
+
+    public string? Class { get; private init; }
+
+    public string? Method { get; private init; }
+
+    /// <summary>The name of the type of a mediator's message.</summary>
+    public string? Message { get; private init; }
+
+    public static Route OfHttp(string method, string pattern) => new() { HttpMethod = method, Pattern = pattern };
+
+    public static Route OfMethod(string type, string method) => new() { Class = type, Method = method };
+
+    public static Route OfMessage(string method, string message) => new() { Method = method, Message = message };
+
+    /// <summary>Reads a route from a file. Any text is accepted, and <see cref="ToString"/> returns it unchanged.</summary>
+    public static Route Parse(string text)
+    {
+        // The first separator tells the form, because a pattern may contain all three.
+        int end = text.AsSpan().IndexOfAny(" .(");
+        if (end < 0)
+        {
+            return text.Length == 0 ? None : new Route { Method = text };
+        }
+
+        (string first, string rest) = (text[..end], text[(end + 1)..]);
+        return text[end] switch
+        {
+            ' ' => OfHttp(first, rest),
+            '.' => OfMethod(first, rest),
+            _ when rest is [.. var message, ')'] => OfMessage(first, message),
+            _ => new Route { Method = text },
+        };
+    }
+
+    public override string ToString() => this switch
+    {
+        { HttpMethod: not null } => $"{HttpMethod} {Pattern}",
+        { Class: not null } => $"{Class}.{Method}",
+        { Message: not null } => $"{Method}({Message})",
+        _ => Method ?? string.Empty,
+    };
+}

@@ -1,0 +1,53 @@
+using System.Text.Json;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+
+namespace SimGraph.Tests.Requests.Routes;
+
+public sealed class RouteTests
+{
+    private static readonly Dictionary<string, Route> Observed = new()
+    {
+        ["POST /orders/{id}"] = Route.OfHttp("POST", "/orders/{id}"),
+        ["GET /v1.0/Orders({key})"] = Route.OfHttp("GET", "/v1.0/Orders({key})"),
+        ["* /my files"] = Route.OfHttp("*", "/my files"),
+        ["Orders.PayAsync"] = Route.OfMethod("Orders", "PayAsync"),
+        ["Orders.pay an order (twice)"] = Route.OfMethod("Orders", "pay an order (twice)"),
+        ["Send(Pay.Command)"] = Route.OfMessage("Send", "Pay.Command"),
+        [string.Empty] = Route.None,
+    };
+
+    public static TheoryData<string> Texts => [.. Observed.Keys];
+
+    [Theory]
+    [MemberData(nameof(Texts))]
+    public void A_file_has_the_text_of_a_route_and_gives_back_the_observed_route(string text)
+    {
+        string json = JsonSerializer.Serialize(new RequestPlan { Route = Observed[text] });
+
+        Assert.Contains($"\"Route\":{JsonSerializer.Serialize(text)}", json, StringComparison.Ordinal);
+        Assert.Equal(Observed[text], JsonSerializer.Deserialize<RequestPlan>(json)!.Route);
+    }
+
+    [Theory]
+    [InlineData("orders")]
+    [InlineData("Send(")]
+    [InlineData(" ")]
+    public void A_text_that_is_no_route_stays_as_it_is(string text) => Assert.Equal(text, Route.Parse(text).ToString());
+
+    [Fact]
+    public void A_route_is_the_key_of_a_stored_table()
+    {
+        const string Stored = """{"POST /orders/{id}":1}""";
+
+        Dictionary<Route, int> table = JsonSerializer.Deserialize<Dictionary<Route, int>>(Stored)!;
+
+        Assert.Equal(1, table[Observed["POST /orders/{id}"]]);
+        Assert.Equal(Stored, JsonSerializer.Serialize(table));
+    }
+
+    [Fact]
+    public void A_route_that_is_no_text_is_a_damaged_file() =>
+        Assert.Throws<JsonException>(static () => JsonSerializer.Deserialize<RequestPlan>("""{"Route":7}"""));
+}
