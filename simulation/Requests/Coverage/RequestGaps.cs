@@ -33,7 +33,7 @@ internal static class RequestGaps
     public static CoverageGap Concurrent =>
         NotTried("The test runs several methods at once, whose changes cannot be separated.", "Add a test that calls the method alone.");
 
-    public static CoverageGap NotStruck => NotTried(
+    public static CoverageGap NotInjected => NotTried(
         "A call got no fault, because it does not occur in every execution.", "Remove what varies from the test, such as a random input.");
 
     public static CoverageGap Unconfirmed => NotTried(

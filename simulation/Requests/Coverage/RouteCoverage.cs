@@ -8,7 +8,7 @@ internal sealed record RouteCoverage(Route Route)
     /// <summary>Whether a test has sent it a request.</summary>
     public bool IsReached { get; init; }
 
-    /// <summary>The number of trials whose fault has struck.</summary>
+    /// <summary>The number of trials whose fault was injected.</summary>
     public int Trials { get; init; }
 
     /// <summary>The distinct outcomes of those trials.</summary>

@@ -45,7 +45,7 @@ internal sealed class OutcomeText(Evidence evidence)
         string answer = $"A retry{delay} gets {Describe(retry.Status, retry.Answer, Expected.Answers)}";
         return retry switch
         {
-            { Status: RequestOutcome.Hung } => $"A retry without a fault has no answer after {RequestOutcome.PatienceSeconds} s.",
+            { Status: RequestOutcome.Hung } => $"A retry without a fault has no answer after {RequestOutcome.TimeoutSeconds} s.",
             _ when both.Is(Committed) => $"{answer}, and changes nothing.",
             _ when both.Is(Expected.Once) => $"{answer}, and completes it.",
             _ => $"{answer}. Committed by both: {CompareWithUsual(both)}",
@@ -121,7 +121,7 @@ internal sealed class OutcomeText(Evidence evidence)
         return outcome switch
         {
             { OtherStatus: { } other } => $"The answers are {own} and {Describe(other, outcome.OtherAnswer, Expected.OtherAnswers)}.",
-            { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.PatienceSeconds} s.",
+            { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.TimeoutSeconds} s.",
             { Status: RequestOutcome.Dropped } when Trial.Trial.Kind.ReplacesHost => "The client gets no answer.",
             { Status: RequestOutcome.Cancelled } => "The request is cancelled.",
             _ when evidence.IsDirect => outcome.Status == RequestOutcome.Returned ? "The method returns." : "The method throws.",

@@ -32,7 +32,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <param name="testFailure">See <see cref="Evidence.TestFailure"/>.</param>
     public RequestVerdict? Judge(TrialResult trial, string? testFailure = null)
     {
-        if (!trial.HasStruck)
+        if (!trial.IsInjected)
         {
             return null;
         }
@@ -73,7 +73,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
     public bool NeedsRetry(TrialResult trial)
     {
-        if (trial is not { HasStruck: true, Second: null } || !Statuses.IsSuccess(trial.First.Status))
+        if (trial is not { IsInjected: true, Second: null } || !Statuses.IsSuccess(trial.First.Status))
         {
             return false;
         }

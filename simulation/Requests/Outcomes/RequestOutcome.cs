@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Requests.Outcomes;
 /// <param name="Status">The HTTP status. A direct request has <see cref="Returned"/> or <see cref="Threw"/>.</param>
 internal sealed record RequestOutcome(int Status)
 {
-    /// <summary>The status of a request that has no answer after <see cref="PatienceSeconds"/>.</summary>
+    /// <summary>The status of a request that has no answer after <see cref="TimeoutSeconds"/>.</summary>
     public const int Hung = 0;
 
     /// <summary>A method that returns may still report a failure in its result.</summary>
@@ -25,7 +25,7 @@ internal sealed record RequestOutcome(int Status)
     public const int Dropped = 502;
 
     /// <summary>Longer than the default timeouts of database clients and of <see cref="HttpClient"/>.</summary>
-    public const int PatienceSeconds = 110;
+    public const int TimeoutSeconds = 110;
 
     /// <summary>The status of the other request of an overlap.</summary>
     public int? OtherStatus { get; init; }

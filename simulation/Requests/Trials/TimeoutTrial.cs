@@ -9,7 +9,7 @@ internal sealed class TimeoutTrial : HeldCallTrial
 {
     // Just beyond the default timeouts of ADO.NET and of HttpClient.
     private static readonly TimeSpan DatabaseTimeout = TimeSpan.FromSeconds(35);
-    private static readonly TimeSpan HttpTimeout = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan HttpTimeout = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     public override string Name => "Timeout";
 

@@ -7,8 +7,8 @@ namespace SimGraph.Hosting.Requests.Trials;
 /// <param name="First">The state after the first request, or after both requests of an overlap.</param>
 internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 {
-    /// <summary>False for a reference, and if the call has not occurred again, for example because of a cache.</summary>
-    public bool HasStruck { get; init; }
+    /// <summary>Whether its fault has occurred. False for a reference, and if a cache has made the call needless.</summary>
+    public bool IsInjected { get; init; }
 
     /// <summary>
     /// The state after the second request of a reference, or after the client has repeated a request that has failed or was cancelled.

@@ -80,7 +80,7 @@ internal sealed record JudgedRequest(string Once)
     public static TrialResult Trial(string first, string? second = null, TrialKind? kind = null, int? partner = null) =>
         new(kind is { } known ? new(known) { Partner = partner } : new(MachineFaultKind.RequestLost), Outcome(first))
         {
-            HasStruck = true, Second = second is null ? null : Outcome(second),
+            IsInjected = true, Second = second is null ? null : Outcome(second),
         };
 
     /// <summary>Adds calls to a trial: the one that never arrives, and those after it.</summary>

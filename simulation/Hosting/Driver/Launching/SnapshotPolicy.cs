@@ -74,7 +74,7 @@ internal sealed class SnapshotPolicy
         IEnumerable<string> outcomes =
             from result in report.References.Concat(report.Trials)
             from outcome in new[] { result.First, result.Second }.OfType<RequestOutcome>()
-            select $"{result.HasStruck} {outcome.Status} {outcome.Calls.Count} {string.Concat(outcome.Rows.Select(RecordCodec.Encode))}";
+            select $"{result.IsInjected} {outcome.Status} {outcome.Calls.Count} {string.Concat(outcome.Rows.Select(RecordCodec.Encode))}";
         return string.Join('\n', outcomes);
     }
 

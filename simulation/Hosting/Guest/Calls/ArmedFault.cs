@@ -11,24 +11,24 @@ internal sealed class ArmedFault
 
     public ArmedFault(CallInjector injector, FaultTrigger trigger, Fault fault)
     {
-        _stopWaiting = Caller.Unsimulated((trigger with { Fired = Strike }).Arm);
+        _stopWaiting = Caller.Unsimulated((trigger with { Fired = OnFired }).Arm);
 
-        void Strike()
+        void OnFired()
         {
             if (injector.Sending!.MaySuffer(fault.Kind))
             {
                 _end = injector.Player.Inject(fault);
-                Struck?.Invoke(injector.Sending);
+                Injected?.Invoke(injector.Sending);
             }
         }
     }
 
     /// <summary>Receives the call on its own thread, before it is sent.</summary>
-    public Action<RunningCall>? Struck { get; set; }
+    public Action<RunningCall>? Injected { get; set; }
 
-    public bool HasStruck => _end is not null;
+    public bool IsInjected => _end is not null;
 
-    /// <summary>Ends the fault. A held call continues, and a later call is not struck.</summary>
+    /// <summary>Ends the fault. A held call continues, and a later call gets no fault.</summary>
     public void Release()
     {
         _stopWaiting();

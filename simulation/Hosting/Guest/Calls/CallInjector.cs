@@ -15,35 +15,35 @@ internal sealed class CallInjector(FaultPlayer player)
     public RunningCall? Sending { get; private set; }
 
     /// <summary>
-    /// Returns the action that ends the fault. During the event of a call, the fault strikes that call. Otherwise it waits for the next
+    /// Returns the action that ends the fault. During the event of a call, the fault is injected at that call. Otherwise it waits for the next
     /// call from or to the machine at which it is possible.
     /// </summary>
     public Action Begin(Fault fault, Machine machine)
     {
-        RunningCall? struck = Sending;
-        if (struck is not null)
+        RunningCall? faulted = Sending;
+        if (faulted is not null)
         {
-            struck.Suffer(fault);
-            return struck.Release;
+            faulted.Suffer(fault);
+            return faulted.Release;
         }
 
-        Func<RunningCall, bool> strikes = TryStrike;
-        _waiting.Add(strikes);
+        Func<RunningCall, bool> injects = TryInject;
+        _waiting.Add(injects);
         return () =>
         {
-            _waiting.Remove(strikes);
-            struck?.Release();
+            _waiting.Remove(injects);
+            faulted?.Release();
         };
 
-        bool TryStrike(RunningCall call)
+        bool TryInject(RunningCall call)
         {
             if ((call.Client == machine || call.Server == machine) && call.Call.Faults.Contains(fault.Kind))
             {
-                struck = call;
+                faulted = call;
                 call.Suffer(fault);
             }
 
-            return struck is not null;
+            return faulted is not null;
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class CallInjector(FaultPlayer player)
         Sending = call;
         call.Client.World.Trace.Triggers.Report(call.Client, CallEvent.Name);
         Sending = null;
-        if (call is { Fault: null, Server: not null } && _waiting.FindIndex(strikes => strikes(call)) is >= 0 and var index)
+        if (call is { Fault: null, Server: not null } && _waiting.FindIndex(injects => injects(call)) is >= 0 and var index)
         {
             _waiting.RemoveAt(index);
         }

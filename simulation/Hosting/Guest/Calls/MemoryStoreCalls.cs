@@ -81,7 +81,7 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
 
         _latestQuery = entries is [] && running.Fault is null ? (use[1], watch.Count, owner) : default;
         watch.AddGap(running.Call.Owner, CallGaps.InMemory);
-        Strike(running, entries);
+        Inject(running, entries);
         return true;
     }
 
@@ -127,7 +127,7 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
         return Describe([.. statements], CallAction.Refuse, CallAction.Hold) with { Writes = true, LacksGuard = lacksGuard };
     }
 
-    private void Strike(RunningCall running, object[] entries)
+    private void Inject(RunningCall running, object[] entries)
     {
         if (running.Fault is null)
         {

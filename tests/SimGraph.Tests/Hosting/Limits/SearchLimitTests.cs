@@ -123,12 +123,12 @@ public sealed class SearchLimitTests
         var screening = new RequestReport
         {
             References = [new(new(Reference.Once), usual), new(new(Reference.Sequence), usual) { Second = usual }],
-            Trials = [new(new(new OverlapTrial()) { Call = Update.Name }, usual) { HasStruck = true }],
+            Trials = [new(new(new OverlapTrial()) { Call = Update.Name }, usual) { IsInjected = true }],
         };
         var suite = new ScriptedSuite([Test], run => run.Requests switch
         {
             { Trial: { } copies } =>
-                WithRaces(run, Passed(new() { Trials = [new(copies, new(statusOfCopies)) { HasStruck = true }] }), races),
+                WithRaces(run, Passed(new() { Trials = [new(copies, new(statusOfCopies)) { IsInjected = true }] }), races),
             { Target: not null } => Passed(screening),
             _ => Passed(new() { Requests = requests }),
         });

@@ -136,7 +136,7 @@ public sealed class RequestSearchTests
         {
             { Trial: { } trial } => (fails?.Invoke(trial) == true ? Failed(run.Tests[0]) : Passed) with
             {
-                Requests = new() { Trials = [new(trial, confirmed) { HasStruck = true }], HasTestContinued = true },
+                Requests = new() { Trials = [new(trial, confirmed) { IsInjected = true }], HasTestContinued = true },
             },
             { Target: not null } => Passed with { Requests = Screening(run.Requests.Route == Transfer ? screened : Nothing) },
             _ => Passed with { Requests = Listing(run.Tests[0]) },
@@ -147,8 +147,8 @@ public sealed class RequestSearchTests
         References = [new(new(Reference.Once), Whole), new(new(Reference.Once), Whole)],
         Trials =
         [
-            new(new(MachineFaultKind.RequestLost) { Call = Update.Name }, outcome) { HasStruck = true },
-            new(new(MachineFaultKind.TransientError) { Call = Update.Name }, outcome) { HasStruck = true },
+            new(new(MachineFaultKind.RequestLost) { Call = Update.Name }, outcome) { IsInjected = true },
+            new(new(MachineFaultKind.TransientError) { Call = Update.Name }, outcome) { IsInjected = true },
         ],
     };
 

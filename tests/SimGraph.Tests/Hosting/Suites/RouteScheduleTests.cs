@@ -96,7 +96,7 @@ public sealed class RouteScheduleTests
     {
         SoloSeries[] tests =
             [.. Enumerable.Range(1, 3).Select(static one => new SoloSeries(ScriptedSuite.Test($"A.{one}"), Search, new()))];
-        var runs = new FirstRuns(tests, patience: null, isStable: true);
+        var runs = new FirstRuns(tests, timeLimit: null, isStable: true);
         runs.Next()!.Start();
         runs.Next()!.Start();
 

@@ -36,7 +36,7 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
 
     private static RequestReport Screening(RequestPlan plan, RequestReport usual)
     {
-        TrialResult Sound(RequestTrial trial) => new(trial, usual.References[0].First) { HasStruck = true };
+        TrialResult Sound(RequestTrial trial) => new(trial, usual.References[0].First) { IsInjected = true };
 
         TrialResult[] all = [.. usual.Trials, Sound(OfWorker), Sound(RequestTrial.IdleRestart)];
         ILookup<bool, TrialResult> isLeft = all.ExceptBy(plan.Skipped, static one => one.Trial)

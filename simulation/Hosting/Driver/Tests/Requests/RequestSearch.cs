@@ -142,9 +142,9 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             yield break;
         }
 
-        if (own.Result.Requests?.Trials is not [{ HasStruck: true } observed, ..])
+        if (own.Result.Requests?.Trials is not [{ IsInjected: true } observed, ..])
         {
-            Log.Add(own.Result.Requests?.Trials is [_, ..] ? RequestGaps.NotStruck : GapOf(own.Result));
+            Log.Add(own.Result.Requests?.Trials is [_, ..] ? RequestGaps.NotInjected : GapOf(own.Result));
             yield break;
         }
 
@@ -230,13 +230,13 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             RequestVerdict? verdict = judge.Judge(result);
             bool retries = verdict is { NeedsRetry: true } || judge.NeedsRetry(result);
             RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = retries };
-            if (result.HasStruck)
+            if (result.IsInjected)
             {
                 Log.Count(result, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
             }
 
             // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.
-            if (verdict is not null || !result.HasStruck || own.Retries || judge.IsIgnored(result))
+            if (verdict is not null || !result.IsInjected || own.Retries || judge.IsIgnored(result))
             {
                 // A retry may do harm, and a default in place of a failed read may fail the test.
                 bool mayBeWorse = (retries && verdict?.IsError != true) || verdict?.Rule is FallbackValue;

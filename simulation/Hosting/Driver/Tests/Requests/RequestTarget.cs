@@ -21,7 +21,7 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     /// <summary>Whether it writes through a function, whose tables no statement names.</summary>
     public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.HasRows);
 
-    /// <summary>Its distinct calls. One that a loop repeats counts twice, because a fault can strike between the two.</summary>
+    /// <summary>Its distinct calls. One that a loop repeats counts twice, because a fault can occur between the two.</summary>
     public (string Call, bool IsRepeated)[] Shape { get; } =
         [.. Request.Calls.GroupBy(OutlineOf).SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0)))];
 

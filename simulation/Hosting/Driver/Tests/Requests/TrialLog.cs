@@ -27,7 +27,7 @@ internal sealed class TrialLog(Route route)
 
     public bool IsFinished { get; set; }
 
-    /// <summary>The trials whose fault has struck.</summary>
+    /// <summary>The trials whose fault was injected.</summary>
     public IReadOnlyCollection<RequestTrial> Tried => _causes.Keys;
 
     public List<TrialRun> Confirmed { get; } = [];

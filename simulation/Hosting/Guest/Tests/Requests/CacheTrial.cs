@@ -15,7 +15,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Lets a request fill its cache and a partner change the data, and then reads with and without the cache.</summary>
 internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     // An entry that outlasts the last of these waits counts as permanent.
     private static readonly int[] WaitMinutes = [1, 9, 51, 24 * 60, 31 * 24 * 60];
@@ -38,10 +38,10 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         long step = run.World.Scheduler.Steps;
         ArmedFault? fault = run.Arm(trial);
         Task<WebAnswer> read = copies.SendAsync(trial, CallOwners.Request, CancellationToken.None);
-        run.Wait(() => read.IsCompleted || fault is { HasStruck: true }, Patience);
+        run.Wait(() => read.IsCompleted || fault is { IsInjected: true }, TimeLimit);
         run.Sleep(IHeldCall.ExecutionTime);
         Task<WebAnswer> write = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None);
-        run.Wait(() => write.IsCompleted, read.IsCompleted ? Patience : RequestTrial.HoldTime);
+        run.Wait(() => write.IsCompleted, read.IsCompleted ? TimeLimit : RequestTrial.HoldTime);
         run.Calls.Disarm();
         if (Statuses.IsServerError(copies.StatusOf(write)))
         {
@@ -50,7 +50,7 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
 
         RequestOutcome first = copies.Observe(trial, copies.StatusOf(read), otherStatus: null, step, earlierCalls: 0);
         RequestOutcome next = copies.Retry(trial, CallOwners.Request);
-        var result = new TrialResult(trial, first) { HasStruck = fault?.HasStruck ?? true, Second = next };
+        var result = new TrialResult(trial, first) { IsInjected = fault?.IsInjected ?? true, Second = next };
         int loads = LoadsOf(first).Count(static call => call.Owner == CallOwners.Request);
         if (LoadsOf(next).Length >= loads || !Statuses.IsSuccess(next.Status) || ReadFresh(next) is not { } fresh)
         {

@@ -59,7 +59,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         TrialResult result = run.Arm(trial) is { } fault ? ExecuteWith(fault, trial) : ExecuteReference(trial);
         if (copies.Hosts.HasFailed)
         {
-            return result with { HasStruck = false };
+            return result with { IsInjected = false };
         }
 
         if (trial.Kind.StartsHost || result.First.IsFatal)

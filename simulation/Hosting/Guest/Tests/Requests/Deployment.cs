@@ -15,7 +15,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>The hosts that serve the copies of a request. Its methods block the calling thread.</summary>
 internal sealed class Deployment(RequestRun run, ApplicationHost original)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     private static readonly TimeSpan ClockTick = TimeSpan.FromMilliseconds(1100);
     private static readonly TimeSpan ShutdownTimeoutMin = TimeSpan.FromSeconds(4);
@@ -64,7 +64,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         }
 
         bool isPrompt = run.Wait(hasStopped, ShutdownTimeoutMin);
-        bool hangs = !run.Wait(hasStopped, Patience);
+        bool hangs = !run.Wait(hasStopped, TimeLimit);
         run.Hosts.End(Current);
         string? worker = isPrompt ? null : Workers(haveEnded: false).FirstOrDefault();
         return hangs || worker is not null ? new UnfinishedStop(worker, HasTimedOut: true) : null;
@@ -91,7 +91,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         if (Replica is { } replica)
         {
             Replica = null;
-            run.Wait(BeginStop(replica, Task.CompletedTask), Patience);
+            run.Wait(BeginStop(replica, Task.CompletedTask), TimeLimit);
             Remove(replica);
         }
     }
@@ -127,7 +127,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         run.Calls.Sending += NoteReset;
         Task start = RunInAsync(host, () =>
             ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name));
-        run.Wait(() => start.IsCompleted, Patience);
+        run.Wait(() => start.IsCompleted, TimeLimit);
         run.Calls.Sending -= NoteReset;
         if (start.Exception?.InnerException?.GetBaseException() is { } cause)
         {

@@ -30,7 +30,7 @@ internal sealed class DirectTrial
         RequestOutcome outcome = _run.Observe(hasFailed ? RequestOutcome.Threw : RequestOutcome.Returned, _step);
         var result = new TrialResult(_trial, outcome with { Errors = error is null ? [] : [error] })
         {
-            HasStruck = _fault is { HasStruck: true },
+            IsInjected = _fault is { IsInjected: true },
         };
         if (_run.Plan.Trial is null)
         {

@@ -16,13 +16,13 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 {
     private const int ClientErrors = 400;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     private readonly ApplicationHost _host = copies.Hosts.Current;
     private readonly CancellationTokenSource _cancellation = new();
     private Task<WebAnswer>? _request;
     private Task<WebAnswer>? _other;
-    private RunningCall? _struck;
+    private RunningCall? _faulted;
     private UnfinishedStop? _stop;
     private bool _hasStopBegun;
     private bool _answersEarly;
@@ -30,7 +30,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public RequestTrial Trial => trial;
 
-    public ObservedCall Call => _struck!.Call;
+    public ObservedCall Call => _faulted!.Call;
 
     public bool IsAnswered => _request!.IsCompleted;
 
@@ -40,12 +40,12 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public TimeSpan PollPeriod => copies.Background.Period;
 
-    private bool HasStruck => fault.HasStruck || trial.Call is [];
+    private bool IsInjected => fault.IsInjected || trial.Call is [];
 
     public TrialResult Execute()
     {
         long step = run.World.Scheduler.Steps;
-        fault.Struck += OnStruck;
+        fault.Injected += OnInjected;
         _request = copies.SendAsync(trial, CallOwners.Request, _cancellation.Token);
         if (trial.Kind is HeldCallTrial kind)
         {
@@ -65,11 +65,11 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             first = first with { Status = RequestOutcome.Cancelled };
         }
 
-        bool canRepeat = HasStruck && _other is null && !first.HasHostStopped && !copies.Hosts.HasFailed;
+        bool canRepeat = IsInjected && _other is null && !first.HasHostStopped && !copies.Hosts.HasFailed;
         bool wantsToRepeat = status >= ClientErrors || run.Plan.Retries || _repeatsSuccess;
         return new TrialResult(trial, first)
         {
-            HasStruck = HasStruck,
+            IsInjected = IsInjected,
             AnswersEarly = _answersEarly,
             Second = canRepeat && wantsToRepeat ? copies.Retry(trial, CallOwners.Request) : null,
             Stop = _stop ?? FindSurvivor(),
@@ -114,22 +114,22 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public void ReplaceHost() => copies.Hosts.Replace();
 
-    private void OnStruck(RunningCall call)
+    private void OnInjected(RunningCall call)
     {
-        _struck = call;
+        _faulted = call;
         (trial.Kind as HeldCallTrial)?.OnCall(this);
     }
 
     private void HoldCall(HeldCallTrial kind)
     {
-        run.Wait(() => fault.HasStruck || IsAnswered, Patience);
+        run.Wait(() => fault.IsInjected || IsAnswered, TimeLimit);
         if (trial == RequestTrial.IdleRestart)
         {
             copies.Background.Await(trial);
         }
         else if (trial.IsBackground || !kind.NeedsOpenRequest)
         {
-            run.Wait(() => HasStruck, run.Settling);
+            run.Wait(() => IsInjected, run.Settling);
         }
 
         // If only the answer or the commit is held, the server first executes the rest.
@@ -138,7 +138,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             run.Sleep(IHeldCall.ExecutionTime);
         }
 
-        if (HasStruck)
+        if (IsInjected)
         {
             kind.Disturb(this);
             _answersEarly = IsAnswered;
@@ -149,7 +149,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 
-    private void LoseCall() => _struck?.Call = _struck.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
+    private void LoseCall() => _faulted?.Call = _faulted.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
 
     private UnfinishedStop? FindSurvivor() =>
         _hasStopBegun && _host.Survivor is { } work ? new UnfinishedStop(work, HasTimedOut: false) : null;
@@ -165,7 +165,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             return;
         }
 
-        run.Wait(() => fault.HasStruck, run.Settling);
+        run.Wait(() => fault.IsInjected, run.Settling);
 
         // A client of SQLite repeats a refused statement until its timeout, and only then throws.
         if (Array.Exists(run.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))

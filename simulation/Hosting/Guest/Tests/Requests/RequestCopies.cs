@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
 internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     // A pool may still have a broken connection, and a circuit breaker may be open.
     private static readonly TimeSpan[] RetryPauses = [TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(61)];
@@ -65,7 +65,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public int StatusOf(Task<WebAnswer> request)
     {
 #pragma warning disable VSTHRD002 // The task has completed.
-        LatestAnswer = run.Wait(() => request.IsCompleted, Patience) ? request.Result : null;
+        LatestAnswer = run.Wait(() => request.IsCompleted, TimeLimit) ? request.Result : null;
 #pragma warning restore VSTHRD002
         return LatestAnswer?.Status ?? RequestOutcome.Hung;
     }

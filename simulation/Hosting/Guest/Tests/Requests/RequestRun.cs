@@ -167,7 +167,7 @@ internal sealed class RequestRun
         _armed.Fault = trial.Kind.Fault is { } fault
             ? Calls.Arm(owner, trial.Call, trial.Occurrence, fault, trial.Kind.FaultDuration)
             : null;
-        _armed.Fault?.Struck = trial.Part == CallPart.Request ? null : call => call.MoveFault(trial.Part);
+        _armed.Fault?.Injected = trial.Part == CallPart.Request ? null : call => call.MoveFault(trial.Part);
         return _armed.Fault;
     }
 
@@ -204,13 +204,13 @@ internal sealed class RequestRun
     // The trial of the plan has hung the test or crashed the process.
     private TestRunResult AddUnfinishedTrial(TestRunResult result)
     {
-        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && _armed.Fault is { HasStruck: true }
+        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && _armed.Fault is { IsInjected: true }
             && result is { Verdict: TestVerdict.Hung } or { Verdict: TestVerdict.Failed, ExceptionType: not null })
         {
             RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)
                 : new(RequestOutcome.Threw)
                     { HasHostStopped = true, Errors = [RequestErrors.Of([type], result.Signature, result.Message)] };
-            Trials.Add(new TrialResult(trial, outcome with { Calls = Calls.Calls, Step = _armed.Step }) { HasStruck = true });
+            Trials.Add(new TrialResult(trial, outcome with { Calls = Calls.Calls, Step = _armed.Step }) { IsInjected = true });
         }
 
         return result;

@@ -96,7 +96,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     }
 
     private bool IsRefusedWithoutFault(TrialResult result) =>
-        (!result.HasStruck || result.Trial.Call is []) && run.Trials.Count > 0 && !copies.Hosts.HasFailed
+        (!result.IsInjected || result.Trial.Call is []) && run.Trials.Count > 0 && !copies.Hosts.HasFailed
         && Repeats && !Statuses.IsSuccess(result.First.Status);
 
     private void PlanHostTrials(TrialSelection selection)
@@ -128,7 +128,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
     }
 
-    // A cache cannot be restored, so each of these trials gets a run of its own, like any trial that has not struck.
+    // A cache cannot be restored, so each of these trials gets a run of its own, like any trial whose fault was not injected.
     private void ListCacheTrials(RequestOutcome cold)
     {
         IReadOnlyList<ObservedCall> warm = run.References[^1].First.Calls;
@@ -229,7 +229,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     {
         TrialResult result = trials.Execute(trial);
         bool staysBroken = Repeats
-            && result is { HasStruck: true, First.Rows: [], Second: { } again } && !Statuses.IsSuccess(again.Status);
+            && result is { IsInjected: true, First.Rows: [], Second: { } again } && !Statuses.IsSuccess(again.Status);
 
         // A lock of a crashed host may remain in a cache.
         staysBroken |= trial.Kind.ReplacesHost && result.Second is { } retry && !Statuses.IsSuccess(retry.Status);

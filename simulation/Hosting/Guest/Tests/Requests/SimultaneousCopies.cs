@@ -13,7 +13,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Sends copies of a request at the same time, for the race detector. It blocks the calling thread.</summary>
 internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswer>> send) : IRaceGuide
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(RequestOutcome.PatienceSeconds);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
     private static readonly TimeSpan MeetingTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BackgroundTime = TimeSpan.FromMinutes(61);
@@ -57,7 +57,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
         int[] statuses = [.. _copies.Values.Where(static copy => copy.IsCompletedSuccessfully).Select(static copy => copy.Result.Status)];
 #pragma warning restore VSTHRD002
         var best = new RequestOutcome(statuses.FirstOrDefault(Statuses.IsSuccess, RequestOutcome.Threw));
-        run.Trials.Add(new TrialResult(run.Plan.Trial!, best) { HasStruck = !_sharesContext });
+        run.Trials.Add(new TrialResult(run.Plan.Trial!, best) { IsInjected = !_sharesContext });
     }
 
     public Action? Reach(PendingAccess access)
@@ -98,7 +98,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
         _arrivals.Clear();
         Send(first);
         Send(second);
-        MeetBackgroundWork(() => HaveBothEnded, Patience);
+        MeetBackgroundWork(() => HaveBothEnded, TimeLimit);
     }
 
     private Action? MeetOtherCopy(string site)
@@ -134,7 +134,7 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
         {
             _heldSites.Add(access.Site!);
             _isHolding = true;
-            Caller.Threads.Suspend(Patience, () => !_isHolding);
+            Caller.Threads.Suspend(TimeLimit, () => !_isHolding);
         };
     }
 

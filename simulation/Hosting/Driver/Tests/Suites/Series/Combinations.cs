@@ -50,7 +50,7 @@ internal sealed class Combinations
             if (writers.Length > 0 && users.Length > 1)
             {
                 long orders = Math.Min(_runsMax, 2L * writers.Length * (1 + (users.Length / SampleSize)));
-                yield return new CombinedSeries(orders, field.Promise, number => WritersFirst(writers, users, RandomAt(number)));
+                yield return new CombinedSeries(orders, field.Weight, number => WritersFirst(writers, users, RandomAt(number)));
             }
         }
     }
@@ -62,7 +62,7 @@ internal sealed class Combinations
             IGrouping<string, TestMethod>[] writers = GroupsOf(field.Writers), users = GroupsOf(field.Users);
             if (writers.Length > 0 && users.Length > 1)
             {
-                yield return new CombinedSeries(_runsMax, field.Promise, number => Pair(writers, users, number));
+                yield return new CombinedSeries(_runsMax, field.Weight, number => Pair(writers, users, number));
             }
         }
     }

@@ -15,7 +15,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// </summary>
 internal sealed class FaultSeries(TestMethod test, ITestAssembly assembly, SuiteOptions options) : RunSeries(runsMax: 1)
 {
-    private const double SweepPromise = 64;
+    private const double SweepWeight = 64;
 
     private HostedFault[] _aimed = [];
 
@@ -23,7 +23,7 @@ internal sealed class FaultSeries(TestMethod test, ITestAssembly assembly, Suite
 
     public FaultTotals Totals => new(_aimed.Length, Math.Clamp(Runs - 1, 0, _aimed.Length), Runs);
 
-    protected override double Promise => Runs <= _aimed.Length ? SweepPromise : 1;
+    protected override double Weight => Runs <= _aimed.Length ? SweepWeight : 1;
 
     protected override TestRun RunAt(long number)
     {

@@ -19,14 +19,14 @@ internal sealed class FirstRuns
     private Queue<SoloSeries> _waiting;
 
     /// <param name="tests">The tests.</param>
-    /// <param name="patience">A test that was set aside before, and took at least this long, is set aside from the start.</param>
+    /// <param name="timeLimit">A test that was set aside before, and took at least this long, is set aside from the start.</param>
     /// <param name="isStable">
     /// Whether the same tests must share a run, in the same order, whatever the jobs and the memory. Their requests depend on that.
     /// </param>
-    public FirstRuns(SoloSeries[] tests, TimeSpan? patience, bool isStable)
+    public FirstRuns(SoloSeries[] tests, TimeSpan? timeLimit, bool isStable)
     {
         _isStable = isStable;
-        Array.ForEach(tests, test => test.IsSlow = test.Memory.IsSlow && test.Memory.Cost >= patience);
+        Array.ForEach(tests, test => test.IsSlow = test.Memory.IsSlow && test.Memory.Cost >= timeLimit);
         _aside = new(tests.Where(static test => test.IsSlow).OrderBy(static test => test.Memory.Cost));
 
         // Flaky tests come first, and then those that have waited longest, so that several short campaigns reach all of them.

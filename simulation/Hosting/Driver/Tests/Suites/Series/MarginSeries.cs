@@ -34,7 +34,7 @@ internal sealed class MarginSeries : RunSeries
 
     public SoloSeries Origin { get; }
 
-    protected override double Promise => _passes is not null ? 4 : Origin.Suspicion;
+    protected override double Weight => _passes is not null ? 4 : Origin.Suspicion;
 
     private int Stall => _passes is { } passes ? (passes + _fails) / 2 : _fails - 1;
 

@@ -14,7 +14,7 @@ internal sealed class PrerequisiteSeries(TestMethod test, IReadOnlyList<TestMeth
 
     protected override bool IsDecided => Prerequisites is not null;
 
-    protected override double Promise => 32;
+    protected override double Weight => 32;
 
     protected override TestRun RunAt(long number) => new([.. candidates[(int)number], test], TestRun.QuietSeed);
 

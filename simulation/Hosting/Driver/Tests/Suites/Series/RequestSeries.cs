@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// <summary>Passes the runs of a <see cref="RequestSearch"/> to the campaign, and their results back.</summary>
 internal sealed class RequestSeries(IEnumerator<TrialRun> runs) : RunSeries(runsMax: runs.MoveNext() ? 1 : 0)
 {
-    protected override double Promise => 1;
+    protected override double Weight => 1;
 
     protected override TestRun RunAt(long number) => runs.Current.Run;
 

@@ -19,7 +19,7 @@ internal sealed class ReversalSeries : RunSeries
 
     public RunSeries Origin { get; }
 
-    protected override double Promise => 1;
+    protected override double Weight => 1;
 
     protected override bool IsDecided => Failures.Any(static failure => failure.IsError);
 

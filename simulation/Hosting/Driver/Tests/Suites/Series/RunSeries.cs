@@ -45,21 +45,21 @@ internal abstract class RunSeries(long runsMax)
     /// <summary>Whether a result is missing, which may lead to more runs.</summary>
     public bool IsWaiting => Runs < _started && !IsDecided && !IsSlow;
 
-    /// <summary>The series with the highest priority runs next, so each gets time in proportion to its promise.</summary>
+    /// <summary>The series with the highest priority runs next, so each gets time in proportion to its weight.</summary>
     public double Priority
     {
         get
         {
             // The slowest run is charged much less than it took, because it may have paid for starting a process or compiling code.
             double milliseconds = (Elapsed - _slowest).TotalMilliseconds + (2 * Math.Sqrt(_slowest.TotalMilliseconds));
-            return Promise / ((milliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
+            return Weight / ((milliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
         }
     }
 
     protected long RunsMax { get; set; } = runsMax;
 
     /// <summary>How much a further run is likely to show. A typical value is 1.</summary>
-    protected abstract double Promise { get; }
+    protected abstract double Weight { get; }
 
     /// <summary>Whether further runs would not change the report.</summary>
     protected virtual bool IsDecided => false;

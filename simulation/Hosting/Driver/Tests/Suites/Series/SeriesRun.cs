@@ -22,7 +22,7 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
     public TestRun Tests => _run.Tests;
 
     /// <summary>The <see cref="WarmAge"/> at which it is set aside; null for none.</summary>
-    public TimeSpan? Patience { get; set; }
+    public TimeSpan? TimeLimit { get; set; }
 
     public TimeSpan Age => clock.GetElapsedTime(_start);
 

@@ -20,8 +20,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private const double RetryPart = 0.3;
 
     private readonly StageClock _time = new(options, clock);
-    private readonly RunPatience _patience = new(options, startUp);
-    private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunPatience.LeastOf(options), options.InjectsFaults);
+    private readonly RunTimeouts _timeouts = new(options, startUp);
+    private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
     private readonly SeriesShare _seeds = new(SoloShare, []);
     private readonly SeriesShare _margins = new(MarginShare, []);
@@ -81,7 +81,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         Slow =
         [
             .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Requests: not { Target: not null } })
-                .Where(run => run.WarmAge >= RunPatience.Slow + startUp)
+                .Where(run => run.WarmAge >= RunTimeouts.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
     };
@@ -90,7 +90,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     public void Watch()
     {
         bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
-        _running.FindAll(run => isOverdue || run.WarmAge >= run.Patience).ForEach(static run => run.Stop());
+        _running.FindAll(run => isOverdue || run.WarmAge >= run.TimeLimit).ForEach(static run => run.Stop());
         Progressed?.Invoke(Progress);
     }
 
@@ -186,14 +186,14 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
     private void Withdraw(SeriesRun run)
     {
-        _patience.OnStopped();
+        _timeouts.OnStopped();
         End(run, () => CountStopped(run));
     }
 
     private void CountStopped(SeriesRun run)
     {
         run.Series.Withdraw(run.Number, run.Age);
-        run.Series.IsSlow |= run.WarmAge >= (run.Patience ?? RunPatience.Slow);
+        run.Series.IsSlow |= run.WarmAge >= (run.TimeLimit ?? RunTimeouts.Slow);
         if (_stage == Stage.Quiet && run.Series is SoloSeries test)
         {
             _first.SetAside(test);
@@ -331,19 +331,19 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
         var run = new SeriesRun(series, share, clock);
         _running.Add(run);
-        run.Patience = PatienceOf(run);
+        run.TimeLimit = TimeLimitOf(run);
         return new SeriesCase(++_started, run) { Plan = TestPlan.CaseOf(assembly.Plan, run.Tests).Plan };
     }
 
-    private TimeSpan? PatienceOf(SeriesRun run)
+    private TimeSpan? TimeLimitOf(SeriesRun run)
     {
         if (run.Share is null)
         {
             return _stage == Stage.Quiet && run.Series is SoloSeries && tests.Length > 1 && !options.OnlyTrials
-                ? _patience.TakeForFirstRun() : null;
+                ? _timeouts.TakeForFirstRun() : null;
         }
 
-        return _patience.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
+        return _timeouts.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
     }
 
     // All tests have the same seeds, so the campaign samples the runs that it repeats by their position instead.

@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 internal sealed record SharedField(string Name, TestMethod[] Writers, TestMethod[] Users)
 {
     /// <summary>A field that each of its users writes is usually a cache that is filled on first use, which is harmless.</summary>
-    public double Promise => Writers.Length < Users.Length ? 4 : 1;
+    public double Weight => Writers.Length < Users.Length ? 4 : 1;
 
     /// <summary>Returns the most suspicious fields first, and only one of those that the same tests use in the same way.</summary>
     public static SharedField[] Of(IReadOnlyList<SoloSeries> tests)
@@ -28,7 +28,7 @@ internal sealed record SharedField(string Name, TestMethod[] Writers, TestMethod
                     writers.Key,
                     [.. writers.Select(index => tests[index].Test)],
                     [.. users[writers.Key].Select(index => tests[index].Test)]))
-                .OrderByDescending(static field => field.Promise).ThenBy(static field => field.Users.Length),
+                .OrderByDescending(static field => field.Weight).ThenBy(static field => field.Users.Length),
         ];
     }
 }

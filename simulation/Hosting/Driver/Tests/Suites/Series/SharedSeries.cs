@@ -10,7 +10,7 @@ internal sealed class SharedSeries(SoloSeries[] tests) : RunSeries(runsMax: 1)
 {
     public IReadOnlyList<SoloSeries> Tests => tests;
 
-    protected override double Promise => 1;
+    protected override double Weight => 1;
 
     protected override TestRun RunAt(long number) =>
         tests[0].QuietRun with { Tests = [.. tests.Select(static test => test.Test)], IsShared = true };

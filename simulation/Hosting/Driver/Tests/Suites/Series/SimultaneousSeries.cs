@@ -43,7 +43,7 @@ internal sealed class SimultaneousSeries : RunSeries
 
     public IEnumerable<Route> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
-    protected override double Promise => 1;
+    protected override double Weight => 1;
 
     /// <summary>Returns the routes whose copies have not run to their end, or whose races were not confirmed, each with its gap.</summary>
     public IEnumerable<RouteCoverage> Omissions() =>
@@ -103,7 +103,7 @@ internal sealed class SimultaneousSeries : RunSeries
         {
             _tried.Add(RouteOf(run));
         }
-        else if (result.Requests?.Trials is [{ HasStruck: true } copies] && Statuses.IsSuccess(copies.First.Status))
+        else if (result.Requests?.Trials is [{ IsInjected: true } copies] && Statuses.IsSuccess(copies.First.Status))
         {
             _tried.Add(RouteOf(run));
             SteerInto(result.World?.Races ?? [], run);

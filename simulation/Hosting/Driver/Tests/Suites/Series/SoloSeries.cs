@@ -53,7 +53,7 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
     // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
     // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
     // The seeds of a group run in a row, because a process keeps only one snapshot.
-    protected override double Promise => _isInGroup ? double.PositiveInfinity
+    protected override double Weight => _isInGroup ? double.PositiveInfinity
         : !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
 
     public void PassAfter(IReadOnlyList<TestMethod> others, TestRunResult result) => (Predecessors, Quiet) = (others, result);

@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// <summary>Repeats the quiet run of a test, and stops each of its objects at each wait of that object's work.</summary>
 internal sealed class StopSeries(SoloSeries origin) : RunSeries(origin.Quiet!.StopMoments.Count)
 {
-    protected override double Promise => 2;
+    protected override double Weight => 2;
 
     protected override bool IsDecided => Failures.Any(static failure => failure.IsError);
 

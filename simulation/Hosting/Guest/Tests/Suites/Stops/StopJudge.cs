@@ -20,8 +20,8 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
 {
     private const int StepsMax = 5000;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
-    private static readonly TimeSpan BusyPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan BusyTimeLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(100);
 
     private bool _hasWaited;
@@ -44,7 +44,7 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
     public void AwaitWork()
     {
         (TimeSpan start, long steps) = (World.Now, World.Scheduler.Steps);
-        while (IsOpen && World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? Patience : BusyPatience))
+        while (IsOpen && World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? TimeLimit : BusyTimeLimit))
         {
             Waiting?.Invoke();
             Caller.Threads.Suspend(FirstPause + ((World.Now - start) / 4), () => stops is [.., { Ended: null, IsPending: false }]);
@@ -127,7 +127,7 @@ internal sealed class StopJudge(HostedProcess process, OwnCode own, WorkLedger l
     }
 
     // Work in Task.Delay(1 hour) outlasts the wait of the judge, but may end after that delay. So it is only a warning.
-    private static bool Sleeps(StartedWork work) => DelayOf(work) > Patience;
+    private static bool Sleeps(StartedWork work) => DelayOf(work) > TimeLimit;
 
     private static TimeSpan? DelayOf(StartedWork work) => AsyncFrame.AwaitedIn(work.Handle) is Task delay
         && Members.Read(delay, "_timer", "_dueTime") is uint due ? TimeSpan.FromMilliseconds(due) : null;

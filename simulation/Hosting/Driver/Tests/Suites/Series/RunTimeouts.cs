@@ -3,7 +3,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// <summary>Decides how long a run may take before it is set aside.</summary>
 /// <param name="options">The limits.</param>
 /// <param name="startUp">The time that listing the tests has taken, which shows how slow a new process is on this machine now.</param>
-internal sealed class RunPatience(SuiteOptions options, TimeSpan startUp)
+internal sealed class RunTimeouts(SuiteOptions options, TimeSpan startUp)
 {
     /// <summary>A run of this age is named in the progress line.</summary>
     public static readonly TimeSpan Slow = TimeSpan.FromSeconds(5);
@@ -13,7 +13,7 @@ internal sealed class RunPatience(SuiteOptions options, TimeSpan startUp)
 
     private int _coldProcesses = options.Jobs;
 
-    /// <summary>The patience on a fast machine; null if no run is stopped.</summary>
+    /// <summary>The time limit on a fast machine; null if no run is stopped.</summary>
     public static TimeSpan? LeastOf(SuiteOptions options) =>
         options is { StopsSlowRuns: true, Limit: { } limit } ? new TimeSpan(Math.Max(Slow.Ticks, limit.Ticks / RunsPerLimit)) : null;
 
