@@ -7,6 +7,8 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
+// The report begins with the errors and warnings, continues with what was and was not checked, and ends with the totals, where the eye
+// rests after a long command. FindingText has the words of a single finding. The page takes its summary from here.
 /// <summary>Prints the report of <c>simgraph test</c>. Text from tests is never parsed as markup, and never wrapped.</summary>
 internal static class SuiteView
 {

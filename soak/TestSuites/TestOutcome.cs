@@ -9,6 +9,8 @@ using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.TestSuites;
 
+// JUnit and TRX know only test cases that pass, fail or are skipped. Each test and each route becomes such a row. A finding about a request
+// belongs to the rows of its routes, because any test might have sent it. A route with a gap is skipped, so that it never looks checked.
 /// <summary>Translates tests, routes and their findings for result files.</summary>
 internal static class TestOutcome
 {

@@ -103,6 +103,7 @@ internal sealed partial class RequestStory
         return StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
     }
 
+    // A poll that finds no work has an answer such as "0 rows" or "UPDATE 0". The decoders of servers give it only as text.
     private static bool IsIdle(ObservedCall call) =>
         call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
 

@@ -20,7 +20,8 @@ internal sealed class WebHosts(
     /// <param name="addHost">Receives each host, in the execution context of its start.</param>
     /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
     public static void Watch(
-        Func<WebArrival, Task> handle, Action<WebRoute>? addRoute, Action<WebHostParts> addHost, Func<string, byte[]?, StubCall> beginCall) =>
+        Func<WebArrival, Task> handle, Action<WebRoute>? addRoute, Action<WebHostParts> addHost,
+        Func<string, byte[]?, StubCall> beginCall) =>
         DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, addHost, new StubbedClients(beginCall)));
 
     public void OnNext(DiagnosticListener value)

@@ -8,6 +8,8 @@ using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 
 namespace SimGraph.Soak.TestSuites.Pages;
 
+// The diagram has the entries of the story that the terminal prints, and more of them. A story has only the calls to servers, so this class
+// adds the arrows of the client at their places: the request, the second request of an overlap, the answers, and the retry.
 /// <summary>Draws the story of a trial, with the requests and the answers of its client.</summary>
 internal sealed class RequestDiagram(RequestFinding finding)
 {

@@ -45,7 +45,8 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
                     .Order(StringComparer.Ordinal));
             IReadOnlyList<RouteCoverage> routes = report.Search!.Coverage;
             Assert.Equal(
-                Route.OfMessage("Send", "Join"), routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
+                Route.OfMessage("Send", "Join"),
+                routes.Single(static route => route.Gaps.Contains(CallGaps.Fake("IMail.SendAsync"))).Route);
             Assert.Equal(Route.Parse("Wallets.AddAsync"), routes.Single(static route => route.Gaps.Contains(RequestGaps.Direct)).Route);
             Assert.Equal(Route.Parse("* /upload"), routes.Single(static route => !route.IsReached).Route);
             Assert.DoesNotContain(routes, static route => route.Route == Route.Parse("Wallets.Open"));

@@ -66,7 +66,10 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
 
         IReadOnlyList<CoverageGap> GapsWith(int writers)
         {
-            var plan = new RequestPlan { Target = 0, Route = Route.Parse("GET /visits"), Partners = [.. Enumerable.Repeat(writer, writers)] };
+            var plan = new RequestPlan
+            {
+                Target = 0, Route = Route.Parse("GET /visits"), Partners = [.. Enumerable.Repeat(writer, writers)],
+            };
             return Run(assembly, "Requests.Cached_read", plan).Requests!.Gaps;
         }
     }

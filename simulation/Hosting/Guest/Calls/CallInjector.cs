@@ -15,7 +15,7 @@ internal sealed class CallInjector(FaultPlayer player)
     public RunningCall? Sending { get; private set; }
 
     /// <summary>
-    /// Returns the action that ends the fault. During the event of a call, the fault is injected at that call. Otherwise it waits for the next
+    /// Returns the action that ends the fault. During the event of a call, that call gets the fault. Otherwise it waits for the next
     /// call from or to the machine at which it is possible.
     /// </summary>
     public Action Begin(Fault fault, Machine machine)

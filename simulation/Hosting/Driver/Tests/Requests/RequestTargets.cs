@@ -7,6 +7,9 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
+// A suite may send the same request hundreds of times, and each search costs several runs. Two requests of a route count as the same if
+// they make the same calls, whatever their values. So an order with a coupon, which also updates the table of coupons, gets a search of its
+// own, and an order of another product does not.
 /// <summary>The requests of the first runs: the distinct ones, and the others that may disturb each.</summary>
 internal sealed class RequestTargets
 {

@@ -10,6 +10,8 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
+// A route may count as checked only if nothing was left out silently. So a search notes here the outcome of each trial, and a gap for
+// everything that it could not try or compare. The table of routes in the report is computed from these logs.
 /// <summary>What the search of one request has tried, found and left out.</summary>
 internal sealed class TrialLog(Route route)
 {

@@ -7,6 +7,9 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
+// The first failing run of a test has many thread switches and stalls, of which one or two matter. Shrinking removes the others, and what
+// remains decides the rank: a failure that needs a stall is only a warning. The time is limited, so the findings at the top of the report
+// come first. The run of a request has a single fault, and needs no shrinking.
 /// <summary>Shrinks the findings of a campaign within a bounded effort, and repeats the first ones in a new process.</summary>
 internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options, TimeProvider clock)
 {

@@ -9,6 +9,14 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
+// A campaign is all that `simgraph test` does with one assembly:
+//
+//   1. It lists the tests.
+//   2. SeriesSource supplies runs to the Explorer, which executes them on its workers as it does for any scenario.
+//   3. SuiteFindings and RequestSearches turn the failed runs into one finding for each cause.
+//   4. FindingReview shrinks, repeats and records the findings.
+//
+// It prints nothing and starts no process itself, so its tests replace ITestAssembly with a script.
 /// <summary>Explores the tests of one assembly: runs their series as a campaign, and turns the failures into findings.</summary>
 /// <param name="assembly">Executes the runs.</param>
 /// <param name="options">What to explore.</param>

@@ -5,6 +5,9 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
+// One defect shows in many series. A test that fails alone also fails in every combination with others, and one static field can disturb
+// ten tests. So a failure is reported in its simplest setting, and dropped from the others: alone before together, and without faults
+// before with them. RequestCauses does the same for the trials of requests.
 /// <summary>Turns the failures of a campaign's series into findings, each cause once.</summary>
 internal static class SuiteFindings
 {

@@ -8,6 +8,8 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
+// A run has thousands of events, and a report has room for fifteen. The story keeps the failure and the switches and stalls that it
+// needs. Then it adds the nearest accesses to the fields that the threads share, such as the read and the write of a lost update.
 /// <summary>Selects the events of a test's run that explain its failure.</summary>
 internal sealed class TestStory
 {

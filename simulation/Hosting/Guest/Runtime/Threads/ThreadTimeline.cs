@@ -20,7 +20,8 @@ internal sealed class ThreadTimeline(Func<(long Events, TimeSpan At, long Step)>
     public string NameOf(Strand strand) => _names.GetValueOrDefault(strand) ?? (_names[strand] =
         _names.Count < Letters ? $"thread {(char)('A' + _names.Count)}" : FormattableString.Invariant($"thread {_names.Count + 1}"));
 
-    public ThreadEvent Add(Strand strand, ThreadEventKind kind, string text, string? target = null, long wallTicks = 0, string? place = null)
+    public ThreadEvent Add(
+        Strand strand, ThreadEventKind kind, string text, string? target = null, long wallTicks = 0, string? place = null)
     {
         if (_events.Count >= 2 * EventsKept)
         {

@@ -9,6 +9,9 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
+// This class connects the trials of requests with a campaign. It makes a RequestSearch for each distinct request of the first runs, lets
+// RouteSchedule decide whose run is next, and collects the findings and the coverage. Every shard selects the searches of all shards,
+// because its own may need another one: a defect of a single route explains the failed overlap of that route with a second.
 /// <summary>The searches of all distinct requests of an assembly.</summary>
 internal sealed class RequestSearches
 {

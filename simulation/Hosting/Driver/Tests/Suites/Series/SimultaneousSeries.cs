@@ -9,6 +9,9 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
+// An overlap holds one call to a server, and so finds the races in a database. It cannot find those in memory, such as two requests that
+// add to the Dictionary of a singleton. For these, the copies run freely under the race detector. A suspected race is reported only if a
+// second run, which steers the two threads to its lines, shows it again.
 /// <summary>Gives each route a run with simultaneous copies of one request, and each new race a steered run that confirms it.</summary>
 internal sealed class SimultaneousSeries : RunSeries
 {
