@@ -56,6 +56,7 @@ internal sealed partial class HttpConversation : Conversation
             Address = target,
             Body = body.ToString(),
             Result = ResultIn(answer),
+            Creates = answer.StartsWith("HTTP/1.1 201"u8) || answer.StartsWith("HTTP/1.1 202"u8),
             IsIdempotent = method is "PUT" or "DELETE",
             IdempotencyKey = method is "PUT" or "DELETE" ? $"{target} {body.Hash}" : KeyIn(request),
         };

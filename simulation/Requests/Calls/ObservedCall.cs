@@ -89,6 +89,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The whole body of the answer to such a call, if its status is 200.</summary>
     public string? Result { get; init; }
 
+    /// <summary>Whether the server has answered that it has created something, or has started work: with status 201 or 202.</summary>
+    public bool Creates { get; init; }
+
     /// <summary>Whether its protocol allows sending it again, as HTTP does for PUT.</summary>
     public bool IsIdempotent { get; init; }
 

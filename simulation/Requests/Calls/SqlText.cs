@@ -71,6 +71,9 @@ internal static partial class SqlText
     /// <summary>Whether it asks for, or releases, a lock that outlasts transactions; null if it does neither.</summary>
     public static bool? TakesLock(string shape) => SessionLock.Match(shape) is { Success: true } use ? use.Groups["take"].Success : null;
 
+    /// <summary>Whether a change answers with values of its rows.</summary>
+    public static bool ReturnsRows(string shape) => Mentions(shape, "RETURNING");
+
     public static bool ReadsTable(string shape) => From.IsMatch(shape);
 
     /// <summary>Whether a statement has an identifier, with or without quotes.</summary>

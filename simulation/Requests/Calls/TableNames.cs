@@ -15,6 +15,9 @@ internal static partial class TableNames
     [GeneratedRegex(@"\b(?:INTO|(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM|COPY)" + Table, Options)]
     private static partial Regex Target { get; }
 
+    [GeneratedRegex(@"\b(?:(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM)" + Table, Options)]
+    private static partial Regex ModifiedTable { get; }
+
     [GeneratedRegex(Identifier + @"\s+IS\s+(?:NOT\s+)?NULL", Options)]
     private static partial Regex NullTest { get; }
 
@@ -38,6 +41,9 @@ internal static partial class TableNames
     public static bool IsRead(string table, ObservedCall call) => ReadBy(call).Any(name => Matches(name, table));
 
     public static bool IsWritten(string table, ObservedCall call) => WrittenBy(call).Any(name => Matches(name, table));
+
+    /// <summary>Whether a statement updates or deletes rows of a table.</summary>
+    public static bool IsModified(string table, ObservedCall call) => Find(ModifiedTable, call).Any(name => Matches(name, table));
 
     /// <summary>Whether a statement asks if a column is null.</summary>
     public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));

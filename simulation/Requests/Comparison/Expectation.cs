@@ -17,6 +17,7 @@ internal sealed class Expectation
     /// <param name="partner">The index of the partner; null for a second copy.</param>
     public Expectation(RequestPlan plan, int? partner)
     {
+        // The references of other partners play no part. Each reference begins with one request alone, and may add a second.
         TrialResult[] references = [.. plan.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)];
         TrialResult[] sequences = [.. references.Where(one => one.Trial.Partner == partner).Where(static one => one.Second is not null)];
         ILookup<bool, RequestOutcome> firsts = references.ToLookup(IsPartnerFirst, static one => one.First);
@@ -28,6 +29,8 @@ internal sealed class Expectation
         Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
         Answers = new AnswerReader(alone);
         OtherAnswers = partnerAlone is [] ? Answers : new AnswerReader(partnerAlone);
+
+        // The reader learns what is generated from groups of executions that have sent the same requests.
         Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsAccepted, IsQuery ? null : Alone);
         Once = Reader.Read(Alone);
 
@@ -121,6 +124,10 @@ internal sealed class Expectation
     public bool IsWrittenByRefusals(string table) => Orders.Where(order => !AcceptsSecond(order))
         .Any(order => Reader.Read(order.Second!).Without(Reader.Read(order.First)).Has(part => part.Subject == table));
 
+    /// <summary>Whether a change raises a number by one beside another change of its row, as a version does.</summary>
+    public bool MayBeVersion(EffectPart change) => Once.At(change).Where(static usual => usual.Growth == 1).Any(counter =>
+        Once.Where(static other => !other.IsTimestamp).Has(other => other != counter && ReferenceEquals(other.Row, counter.Row)));
+
     /// <summary>
     /// Returns the calls that a repetition sends to other services again, although it finds all rows as it would leave them. For example,
     /// each <c>PUT /jobs/7/done</c> starts the next job. Calls with a repeated key count once, and so are not among them.
@@ -128,12 +135,24 @@ internal sealed class Expectation
     /// <param name="both">The effect of a complete request and of its repetition.</param>
     public Effect CallsSentAgainIn(Effect both)
     {
-        if (Once.Rows.IsEmpty || !both.Rows.WithoutTimestamps().Is(Once.Rows.WithoutTimestamps()))
+        if (Once.Rows.IsEmpty || !StateOf(both).Is(StateOf(Once)))
         {
             return Effect.None;
         }
 
-        return both.DuplicatesOf(Once).Where(static part =>
+        return both.DuplicatesOf(Once).Where(static part => !part.IsMessage).Where(static part =>
             part.Call is { Protocol.Role: ServerRole.Service, IsIdempotent: false, Owner: not CallOwners.Background });
+
+        Effect StateOf(Effect effect) => effect.Rows.Where(part => !MayBeVersion(part)).WithoutTimestamps();
+    }
+
+    /// <summary>
+    /// Whether the answers of a server show that each such call does something new: it says so by its status, or it returns another
+    /// receipt each time. An update of a search index, in contrast, is answered with the same 200 again and again.
+    /// </summary>
+    public bool StartsNewWork(EffectPart call)
+    {
+        ObservedCall[] usual = [.. Known.At(call).Select(static part => part.Call!)];
+        return usual.Any(static one => one.Creates) || usual.DistinctBy(static one => one.Result).Skip(1).Any();
     }
 }

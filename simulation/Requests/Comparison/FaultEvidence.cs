@@ -27,13 +27,19 @@ internal sealed class FaultEvidence
         HasFailed = evidence.Answer >= (evidence.IsBackground ? AnswerKind.Error : AnswerKind.OtherFlag);
         MayHaveFailed = HasFailed || evidence is { IsDirect: true } or { IsBackground: false, Answer: AnswerKind.OtherText };
 
+        // First set aside what an error handler has written. The rest is compared with the usual effect.
         ObservedCall[] handling = [.. evidence.CallsAfterFault.Where(IsOfErrorHandler)];
         HandlerWrites = evidence.Committed.Where(MayDescribeFailure).Where(part => handling.Any(part.MayBeMadeBy));
         Regular = evidence.Committed.Without(HandlerWrites);
         Retried = evidence.Trial.Second is { } retry ? evidence.Expected.Reader.Read(retry).Without(HandlerWrites) : null;
+
+        // A surplus is a further part at a usual place, or a usual place with another value, or something else.
+        Effect surplus = Regular.Without(Once), withOtherValue = surplus.Without(Regular.Beyond(Once));
         Duplicates = Regular.DuplicatesOf(Once);
-        Doubled = Regular.Without(Once).Without(Regular.Beyond(Once)).Where(IsDoubled);
-        Unusual = Regular.Without(Once).Without(Duplicates).Without(Doubled);
+        Doubled = withOtherValue.Where(IsDoubled);
+        Unusual = surplus.Without(Duplicates).Without(Doubled);
+
+        // A balance that has changed by 60 instead of 30 does not lack the 30.
         Missing = Once.Without(Regular).Beyond(Doubled);
         Refunds = Missing.Where(static part => part.Growth is not null)
             .Where(part => !evidence.Committed.At(part).Any())

@@ -17,7 +17,13 @@ internal sealed class Compensation : Doubt
             return false;
         }
 
-        return SendsFurtherCall(evidence.Fault!) || MarksAsCancelled(evidence.Fault!);
+        if (SendsFurtherCall(evidence.Fault!))
+        {
+            return true;
+        }
+
+        // A mark in a row does not take back a call that has now arrived twice.
+        return MarksAsCancelled(evidence.Fault!) && !LookupCall.RetryRepeatsChange(evidence);
     }
 
     public override string Condition(Breach breach, Evidence evidence) => SendsFurtherCall(evidence.Fault!)

@@ -22,7 +22,7 @@ internal sealed class FailureRecord : Doubt
         return breach.Harm switch
         {
             Harm.Copy => IsNoCopyOfUsualRow(breach.Difference, evidence),
-            Harm.Remains => OnlyAddsToUsualEffect(evidence.Fault!) || LeavesHarmlessDraft(evidence.Fault!),
+            Harm.Remains => OnlyAddsToUsualEffect(evidence.Fault!) || LeavesHarmlessDraft(evidence),
             _ => false,
         };
     }
@@ -52,6 +52,7 @@ internal sealed class FailureRecord : Doubt
 
     private static bool OnlyAddsToUsualEffect(FaultEvidence fault) => fault is { Missing.IsEmpty: true, DeletesRow: false };
 
-    // A draft that keeps the retry from doing the work is not harmless. See LaterCompletion.
-    private static bool LeavesHarmlessDraft(FaultEvidence fault) => fault.LeavesUnfinishedRow() && !fault.RetryLeavesGap;
+    // A draft is not harmless if it keeps the retry from doing the work, or if the bank has already charged for it.
+    private static bool LeavesHarmlessDraft(Evidence evidence) =>
+        evidence.Fault is { RetryLeavesGap: false } fault && fault.LeavesUnfinishedRow() && !LookupCall.RetryRepeatsChange(evidence);
 }

@@ -24,7 +24,7 @@ internal sealed class LaterCompletion : Doubt
 
         if (breach.Harm == Harm.Remains)
         {
-            return fault.LeavesUnfinishedRow();
+            return fault.LeavesUnfinishedRow() && !LookupCall.RetryRepeatsChange(evidence);
         }
 
         if (breach.Harm != Harm.Loss)

@@ -38,20 +38,24 @@ internal sealed class LockExpires : Doubt
     {
         Harm.Blockage => LooksTemporary(evidence) || evidence.LateSuccess is not null,
         Harm.Remains => OnlyTakesLease(evidence.Fault!),
+        Harm.Unfinished => evidence.Trial.RetryMinutes is not null && RetryHelps(evidence),
         _ => false,
     };
 
     public override string Condition(Breach breach, Evidence evidence)
     {
-        if (evidence.LateSuccess is not null)
+        if (evidence is { LateSuccess: not null } or { Trial.RetryMinutes: not null })
         {
-            return "clients can wait until the request works again";
+            return "clients repeat the request until it works again";
         }
 
         return breach.Harm == Harm.Remains ? "this is a lease that expires" : "a circuit breaker, a limit or a lock expires later";
     }
 
-    public override Experiment? ExperimentFor(Breach breach, Evidence evidence) => Experiment.Wait;
+    public override Experiment? ExperimentFor(Breach breach, Evidence evidence) =>
+        breach.Harm == Harm.Unfinished ? null : Experiment.Wait;
+
+    private static bool RetryHelps(Evidence evidence) => Experiment.Retry.ResultIn(evidence).Helps == true;
 
     private static bool OnlyTakesLease(FaultEvidence fault)
     {

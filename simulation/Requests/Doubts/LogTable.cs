@@ -16,20 +16,15 @@ internal sealed class LogTable : DoubtAboutChanges
 
     public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
     {
-        if (!change.IsInsertion || !FitsTrial(change, breach, evidence))
-        {
-            return false;
-        }
-
         Expectation expected = evidence.Expected;
-        bool hasOtherPurpose = expected is { IsQuery: true } or { Once.IsEmpty: true }
-            || expected.Once.Where(part => !breach.Difference.At(part).Any()).HasData;
-        if (!hasOtherPurpose)
+        if (!IsEntry(change, expected) || !FitsTrial(change, breach, evidence))
         {
             return false;
         }
 
-        return expected.IsWrittenByRefusals(change.Subject) || IsUnused(change.Subject, expected);
+        // If a request has nothing but such rows, they are its purpose.
+        Effect purpose = expected.Once.Where(part => !breach.Difference.At(part).Any() || !IsEntry(part, expected));
+        return purpose.HasData || expected is { IsQuery: true } or { Once.IsEmpty: true };
     }
 
     // One log serves many routes, so they share one finding. Leaving the table out would also hide the loss of its rows.
@@ -41,11 +36,26 @@ internal sealed class LogTable : DoubtAboutChanges
             return breach with { Site = Breach.CauseOf(tables) };
         }
 
-        return breach with { SharedCause = Breach.CauseOf(tables), AcceptableTable = tables is [var only] ? only : null };
+        // A larger number may be the ID of a user, but also an amount, so the report does not suggest to ignore such a table.
+        bool hasLargeNumber = breach.Difference.Parts.SelectMany(row => NumbersOf(row, evidence.Expected))
+            .Any(static cell => !Values.MayBeLabel(cell.New));
+        string? acceptable = tables is [var only] && !hasLargeNumber ? only : null;
+        return breach with { SharedCause = Breach.CauseOf(tables), AcceptableTable = acceptable };
     }
 
     protected override string Condition(Effect excused, Breach breach) =>
         breach.Harm == Harm.Loss ? $"{NamesOf(excused)} is a log that may lack a row" : $"{NamesOf(excused)} only records attempts";
+
+    private static bool IsEntry(EffectPart change, Expectation expected)
+    {
+        // A lock or a payment is inserted too, but the request then deletes or updates it.
+        if (!change.IsInsertion || expected.Alone.Calls.Any(call => TableNames.IsModified(change.Subject, call)))
+        {
+            return false;
+        }
+
+        return expected.IsWrittenByRefusals(change.Subject) || IsUnused(change.Subject, expected);
+    }
 
     private static bool FitsTrial(EffectPart row, Breach breach, Evidence evidence)
     {
@@ -70,15 +80,12 @@ internal sealed class LogTable : DoubtAboutChanges
     private static bool DescribesEvent(EffectPart row, Expectation expected)
     {
         HashSet<string?> newTables = [.. expected.Once.Where(static part => part.IsInsertion).Tables];
-        if (row.Cells.Any(cell => newTables.Contains(cell.Column?.References)))
-        {
-            return false;
-        }
-
-        return row.Cells.Where(static cell => cell is { IsKey: false, IsTimestamp: false })
-            .Where(static cell => Values.NumberOf(cell.New) is null && Values.TimeOf(cell.New) is null)
-            .Any(static cell => !Guid.TryParse(cell.New, out _));
+        return HasWords(row) && !row.Cells.Any(cell => newTables.Contains(cell.Column?.References));
     }
+
+    private static bool HasWords(EffectPart row) => row.Cells.Where(static cell => cell is { IsKey: false, IsTimestamp: false })
+        .Where(static cell => Values.NumberOf(cell.New) is null && Values.TimeOf(cell.New) is null)
+        .Any(static cell => !Guid.TryParse(cell.New, out _));
 
     private static bool IsUnused(string table, Expectation expected)
     {
@@ -101,8 +108,30 @@ internal sealed class LogTable : DoubtAboutChanges
         return !isReferenced && !isReturned && !changes.Has(row => HasAmount(row, expected));
     }
 
-    // A log has numbers too: the status of the answer, and the keys of the rows that the request has changed, or to which those refer.
+    // Beside its words, an entry of a log has numbers too, such as the ID of a user. A number is an amount if it has a fraction or a sign,
+    // or if the request also adds it to a balance, stores it elsewhere, or sends it to another service.
     private static bool HasAmount(EffectPart row, Expectation expected)
+    {
+        decimal[] numbers = [.. NumbersOf(row, expected).Select(static cell => Values.NumberOf(cell.New)!.Value)];
+        if (!HasWords(row))
+        {
+            return numbers is not [];
+        }
+
+        Effect others = expected.Once.Where(part => part.Subject != row.Subject);
+        HashSet<decimal?> usedElsewhere =
+        [
+            .. others.Parts.Select(static part => part.Growth is { } growth ? Math.Abs(growth) : (decimal?)null),
+            .. others.Where(static part => !part.IsUpdate).Parts.SelectMany(static part => part.Cells)
+                .Where(static cell => cell is { IsKey: false, Mask: Mask.None }).Select(static cell => Values.NumberOf(cell.New)),
+        ];
+
+        // The number 1 occurs everywhere by chance.
+        return numbers.Any(number => number is { Scale: > 0 } or < 0 || (number > 1 && usedElsewhere.Contains(number)));
+    }
+
+    /// <summary>Returns the numbers of a row, except the status of the answer and the keys of the request's other rows.</summary>
+    private static IEnumerable<Cell> NumbersOf(EffectPart row, Expectation expected)
     {
         RowChange[] others = [.. expected.Alone.Rows.Where(other => other.Table != row.Subject)];
         HashSet<string?> labels =
@@ -114,6 +143,6 @@ internal sealed class LogTable : DoubtAboutChanges
         ];
         return row.Cells.Where(static cell => cell is { Column: not null, IsKey: false, Mask: Mask.None })
             .Where(cell => !labels.Contains(cell.New))
-            .Any(static cell => Values.NumberOf(cell.New) is not (null or 0));
+            .Where(static cell => Values.NumberOf(cell.New) is not (null or 0));
     }
 }

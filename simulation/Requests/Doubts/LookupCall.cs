@@ -7,7 +7,8 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A POST may only ask a question, so that it can be lost or repeated. Examples are a search, a geocoder, a GraphQL query, and the request
-/// for an OAuth token. A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list or measurement.
+/// for an OAuth token. A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list, measurement or
+/// decision.
 /// </summary>
 internal sealed partial class LookupCall : DoubtAboutChanges
 {
@@ -26,6 +27,10 @@ internal sealed partial class LookupCall : DoubtAboutChanges
         ObservedCall[] usual = [.. expected.Once.Calls.At(change).Select(static part => part.Call!)];
         return usual is not [] && Array.TrueForAll(usual, call => IsSafeByProtocol(call) || AnswersLikeLookup(call, expected));
     }
+
+    /// <summary>Whether the retry of the client has sent a call again that may be more than a lookup.</summary>
+    public static bool RetryRepeatsChange(Evidence evidence) =>
+        evidence.Fault?.Retried?.DuplicatesOf(evidence.Once).Calls.Has(call => !MayBeLookup(call, evidence.Expected)) == true;
 
     public override bool Excuses(EffectPart change, Breach breach, Evidence evidence) => MayBeLookup(change, evidence.Expected);
 
@@ -47,7 +52,20 @@ internal sealed partial class LookupCall : DoubtAboutChanges
             return false;
         }
 
-        return news.Any(IsMeasurement) || news.Any(static cell => cell.IsInList);
+        if (news.Any(IsMeasurement) || news.Any(static cell => cell.IsInList))
+        {
+            return true;
+        }
+
+        return news.Any(static cell => bool.TryParse(cell.New, out _)) && IsCheckBeforeWrite(call, sent, expected);
+    }
+
+    // A request asks whether a token or an address is valid before it writes. A payment comes first too, but it names an amount.
+    private static bool IsCheckBeforeWrite(ObservedCall call, HashSet<string?> sent, Expectation expected)
+    {
+        IEnumerable<ObservedCall> beforeFirstWrite = expected.Alone.Calls.TakeWhile(static one => !TableNames.WrittenBy(one).Any());
+        bool comesFirst = !expected.Once.Rows.IsEmpty && beforeFirstWrite.Any(one => one.Name == call.Name);
+        return comesFirst && sent.All(static value => Values.NumberOf(value) is null);
     }
 
     // Such as a latitude or an exchange rate. The caller may store it, but it is no receipt.

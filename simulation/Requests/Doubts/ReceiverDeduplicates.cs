@@ -17,11 +17,27 @@ internal sealed class ReceiverDeduplicates : Doubt
             return false;
         }
 
-        return IsSentByWorker(breach, evidence) || breach.Difference.HasOnly(static part => part.Call is { IsIdempotent: true });
+        return FindCondition(breach, evidence) is not null;
     }
 
-    public override string Condition(Breach breach, Evidence evidence) =>
-        IsSentByWorker(breach, evidence) ? "the receiver recognizes duplicates" : "the first call leaves nothing that matters";
+    public override string Condition(Breach breach, Evidence evidence) => FindCondition(breach, evidence)!;
 
-    private static bool IsSentByWorker(Breach breach, Evidence evidence) => evidence.Expected.IsBackground(breach.Difference);
+    private static string? FindCondition(Breach breach, Evidence evidence)
+    {
+        if (evidence.Expected.IsBackground(breach.Difference))
+        {
+            return "the receiver recognizes duplicates";
+        }
+
+        if (breach.Difference.HasOnly(static part => part.Call is { IsIdempotent: true }))
+        {
+            return "the first call leaves nothing that matters";
+        }
+
+        // A PUT often passes its new state on to a search index or a cache, whose API takes a POST.
+        bool isOfRepeatedRequest = evidence.Fault is { Missing.IsEmpty: true, Duplicates.IsEmpty: true };
+        return isOfRepeatedRequest && !breach.Difference.Has(evidence.Expected.StartsNewWork)
+            ? "the second call only replaces what the first has stored"
+            : null;
+    }
 }

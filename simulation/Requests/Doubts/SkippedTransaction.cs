@@ -26,6 +26,8 @@ internal sealed class SkippedTransaction : Doubt
     public override string Condition(Breach breach, Evidence evidence) => evidence.Expected.Alone switch
     {
         { FakedGuard: { } fake } => $"the real {fake} is a lock or a transaction",
+        { SkippedTransaction: { } middleware } when evidence.Overlap is not null =>
+            $"the transaction of {middleware}, which the test skips, is isolated enough to prevent it",
         { SkippedTransaction: { } middleware } => $"the transaction of {middleware}, which the test skips, prevents it",
         _ => "a pipeline that the test skips surrounds the handler with a transaction",
     };

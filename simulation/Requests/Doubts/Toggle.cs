@@ -5,33 +5,57 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A second request undoes the first, as with a button for "follow". Two overlapping copies then switch it once, and not on and off again.
-/// That is what a user wants who has clicked twice.
+/// That is what a user wants who has clicked twice. All parts must be switched alike: one row in "likes" with a count of two is an error.
 /// </summary>
-internal sealed class Toggle : Doubt
+internal sealed class Toggle : DoubtAboutChanges
 {
     public override string Name => "toggle";
 
-    public override bool AppliesTo(Breach breach, Evidence evidence)
+    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
     {
-        Effect once = evidence.Once, twice = evidence.Expected.Twice;
-        if (evidence.Overlap is not { IsPair: false } || !evidence.Committed.Is(once))
+        if (evidence.Overlap is not { IsPair: false })
         {
             return false;
         }
 
-        // A toggle may also set and clear a time, or leave the time of its latest change.
-        bool isUndone = once.Rows.HasData ? !twice.Rows.HasData : twice.IsEmpty;
-        if (isUndone)
+        Effect switched = evidence.Once.Where(part => IsUndone(part, evidence.Expected));
+        Effect committedThere = evidence.Committed.Where(part => switched.At(part).Any());
+        if (switched.IsEmpty || !committedThere.Is(switched))
         {
-            return true;
+            return false;
         }
 
-        // A row that is deleted and inserted again has another key, so the two changes do not cancel.
-        string[] deleted = twice.Where(static part => part.IsDeletion).Tables;
-        string[] inserted = twice.Where(static part => part.IsInsertion).Tables;
-        bool onlyReplacesRows = twice.WithoutTimestamps().HasOnly(static part => part is { IsDeletion: true } or { IsInsertion: true });
-        return onlyReplacesRows && deleted.SequenceEqual(inserted) && !once.Has(static part => part.IsInsertion);
+        // The sequence inserts a deleted row again, and may note when it has switched back.
+        bool isInsertedAgain = change.IsInsertion && !evidence.Committed.At(change).Any()
+            && switched.Has(part => part.IsDeletion && part.Subject == change.Subject);
+        return switched.At(change).Any() || isInsertedAgain || change.IsTimestamp;
     }
 
-    public override string Condition(Breach breach, Evidence evidence) => "both clients want the same state";
+    protected override string Condition(Effect excused, Breach breach) => "both clients want the same state";
+
+    private static bool IsUndone(EffectPart change, Expectation expected)
+    {
+        (Effect once, Effect twice) = (expected.Once, expected.Twice);
+        if (change.IsDeletion)
+        {
+            // The row returns with another key.
+            return InsertsIntoTable(twice) && !InsertsIntoTable(once);
+        }
+
+        return twice.At(change).ToArray() switch
+        {
+            [] => !change.IsCall,
+            [var row] => change.IsInsertion && HasOppositeFlag(change, row),
+            _ => false,
+        };
+
+        bool InsertsIntoTable(Effect effect) => effect.Has(part => part.IsInsertion && part.Subject == change.Subject);
+    }
+
+    // The second request keeps the row, and marks it as inactive, or with the time of its deletion.
+    private static bool HasOppositeFlag(EffectPart first, EffectPart second)
+    {
+        Cell[] differing = [.. second.Cells.Where(cell => !first.Cells.Any(old => (old.Path, old.Compared) == (cell.Path, cell.Compared)))];
+        return differing is not [] && differing.All(static cell => cell.IsTimestamp || Values.IsFlag(cell.New));
+    }
 }

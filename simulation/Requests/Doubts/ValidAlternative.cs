@@ -31,8 +31,12 @@ internal sealed class ValidAlternative : Doubt
         evidence.Trial.IsResumed ? "this later state is a valid end of the work" : "both values are valid";
 
     // If the rows say that the resumed job is done, and yet a change is missing, no other state explains that.
-    private static bool EndsInOtherState(Evidence evidence) =>
-        evidence.Trial.IsResumed && evidence.Fault is not { Unusual.IsEmpty: true, HandlerWrites.IsEmpty: true, Regular.IsEmpty: false };
+    private static bool EndsInOtherState(Evidence evidence)
+    {
+        FaultEvidence fault = evidence.Fault!;
+        bool looksDone = !fault.Regular.IsEmpty && fault.Unusual.Plus(fault.HandlerWrites).IsEmpty;
+        return evidence.Trial.IsResumed && !looksDone;
+    }
 
     private static bool OnlyValuesDiffer(Breach breach, Evidence evidence)
     {

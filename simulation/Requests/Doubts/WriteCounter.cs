@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -14,10 +15,13 @@ internal sealed class WriteCounter : DoubtAboutChanges
 
     public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
     {
-        // A fault adds attempts. But if two requests both succeed, a counter that has missed one of them is a lost update.
+        // A fault adds attempts. But if two requests both succeed, a counter that has missed one of them is a lost update. The
+        // exception is the version of a toggle, which two overlapping clicks switch only once.
         if (evidence.Overlap is { HasRefusal: false })
         {
-            return IsConcurrencyToken(change, evidence.Expected);
+            bool rowIsToggled = breach.Difference.Where(other => other.Subject == change.Subject)
+                .Has(other => other.IsUpdate && !evidence.Expected.Twice.At(other).Any());
+            return IsConcurrencyToken(change, evidence.Expected) || (rowIsToggled && evidence.Expected.MayBeVersion(change));
         }
 
         if (change.IsInsertion)
@@ -76,21 +80,30 @@ internal sealed class WriteCounter : DoubtAboutChanges
         return isTooHigh && MayLimitRate(counter, evidence.Expected);
     }
 
-    // A rate limit counts the request before it does anything else, in a row that has nothing to do with its other changes. A count of
-    // likes, in contrast, stands in the row of the post to which the new like refers.
+    // A rate limit counts the request before it does anything else. Its row is either unrelated to the other changes, or has nothing but
+    // the count and a key, and the request reads that count. A count of likes, in contrast, stands in the post to which the like refers.
     private static bool MayLimitRate(EffectPart counter, Expectation expected)
     {
         ObservedCall? firstWrite = expected.Alone.Calls.FirstOrDefault(static call => TableNames.WrittenBy(call).Any());
-        if (firstWrite is null || !counter.MayBeMadeBy(firstWrite) || counter.Row!.IsReferenced)
+        Effect purpose = expected.Once.Where(part => part.Subject != counter.Subject);
+        if (firstWrite is null || !counter.MayBeMadeBy(firstWrite) || !purpose.HasData)
         {
             return false;
         }
 
-        Effect purpose = expected.Once.Where(part => part.Subject != counter.Subject);
+        RowChange row = counter.Row!;
         bool isMentioned = purpose.Parts.SelectMany(static part => part.Cells)
-            .Where(static cell => cell is { IsKey: false, Mask: Mask.None })
-            .Any(cell => Values.NumberOf(cell.New) is not null && cell.New == counter.Row.Key);
-        return purpose.HasData && !isMentioned;
+            .Any(cell => cell is { IsKey: false, Mask: Mask.None } && cell.New == row.Key);
+        if (!isMentioned && !row.IsReferenced)
+        {
+            return true;
+        }
+
+        bool hasOtherData = row.Unchanged.Where(column => !TableNames.IsCompared(column.Name, firstWrite))
+            .Any(static column => !column.IsKey && Values.TimeOf(column.Old) is null);
+        bool isRead = expected.Alone.Calls.Any(call => TableNames.IsRead(row.Table, call))
+            || firstWrite.Statements.Any(SqlText.ReturnsRows);
+        return isRead && !hasOtherData;
     }
 
     // A row that the request inserts itself, such as a job, ends with attempts = 2 instead of 1. All other changes must be right, because
@@ -98,12 +111,14 @@ internal sealed class WriteCounter : DoubtAboutChanges
     private static bool HasOnlyHigherCount(EffectPart row, Evidence evidence)
     {
         Effect actual = evidence.Fault?.Retried ?? evidence.Committed;
-        if (actual.Without(evidence.Once).At(row).ToArray() is not [var own] || evidence.Once.Without(actual).Parts is not [var usual])
+        Effect missing = evidence.Once.Without(actual), surplus = actual.Without(evidence.Once);
+        if (missing.Parts is not [var usual] || surplus.At(usual).ToArray() is not [var own])
         {
             return false;
         }
 
-        if (usual.Place != own.Place || !evidence.Once.Without(new Effect([usual])).HasData)
+        bool hasDoneOtherWork = evidence.Once.Without(missing).HasData;
+        if (row.Place != usual.Place || !hasDoneOtherWork)
         {
             return false;
         }

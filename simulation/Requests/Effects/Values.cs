@@ -19,6 +19,9 @@ internal static class Values
         && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out DateTimeOffset time)
             ? time : null;
 
+    /// <summary>Whether it is true or false, in the form of any database.</summary>
+    public static bool IsFlag(string? text) => text is "t" or "f" or "0" or "1" || bool.TryParse(text, out _);
+
     /// <summary>Whether it may name a state: a text, a flag, or a number that is as small as those of an enum.</summary>
     public static bool MayBeLabel(string? text) =>
         NumberOf(text) is { } number ? number is >= -1 and <= CodeMax && number.Scale == 0 : text is not null;

@@ -48,11 +48,18 @@ internal sealed class DoubleUse : RequestRule
         ];
         return answers.Pair(both.Answer, both.OtherAnswer)
             .Where(static pair => pair.First.New != pair.Second.New)
+            .Where(pair => !IsVersionOfRow(pair.First, evidence) && !IsVersionOfRow(pair.Second, evidence))
             .Select(static pair => pair.First)
             .Where(AnswerReader.IsIssued)
             .Where(member => !alsoInRefusal.Contains(member.Path))
             .Any(static member => MayGrantAccess(member.New!));
     }
+
+    // An ETag replaces the old one in its row. So does a rotated refresh token, but by that column the request has found the row.
+    private static bool IsVersionOfRow(Cell member, Evidence evidence) => evidence.Committed.Where(static part => part.IsUpdate)
+        .Parts.Select(static part => part.Cells[0])
+        .Where(cell => cell.Old is not null && cell.New == member.New?.Trim('"'))
+        .Any(cell => !evidence.Expected.Alone.Calls.Where(static call => !call.Writes).Any(read => TableNames.IsCompared(cell.Name, read)));
 
     // A generated number is a key or a duration, a text with spaces is a message, and the W3C's form is that of a trace.
     private static bool MayGrantAccess(string value)
@@ -74,35 +81,47 @@ internal sealed class DoubleUse : RequestRule
 
         Effect spent = evidence.Once.Where(part => TableNames.Matches(TableNames.ReadBy(lookup).First(), part.Subject));
         bool changesOtherData = evidence.Once.Without(spent).Has(static part => part.IsUpdate);
-        return changesOtherData && spent.HasOnly(IsMark) && IsFoundByCode(spent.Parts[0].Row!, lookup);
+        return changesOtherData && spent.HasOnly(change => IsMark(change, lookup)) && IsFoundByCode(spent.Parts[0].Row!, lookup);
     }
 
-    private static bool IsMark(EffectPart change)
+    private static bool IsMark(EffectPart change, ObservedCall lookup)
     {
-        if (change is { IsDeletion: true } or { IsTimestamp: true })
+        if (!change.IsUpdate)
         {
-            return true;
+            return change.IsDeletion;
         }
 
-        string? value = change.IsUpdate ? change.Cells[0].New : null;
-        return value is "t" or "f" or "0" or "1" || bool.TryParse(value, out _) || Values.TimeOf(value) is not null;
+        // A flag, the time of the use, or a state that the lookup asks for, as in WHERE code = ? AND state = 'open'.
+        Cell cell = change.Cells[0];
+        bool isTime = cell.IsTimestamp || Values.TimeOf(cell.New) is not null;
+        return Values.IsFlag(cell.New) || isTime || TableNames.IsCompared(cell.Name, lookup);
     }
 
     private static bool IsFoundByCode(RowChange row, ObservedCall lookup)
     {
-        IEnumerable<ColumnChange> kept = row.Kind == RowChangeKind.Deleted ? row.Columns : row.Unchanged;
-        ColumnChange[] compared = [.. kept.Where(column => TableNames.IsCompared(column.Name, lookup))];
-        string[] values = [.. compared.Where(static column => !column.IsKey).Select(static column => column.Old).OfType<string>()];
-
-        // Beside a key, a plain word is only a filter, as in WHERE id = 7 AND kind = 'invitation'.
+        // A request may spend its code by clearing it.
+        ColumnChange[] compared = [.. row.Columns.Concat(row.Unchanged).Where(column => TableNames.IsCompared(column.Name, lookup))];
         bool hasKey = compared.Any(static column => column.IsKey);
-        return values.Where(MayBeCode).Any(value => !hasKey || value.Any(char.IsDigit));
+        return compared.Where(static column => !column.IsKey).Any(column => MayBeCode(column.Old ?? string.Empty, hasKey));
     }
 
-    // An address, a name or a small number identifies a row too, but others know it.
-    private static bool MayBeCode(string value)
+    // An address, a slug or a small number identifies a row too, but others know it.
+    private static bool MayBeCode(string value, bool isBesideKey)
     {
-        const int LengthMin = 6;
-        return value.Length >= LengthMin && value.AsSpan().IndexOfAny('@', ' ') < 0;
+        const int LengthMin = 6, RandomLengthMin = 16;
+        if (value.Length < LengthMin || value.AsSpan().ContainsAny('@', ' '))
+        {
+            return false;
+        }
+
+        if (value.Any(char.IsDigit))
+        {
+            return true;
+        }
+
+        // Beside a key, a plain word is only a filter, as in WHERE id = 7 AND kind = 'INVITATION'.
+        bool isInCapitals = !value.Any(char.IsLower);
+        bool looksRandom = value.Length >= RandomLengthMin && value.Any(char.IsUpper);
+        return looksRandom || (isInCapitals && !isBesideKey);
     }
 }

@@ -36,10 +36,10 @@ internal sealed class PartialWrite : RequestRule
             return null;
         }
 
-        // If the retry only sends a call again, DuplicateCall says that more precisely.
+        // If the retry only sends a call again, DuplicateCall says that more precisely. A deleted row is a harm of its own.
         if (!fault.CallsOfRetry.IsEmpty)
         {
-            return null;
+            return fault.DeletesRow ? CheckTemporaryRemains(fault) : null;
         }
 
         if (fault.Missing.IsEmpty && !fault.Unusual.HasData)

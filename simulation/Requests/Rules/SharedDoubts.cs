@@ -8,7 +8,7 @@ internal static class SharedDoubts
 {
     /// <summary>These depend on the test or on the kind of request, and not on what is wrong.</summary>
     public static IReadOnlyList<Doubt> OfAllRules { get; } =
-        [new AbruptEnd(), new SkippedTransaction(), new CaughtFailure(), new OptionalQuery()];
+        [new SkippedTransaction(), new AbruptEnd(), new CaughtFailure(), new OptionalQuery()];
 
     /// <summary>For every <see cref="Harm.Conflict"/>, so that the rules about overlaps agree on what is an error.</summary>
     public static IReadOnlyList<Doubt> OfConflicts { get; } =

@@ -69,7 +69,9 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
 
         static string RowsAfterFailures(RequestReport report) => string.Join(", ", report.Trials
             .Where(static one => one.Trial.Kind is CallFailureTrial)
-            .Select(static one => one.First.Status == 500 ? $"{one.Trial.Kind.Fault} {one.First.Rows.Count}" : $"status {one.First.Status}"));
+            .Select(static one => one.First.Status == 500
+                ? $"{one.Trial.Kind.Fault} {one.First.Rows.Count}"
+                : $"status {one.First.Status}"));
     }
 
     [Fact]

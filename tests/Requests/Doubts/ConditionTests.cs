@@ -11,11 +11,11 @@ namespace SimGraph.Tests.Requests.Doubts;
 /// <summary>A condition that can be tried is tried, and only a condition that fits the evidence is printed.</summary>
 public sealed class ConditionTests
 {
-    private const string One = "stock#1:count=50>49", Done = "jobs#2:state=new>done";
+    private const string One = "stock#1:count=50>49", Done = "jobs#2:state=new>done", Run = "/runs:a>202";
     private const string Lease = $"jobs#1:until=2020-01-01T00:00:00>{Now}:05:00";
 
     private static readonly JudgedRequest Put =
-        new($"204 {Done} /runs") { Route = "PUT /jobs/{id}/done", Twice = $"204 {Done} /runs /runs" };
+        new($"204 {Done} {Run}") { Route = "PUT /jobs/{id}/done", Twice = $"204 {Done} {Run} {Run}" };
     private static readonly JudgedRequest Intake = new("200 +samples#1 +analyses:sample=1")
     {
         IsHandler = true,
@@ -32,13 +32,32 @@ public sealed class ConditionTests
     }
 
     [Theory]
-    [InlineData("duplicate-call", "PUT /jobs/{id}/done", "/runs")]
-    [InlineData("duplicate-call", "DELETE /jobs/{id}", "/runs")]
-    [InlineData("sound", "POST /jobs/{id}/done", "/runs")]
+    [InlineData("duplicate-call", "PUT /jobs/{id}/done", Run)]
+    [InlineData("duplicate-call", "DELETE /jobs/{id}", Run)]
+    [InlineData("sound", "POST /jobs/{id}/done", Run)]
     [InlineData("sound", "PUT /jobs/{id}/done", "")]
-    [InlineData("sound", "PUT /jobs/{id}/done", "/runs +history")]
+    [InlineData("sound", "PUT /jobs/{id}/done", $"{Run} +history")]
     public void Only_an_idempotent_method_must_survive_its_repetition(string verdict, string route, string added) => Assert.Equal(
         verdict, (Put with { Route = route }).VerdictOf(Trial(Put.Once, $"{Put.Once} {added}".TrimEnd(), new RepetitionTrial())));
+
+    [Fact]
+    public void A_call_that_gets_the_same_plain_answer_again_may_be_an_upsert()
+    {
+        JudgedRequest request = Put with { Once = $"204 {Done} /index", Twice = $"204 {Done} /index /index" };
+
+        Assert.Equal("duplicate-call? receiver-deduplicates", request.VerdictOf(Trial(request.Once, request.Twice, new RepetitionTrial())));
+        Assert.Contains(
+            "a retry sends POST /index twice, so that call must be idempotent.",
+            request.Judge.Judge(Trial($"500 {Done}", request.Once))!.Explanation, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_version_does_not_make_a_repetition_a_new_request()
+    {
+        JudgedRequest request = Put with { Once = $"204 {Done},v=3>4 {Run}", Twice = $"204 {Done},v=3>5 {Run} {Run}" };
+
+        Assert.Equal("duplicate-call", request.VerdictOf(Trial(request.Once, request.Twice, new RepetitionTrial())));
+    }
 
     [Fact]
     public void A_caught_failure_asks_for_a_retry_and_is_an_error_if_that_is_skipped()
@@ -65,9 +84,9 @@ public sealed class ConditionTests
     }
 
     [Theory]
-    [InlineData("partial-write? client-repeats", $"200 {One}", "A retry after 5 min gets 200, and completes it.")]
+    [InlineData("partial-write? lock-expires", $"200 {One}", "A retry after 5 min gets 200, and completes it.")]
     [InlineData("partial-write", "200 stock#1:count=50>48", "A retry after 5 min gets 200. Committed by both")]
-    [InlineData("partial-write", $"409 {Lease}", "Tried: retries still fail after an hour.")]
+    [InlineData("partial-write", $"409 {Lease}", "Waiting does not help: an hour later, retries still fail.")]
     public void A_lease_is_awaited(string verdict, string later, string sentence)
     {
         var request = new JudgedRequest($"200 {One}");
@@ -80,7 +99,7 @@ public sealed class ConditionTests
     [Theory]
     [InlineData("no-recovery? lock-expires", "409", $"200 {One}", "Tried: a retry succeeds after 5 min.")]
     [InlineData("no-recovery? lock-expires", "0", $"200 {One}", "Tried: a retry succeeds after 5 min.")]
-    [InlineData("no-recovery", "503", "503", "Tried: retries still fail after an hour.")]
+    [InlineData("no-recovery", "503", "503", "Waiting does not help: an hour later, retries still fail.")]
     [InlineData("sound", "503", $"200 {One}", null)]
     public void A_lock_is_awaited(string verdict, string retry, string later, string? sentence)
     {
@@ -116,11 +135,13 @@ public sealed class ConditionTests
     }
 
     [Theory]
-    [InlineData("partial-write? write-counter", "+orders:sum=30")]
-    [InlineData("partial-write", "+likes:post=7,sum=30")]
-    public void A_counter_that_a_failed_request_has_raised_may_limit_a_rate(string verdict, string row)
+    [InlineData("partial-write? write-counter", "UPDATE t", "", "+orders:sum=30")]
+    [InlineData("partial-write? write-counter", "UPDATE t RETURNING n", "", "+orders:user=7")]
+    [InlineData("partial-write", "UPDATE t RETURNING n", ",title==news", "+likes:post=7")]
+    [InlineData("partial-write", "UPDATE t", "", "+likes:post=7")]
+    public void A_counter_that_a_failed_request_has_raised_may_limit_a_rate(string verdict, string update, string others, string row)
     {
-        var request = new JudgedRequest($"200 t#7:n=3>4 {row}") { Calls = [Call("UPDATE t"), Call("INSERT INTO others")] };
+        var request = new JudgedRequest($"200 t#7:n=3>4{others} {row}") { Calls = [Call(update), Call("INSERT INTO others")] };
 
         Assert.Equal(verdict, request.VerdictOf(Trial("500 t#7:n=3>4", $"200 t#7:n=3>5 {row}")));
     }

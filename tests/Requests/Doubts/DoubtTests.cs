@@ -24,6 +24,7 @@ public sealed class DoubtTests
     private static readonly JudgedRequest Sale = new($"200 {One}") { Twice = $"200 {Two}" };
     private static readonly JudgedRequest Payment = new($"200 {Paid} {One}");
     private static readonly JudgedRequest Mail = new($"200 {Paid} /mails") { Calls = [Post] };
+    private static readonly JudgedRequest Start = new($"200 {Paid} /runs:a>202");
     private static readonly JudgedRequest Outbox = new("200 +outbox:sent=t /mails") { Calls = [Call("INSERT INTO outbox"), Relay, Mark] };
     private static readonly JudgedRequest Job = new("200 +jobs:state=done") { Calls = [Call("UPDATE jobs", owner: CallOwners.Background)] };
 
@@ -42,7 +43,7 @@ public sealed class DoubtTests
         ["client-repeats"] = new(
             "clients repeat a failed request",
             (Mail with { Twice = $"409 {Paid} /mails" }, Trial($"500 {Paid}", Mail.Once)),
-            (Mail with { Twice = $"200 {Paid} /mails /mails" }, Trial($"500 {Paid}", Mail.Once))),
+            (Start with { Twice = $"{Start.Once} /runs:a>202" }, Trial($"500 {Paid}", Start.Once))),
         ["compensation"] = new(
             "the additional call compensates for the others",
             (Payment, Trial($"500 {One} /refunds", $"409 {One} /refunds")),

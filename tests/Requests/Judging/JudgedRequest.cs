@@ -12,10 +12,9 @@ namespace SimGraph.Tests.Requests.Judging;
 /// <summary>
 /// Builds trials from text. An outcome is a status, or two with a slash, and then its changes: <c>+table:column=value,...</c>,
 /// <c>table#key:column=old>new</c>, <c>-table#key</c>, <c>/path</c> for a call, <c>@queue</c> for a message, or <c>?</c> for
-/// unknown rows. A call may have <c>:body>result</c>, and each <c>~body</c> is an answer. In JSON, write <c>'</c> and <c>;</c>.
-/// An updated row may list a column that keeps its value as <c>column==value</c>.
-/// <code>
-/// new JudgedRequest("201 stock#1:count=50&gt;49 +orders:sum=30")      // the usual outcome
+/// unknown rows. A call may have <c>:body>result</c>, where the result may be <c>202</c>, and each <c>~body</c> is an answer. In JSON,
+/// write <c>'</c> and <c>;</c>. An updated row may list a column that keeps its value as <c>column==value</c>. <code> new
+/// JudgedRequest("201 stock#1:count=50&gt;49 +orders:sum=30")      // the usual outcome
 ///     .VerdictOf(Trial("500 stock#1:count=50&gt;49",                  // a failure after the first write
 ///         "201 stock#1:count=50&gt;48 +orders:sum=30"));              // the retry, with the changes of both requests
 /// </code>
@@ -140,7 +139,8 @@ internal sealed record JudgedRequest(string Once)
         ObservedCall call = parts[0] is ['@', .. var queue]
             ? Call($"publish {queue}", ServerRole.Broker)
             : Call($"POST {parts[0]}", ServerRole.Service);
-        return call with { Effect = call.Name, Body = parts.ElementAtOrDefault(1), Result = Json(text).Split('>').ElementAtOrDefault(1) };
+        string? result = Json(text).Split('>').ElementAtOrDefault(1);
+        return call with { Effect = call.Name, Body = parts.ElementAtOrDefault(1), Result = result, Creates = result == "202" };
     }
 
     private static RowChange Row(string text)

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Doubts.Experiments;
 
@@ -20,11 +21,14 @@ internal sealed class RetryExperiment : Experiment
 
         // A client cannot tell this failure from one after the last call, so it would repeat a complete request too.
         Expectation expected = evidence.Expected;
-        if (expected.CallsSentAgainIn(expected.Twice).Where(call => !LookupCall.MayBeLookup(call, expected)).Parts is [var again, ..])
+        Effect sentAgain = expected.CallsSentAgainIn(expected.Twice).Where(call => !LookupCall.MayBeLookup(call, expected));
+        if (sentAgain.Where(expected.StartsNewWork).Parts is [var harmful, ..])
         {
-            return new(Helps: false, $"But clients cannot safely repeat it: if only the answer was lost, {again.Subject} is sent twice.");
+            return new(Helps: false, $"But clients cannot safely repeat it: if only the answer was lost, {harmful.Subject} is sent twice.");
         }
 
-        return new(Helps: true);
+        return sentAgain.Parts is [var again, ..]
+            ? new(Helps: true, $"If only the answer was lost, a retry sends {again.Subject} twice, so that call must be idempotent.")
+            : new(Helps: true);
     }
 }

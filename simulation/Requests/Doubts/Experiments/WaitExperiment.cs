@@ -18,7 +18,7 @@ internal sealed class WaitExperiment : Experiment
         if (trial.HasWaited)
         {
             bool isRefused = trial.Second is { } retry && !Statuses.IsSuccess(retry.Status);
-            return new(Helps: false, isRefused ? "Tried: retries still fail after an hour." : "Tried: an hour later, it is still wrong.");
+            return new(Helps: false, $"Waiting does not help: an hour later, {(isRefused ? "retries still fail" : "it is still wrong")}.");
         }
 
         return new(Helps: null, trial.FrozenClock is { } clock ? $"Not tried, because the test has frozen {clock}." : null);

@@ -1,0 +1,103 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Tests.Requests.Judging;
+using Xunit;
+using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Requests.Doubts;
+
+/// <summary>The forms that logs, toggles, checks and pending rows take in applications, each beside a bug that looks similar.</summary>
+public sealed class DesignTests
+{
+    private const string Renamed = "docs#7:title=a>b", On = "docs#7:liked=f>t";
+
+    [Theory]
+    [InlineData("duplicate-row? log-table", Renamed, "+t:user=42,kind=2,event=renamed")]
+    [InlineData("duplicate-row", Renamed, "+t:sum=9.90,event=fee")]
+    [InlineData("duplicate-row", Renamed, "+t:sum=-30,event=fee")]
+    [InlineData("duplicate-row", "accounts#7:balance=100>70", "+t:sum=30,event=fee")]
+    [InlineData("duplicate-row", "+orders:total=30", "+t:sum=30,event=fee")]
+    [InlineData("duplicate-row", "/charges:{'cents':30}", "+t:sum=30,event=fee")]
+    public void A_log_has_numbers_but_no_amounts(string verdict, string purpose, string row) =>
+        Assert.Equal(verdict, new JudgedRequest($"200 {purpose} {row}").VerdictOf(Trial($"200 {purpose} {row} {row}")));
+
+    [Fact]
+    public void A_table_with_a_number_that_may_be_an_amount_is_not_offered_for_the_baseline()
+    {
+        const string Row = "+t:n=42,event=renamed";
+
+        Assert.True(new JudgedRequest($"200 {Renamed} {Row}").Judge.Judge(Trial($"200 {Renamed} {Row} {Row}"))
+            is { IsError: false, AcceptableTable: null });
+    }
+
+    [Theory]
+    [InlineData("duplicate-row? log-table", "INSERT INTO t")]
+    [InlineData("duplicate-row", "UPDATE t SET state = ?")]
+    [InlineData("duplicate-row", "DELETE FROM t WHERE name = ?")]
+    public void A_table_whose_rows_the_request_changes_is_no_log(string verdict, string statement) => Assert.Equal(
+        verdict, new JudgedRequest($"200 {Renamed} +t") { Calls = [Call(statement)] }.VerdictOf(Trial($"200 {Renamed} +t +t")));
+
+    [Theory]
+    [InlineData("toggle", "+likes:active=1", "+likes:active=0", "+likes:active=1")]
+    [InlineData("toggle write-counter", $"{On},v=3>4", "docs#7:v=3>5", $"{On},v=3>4")]
+    [InlineData("toggle log-table", $"{On} +t:event=on", "+t:event=on +t:event=off", $"{On} +t:event=on +t:event=on")]
+    [InlineData("toggle", "-likes#1 docs#7:n=5>4", "-likes#1 +likes", "-likes#1 docs#7:n=5>4")]
+    [InlineData("", "-likes#1 docs#7:n=5>4", "-likes#1 +likes", "-likes#1 docs#7:n=5>3")]
+    [InlineData("", "+cart:items=1", "+cart:items=2", "+cart:items=1")]
+    [InlineData("", "docs#7:v=3>4,by=a>b", "docs#7:v=3>5,by=a>b", "docs#7:v=3>4,by=a>b")]
+    public void A_toggle_is_switched_once_in_all_of_its_parts(string doubts, string once, string twice, string overlap)
+    {
+        RequestVerdict? verdict = new JudgedRequest($"200 {once}") { Twice = $"200 {twice}" }.Judge.Judge(Overlap($"200/200 {overlap}"));
+
+        Assert.Equal(doubts, string.Join(' ', verdict!.Doubts));
+    }
+
+    [Theory]
+    [InlineData("duplicate-call? lookup-call", "{'street':'Main'}", true)]
+    [InlineData("duplicate-call", "{'street':'Main'}", false)]
+    [InlineData("duplicate-call", "{'sum':30}", true)]
+    public void A_yes_or_no_before_the_first_write_is_a_check(string verdict, string body, bool comesFirst)
+    {
+        string call = $"/a:{body}>{{'ok':true}}";
+        ObservedCall post = Call("POST /a", ServerRole.Service), update = Call("UPDATE docs");
+        var request = new JudgedRequest($"200 {Renamed} {call}") { Calls = comesFirst ? [post, update] : [update, post] };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200 {Renamed} {call} {call}")));
+    }
+
+    [Theory]
+    [InlineData("INSERT INTO pays")]
+    [InlineData("UPDATE pays SET error")]
+    public void No_row_excuses_a_charge_that_the_retry_repeats(string afterFault)
+    {
+        var request = new JudgedRequest("200 +pays:state=ok /bank") { Calls = [Call("INSERT INTO pays")] };
+        TrialResult trial = Trial("500 +pays:state=open /bank", "200 +pays:state=open +pays:state=ok /bank /bank");
+
+        Assert.True(request.Judge.Judge(At(trial, Call("POST /bank", ServerRole.Service), Call(afterFault)))!.IsError);
+    }
+
+    [Fact]
+    public void A_lookup_that_the_retry_repeats_does_not_hide_a_deleted_row()
+    {
+        const string Lookup = "/geo:a>[1;2]";
+        var request = new JudgedRequest($"200 {Renamed} {Lookup}");
+
+        Assert.Equal("partial-write", request.VerdictOf(Trial($"500 -docs#7 {Lookup}", $"200 {Renamed} {Lookup} {Lookup}")));
+    }
+
+    [Theory]
+    [InlineData("unhandled-conflict? tolerated-answer", "id")]
+    [InlineData("double-use", "tag")]
+    public void A_new_value_of_a_row_grants_access_only_if_rows_are_found_by_it(string verdict, string column)
+    {
+        var request = new JudgedRequest("200 ~a docs#7:tag=z>a")
+        {
+            Again = "200 ~b docs#7:tag=z>b",
+            Twice = "409 docs#7:tag=z>b",
+            Calls = [Call($"SELECT * FROM docs WHERE {column} = ?")],
+        };
+
+        Assert.Equal(verdict, request.VerdictOf(Overlap("200/200 ~c ~d docs#7:tag=z>d")));
+    }
+}
