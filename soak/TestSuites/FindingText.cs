@@ -190,9 +190,9 @@ internal static class FindingText
             return $"rule {verdict.Rule.Name}";
         }
 
-        string? others = request is { Routes.Count: > 1 } or { OtherRules: not [] }
-            ? " # and such a line for each further route or rule" : null;
-        return $"rule {verdict.Rule.Name} {request.Plan.Route}{others}";
+        // Unlike a line for the rule, this one leaves the errors of the route in force.
+        bool needsMore = request is { Routes.Count: > 1 } or { Doubts.Count: > 1 };
+        return $"doubt {request.Doubts[0]} {request.Plan.Route}{(needsMore ? " # and such a line for each further route or doubt" : null)}";
     }
 
     private static IEnumerable<string> Conditions(TestFinding finding)

@@ -10,37 +10,35 @@ internal sealed class Compensation : Doubt
 {
     public override string Name => "compensation";
 
-    public override bool AppliesTo(Breach breach, Evidence evidence)
+    public override bool AppliesTo(Breach breach, Evidence evidence) => breach.Harm == Harm.Remains && FindCondition(evidence) is not null;
+
+    public override string Condition(Breach breach, Evidence evidence) => FindCondition(evidence)!;
+
+    private static string? FindCondition(Evidence evidence)
     {
-        if (breach.Harm != Harm.Remains)
+        FaultEvidence fault = evidence.Fault!;
+        if (!fault.Unusual.Plus(fault.Duplicates).Calls.IsEmpty)
         {
-            return false;
+            return "the additional call compensates for the others";
         }
 
-        if (SendsFurtherCall(evidence.Fault!))
-        {
-            return true;
-        }
-
-        // A mark in a row does not take back a call that has now arrived twice.
-        return MarksAsCancelled(evidence.Fault!) && !LookupCall.RetryRepeatsChange(evidence);
-    }
-
-    public override string Condition(Breach breach, Evidence evidence) => SendsFurtherCall(evidence.Fault!)
-        ? "the additional call compensates for the others"
-        : "what the error handler has written cancels the other changes";
-
-    private static bool SendsFurtherCall(FaultEvidence fault) => !fault.Unusual.Plus(fault.Duplicates).Calls.IsEmpty;
-
-    private static bool MarksAsCancelled(FaultEvidence fault)
-    {
         // A mark returns no money, and restores no row.
-        if (!fault.MarksFailure || fault.Regular.Has(static part => part is { Growth: not null } or { IsDeletion: true }))
+        if (fault.Regular.Has(static part => part is { Growth: not null } or { IsDeletion: true }))
         {
-            return false;
+            return null;
+        }
+
+        // Nor does it take back a call. But if each attempt has its own row and its own key, someone can find out what became of it.
+        if (LookupCall.ChangesSentAgainByRetry(evidence) is { IsEmpty: false } calls)
+        {
+            bool hasOwnRow = fault.MarksFailure || fault.LeavesUnfinishedRow();
+            return hasOwnRow && calls.HasOnly(static part => part.Call!.IdempotencyKey is not null)
+                ? "a reconciliation undoes the call of the failed attempt, which its row and its key identify"
+                : null;
         }
 
         // A handler that refunds the balance takes the payment for failed, although the bank has received it.
-        return !fault.Refunds || fault.Regular.Calls.IsEmpty;
+        bool refundsArrivedCall = fault.Refunds && !fault.Regular.Calls.IsEmpty;
+        return fault.MarksFailure && !refundsArrivedCall ? "what the error handler has written cancels the other changes" : null;
     }
 }

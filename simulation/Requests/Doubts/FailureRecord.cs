@@ -54,5 +54,6 @@ internal sealed class FailureRecord : Doubt
 
     // A draft is not harmless if it keeps the retry from doing the work, or if the bank has already charged for it.
     private static bool LeavesHarmlessDraft(Evidence evidence) =>
-        evidence.Fault is { RetryLeavesGap: false } fault && fault.LeavesUnfinishedRow() && !LookupCall.RetryRepeatsChange(evidence);
+        evidence.Fault is { RetryLeavesGap: false } fault && fault.LeavesUnfinishedRow()
+        && LookupCall.ChangesSentAgainByRetry(evidence).IsEmpty;
 }

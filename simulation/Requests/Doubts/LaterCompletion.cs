@@ -24,7 +24,7 @@ internal sealed class LaterCompletion : Doubt
 
         if (breach.Harm == Harm.Remains)
         {
-            return fault.LeavesUnfinishedRow() && !LookupCall.RetryRepeatsChange(evidence);
+            return fault.LeavesUnfinishedRow() && LookupCall.ChangesSentAgainByRetry(evidence).IsEmpty;
         }
 
         if (breach.Harm != Harm.Loss)

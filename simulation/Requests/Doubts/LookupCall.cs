@@ -28,9 +28,9 @@ internal sealed partial class LookupCall : DoubtAboutChanges
         return usual is not [] && Array.TrueForAll(usual, call => IsSafeByProtocol(call) || AnswersLikeLookup(call, expected));
     }
 
-    /// <summary>Whether the retry of the client has sent a call again that may be more than a lookup.</summary>
-    public static bool RetryRepeatsChange(Evidence evidence) =>
-        evidence.Fault?.Retried?.DuplicatesOf(evidence.Once).Calls.Has(call => !MayBeLookup(call, evidence.Expected)) == true;
+    /// <summary>Returns the calls that the retry of the client has sent again, except those that may be lookups.</summary>
+    public static Effect ChangesSentAgainByRetry(Evidence evidence) =>
+        evidence.Fault?.Retried?.DuplicatesOf(evidence.Once).Calls.Where(call => !MayBeLookup(call, evidence.Expected)) ?? Effect.None;
 
     public override bool Excuses(EffectPart change, Breach breach, Evidence evidence) => MayBeLookup(change, evidence.Expected);
 

@@ -22,7 +22,10 @@ internal sealed class OptionalCall : Doubt
         bool isOutsideDatabase = call.Protocol.Role is ServerRole.Cache or ServerRole.Service;
         return breach.Harm switch
         {
-            Harm.Loss or Harm.Remains => isOutsideDatabase,
+            Harm.Loss => isOutsideDatabase,
+
+            // To do without a call is one thing, and to send it twice another.
+            Harm.Remains => isOutsideDatabase && LookupCall.ChangesSentAgainByRetry(evidence).IsEmpty,
 
             // The rows are as usual, so this write has changed nothing that matters to them.
             Harm.IgnoredCall => isOutsideDatabase || call.Writes,

@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Requests.Findings;
 /// <param name="Verdict">What is wrong with that.</param>
 internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, RequestVerdict Verdict)
 {
-    /// <summary>The routes whose searches have shown it.</summary>
+    /// <summary>The routes whose searches have shown it, beginning with that of <see cref="Plan"/>.</summary>
     public IReadOnlyList<Route> Routes { get; init; } = [Plan.Route];
 
     /// <summary>The causes of all failed trials that it explains.</summary>
@@ -65,7 +65,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             select other.Verdict.Rule.Name;
         return this with
         {
-            Routes = [.. members.Select(static member => member.Plan.Route).Distinct()],
+            Routes = [.. members.Prepend(this).Select(static member => member.Plan.Route).Distinct()],
             Causes = [.. causes.Distinct()],
             Doubts = Verdict.IsError ? [] : [.. doubts.Distinct()],
             OtherRules = [.. rules.Except([Verdict.Rule.Name])],

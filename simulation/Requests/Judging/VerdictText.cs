@@ -72,7 +72,10 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             ? "The host has stopped, so it serves no further request."
             : Breach.Observation ?? outcome.DescribeFirst();
         yield return ruling.Rule.ShowsRetry ? outcome.DescribeRetry() : null;
-        yield return Breach.Harm is Harm.Loss or Harm.Interruption ? outcome.DescribeLaterWork(Breach.Difference) : null;
+
+        // If only a count of attempts differs, the work is done.
+        bool lacksWork = Breach.Harm is Harm.Loss or Harm.Interruption && !ruling.IsMinor;
+        yield return lacksWork ? outcome.DescribeLaterWork(Breach.Difference) : null;
         yield return Breach.Harm is Harm.IgnoredCall or Harm.StaleEntry ? $"Then the test fails: {evidence.TestFailure}" : null;
         yield return Breach.Exception?.Text;
         foreach (string sentence in ruling.Tried)
@@ -146,7 +149,9 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             return null;
         }
 
-        if (Breach is not { SharedCause: null, Difference.Rows.IsEmpty: false })
+        // A call that is sent twice has a repair of its own.
+        bool isOnlyDuplicateCall = Breach.Harm != Harm.Loss && Breach.Difference.Rows.IsEmpty;
+        if (isOnlyDuplicateCall || Breach.SharedCause is not null)
         {
             return null;
         }

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
 using Xunit;
 
@@ -69,6 +70,29 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
         Assert.Equal(
             Route.OfMethod("Wallets", "TransferAtomicallyAsync"),
             report.Search!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
+    }
+
+    [Fact, Slow]
+    public async Task A_condition_that_can_be_tried_is_tried_and_each_cause_is_one_finding()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+
+        SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Conditions");
+
+        RequestFinding[] found = [.. report.Findings.Select(static finding => finding.Request!)];
+        Assert.Equal(
+            [
+                "Office.ReceiveAsync lost-write", "POST /reset double-use", "POST /start lost-write minor stored-failure",
+                "PUT /done duplicate-call", "PUT /done partial-write",
+            ],
+            found.Select(Describe).Order(StringComparer.Ordinal));
+        Assert.EndsWith(
+            "Missing: new analyses (sample = 1).\nA retry gets success, and changes nothing.",
+            found.Single(static one => one.Plan.IsHandler).Verdict.Explanation, StringComparison.Ordinal);
+
+        static string Describe(RequestFinding one) =>
+            $"{one.Plan.Route} {one.Verdict.Rule.Name} {(one.Verdict.IsMinor ? "minor " : null)}{string.Join(' ', one.Doubts)}".TrimEnd();
     }
 
     private static SuiteReport Run(TestAssembly assembly, Func<TestMethod, bool> selects)

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
@@ -75,6 +76,18 @@ public sealed class DesignTests
         TrialResult trial = Trial("500 +pays:state=open /bank", "200 +pays:state=open +pays:state=ok /bank /bank");
 
         Assert.True(request.Judge.Judge(At(trial, Call("POST /bank", ServerRole.Service), Call(afterFault)))!.IsError);
+    }
+
+    [Theory]
+    [InlineData("partial-write? compensation", "k1")]
+    [InlineData("partial-write", null)]
+    public void An_attempt_with_its_own_row_and_key_can_be_reconciled(string verdict, string? key)
+    {
+        TrialResult trial = Trial("500 +pays:state=open /bank", "200 +pays:state=open +pays:state=ok /bank /bank");
+        RequestOutcome retry =
+            trial.Second! with { Effects = [.. trial.Second.Effects.Select(call => call with { IdempotencyKey = key })] };
+
+        Assert.Equal(verdict, new JudgedRequest("200 +pays:state=ok /bank").VerdictOf(trial with { Second = retry }));
     }
 
     [Fact]

@@ -91,6 +91,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Address = whole.Address,
         Body = whole.Body,
         Result = whole.Result,
+        Creates = whole.Creates,
         IdempotencyKey = whole.IdempotencyKey,
         IsQueued = whole.IsQueued,
     };

@@ -8,4 +8,9 @@ WebApplication app = builder.Build();
 app.MapGrpcService<DeskService>();
 app.Map("/upload", static () => Results.Ok());
 app.Services.GetService<Lobby>()?.Map(app);
+if (app.Configuration["Office"] is not null)
+{
+    Office.Map(app);
+}
+
 await app.RunAsync();
