@@ -85,6 +85,23 @@ public sealed class RequestFixTests
         Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Search).Findings)).OtherRules);
     }
 
+    [Theory]
+    [InlineData("Worker", true)]
+    [InlineData("OutboxWorker", false)]
+    public void The_stop_of_a_test_replaces_the_finding_of_a_restart_only_for_the_same_class(string stopped, bool replaces)
+    {
+        RequestFinding request = Found.Request!;
+        request = request with
+        {
+            Verdict = request.Verdict with { Rule = new UncleanStop() },
+            Result = request.Result with { Stop = new("Worker", HasTimedOut: true) },
+        };
+        var stop = new StopVerdict($"{stopped}.Run does not end after Host.StopAsync", "Host.StopAsync", true) { Classes = [stopped] };
+        TestFinding ofTest = Found with { Result = new() { Verdict = TestVerdict.Leak, Stop = stop } };
+
+        Assert.Equal(replaces, ofTest.ShowsStopOf(Found with { Result = Found.Result with { Finding = request } }));
+    }
+
     [Fact]
     public void Every_route_that_has_shown_it_must_be_tried_again()
     {

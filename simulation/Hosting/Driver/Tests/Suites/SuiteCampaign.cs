@@ -3,7 +3,6 @@ using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 
@@ -104,7 +103,7 @@ internal sealed class SuiteCampaign(
     {
         TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further, source.Fields);
         TestFinding[] ofAllShards = [.. ofTests, .. SuiteFindings.Of(Name, [.. tests.Except(source.OwnTests)], [], [])];
-        return [.. source.Searches.Findings(Name).Where(searched => !ofAllShards.Any(own => ShowsStop(own, searched))), .. ofTests];
+        return [.. source.Searches.Findings(Name).Where(searched => !ofAllShards.Any(own => own.ShowsStopOf(searched))), .. ofTests];
     }
 
     private TestTotals[] TotalsOf(SeriesSource source)
@@ -189,9 +188,4 @@ internal sealed class SuiteCampaign(
         findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];
         return unrepeatable is null ? findings : [.. findings, unrepeatable];
     }
-
-    // The stop at the end of a test shows the same work with more detail than a restart does.
-    private static bool ShowsStop(TestFinding own, TestFinding searched) =>
-        searched.Request is { Verdict.Rule: UncleanStop, Result.Stop.Class: { } work }
-        && own.Rank <= searched.Rank && own.Result.Stop?.Classes.Contains(work) == true;
 }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
@@ -109,6 +110,17 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
         }
 
         return Run is { Requests.Trial: not null, IsSimultaneous: false } && Result.Signature == cause;
+    }
+
+    /// <summary>Whether it shows the same late work as the finding of a restart. The stop at the end of a test has more detail.</summary>
+    public bool ShowsStopOf(TestFinding searched)
+    {
+        if (searched.Request is not { Verdict.Rule: UncleanStop, Result.Stop.Class: { } work } || Result.Stop is not { } stop)
+        {
+            return false;
+        }
+
+        return Rank <= searched.Rank && stop.Classes.Contains(work);
     }
 
     /// <summary>Adds its <see cref="Context"/>.</summary>
