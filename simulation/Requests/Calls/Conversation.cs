@@ -80,6 +80,7 @@ internal abstract class Conversation
             Statements = [.. names],
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,
+            HasNoRows = results.Select(static answer => answer.HasNoRows).Distinct().ToArray() is [true],
             IsSerializationFailure = error?.SqlState == SerializationFailure,
         };
     }

@@ -25,6 +25,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether the answer is an error.</summary>
     public bool IsError { get; init; }
 
+    /// <summary>Whether its statements have neither returned nor changed a row, as a poll that finds no work.</summary>
+    public bool HasNoRows { get; init; }
+
     /// <summary>Whether the database has aborted the transaction because it conflicts with another (SQLSTATE 40001).</summary>
     public bool IsSerializationFailure { get; init; }
 

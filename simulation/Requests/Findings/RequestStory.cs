@@ -103,9 +103,9 @@ internal sealed partial class RequestStory
         return StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
     }
 
-    // A poll that finds no work has an answer such as "0 rows" or "UPDATE 0". The decoders of servers give it only as text.
+    // A poll that finds no work touches no row, and may then roll its transaction back.
     private static bool IsIdle(ObservedCall call) =>
-        call is { Owner: CallOwners.Background, Fault: null, Answer: "0 rows" or "ROLLBACK" or [.., ' ', '0'] };
+        call is { Owner: CallOwners.Background, Fault: null } and ({ HasNoRows: true } or { Statements: ["ROLLBACK"] });
 
     private void MoveToArrival(ObservedCall held)
     {

@@ -27,6 +27,9 @@ internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
     /// <summary>The collection that the command addresses, in a protocol that has collections.</summary>
     public string Collection { get; init; } = string.Empty;
 
+    /// <summary>Whether a database answers that a statement has neither returned nor changed a row.</summary>
+    public bool HasNoRows { get; init; }
+
     /// <summary>The SQLSTATE of a database's error.</summary>
     public string? SqlState { get; init; }
 

@@ -86,6 +86,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Writes = whole.Writes,
         Answer = whole.Answer,
         IsError = whole.IsError,
+        HasNoRows = whole.HasNoRows,
         IsSerializationFailure = whole.IsSerializationFailure,
         Effect = whole.Effect,
         Address = whole.Address,

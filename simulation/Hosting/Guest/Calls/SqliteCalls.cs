@@ -191,15 +191,21 @@ internal sealed class SqliteCalls(CallWatch watch)
         ObservedCall call = execution.Entry.Call;
         nint connection = Sqlite.Call("sqlite3_db_handle", execution.Statement);
         string verb = call.Name.Split(' ')[0].ToUpperInvariant();
+        int? changed = result == Done && verb is "INSERT" or "UPDATE" or "DELETE" ? (int)Sqlite.Call("sqlite3_changes", connection) : null;
+        bool isQuery = changed is null && result is Row or Done && Is("sqlite3_column_count", execution.Statement);
         string answer = result switch
         {
-            Done when verb is "INSERT" or "UPDATE" or "DELETE" => $"{verb} {(int)Sqlite.Call("sqlite3_changes", connection)}",
-            Row or Done when Is("sqlite3_column_count", execution.Statement) =>
-                $"{MessageText.Count(execution.Rows, "row")}{execution.FirstRow}{(execution.Rows > 1 ? ", ..." : null)}",
+            _ when changed is not null => $"{verb} {changed}",
+            _ when isQuery => $"{MessageText.Count(execution.Rows, "row")}{execution.FirstRow}{(execution.Rows > 1 ? ", ..." : null)}",
             Done => verb,
             _ => $"error {result}: {Text("sqlite3_errstr", result)}",
         };
-        execution.Entry.Call = call with { Answer = answer, IsError = result is not (Row or Done) };
+        execution.Entry.Call = call with
+        {
+            Answer = answer,
+            IsError = result is not (Row or Done),
+            HasNoRows = isQuery ? execution.Rows == 0 : changed == 0,
+        };
 
         // The lowest byte of an extended result is the primary one.
         execution.RetriesUntil = (byte)result is Busy or Locked ? World.Now + RetryPauseMax : default;

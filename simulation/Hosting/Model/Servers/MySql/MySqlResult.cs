@@ -83,14 +83,19 @@ internal sealed class MySqlResult
 
         if (Columns is [])
         {
-            return new(false, end, verb is "INSERT" or "UPDATE" or "DELETE" or "REPLACE" ? $"{verb} {_changed}" : "OK");
+            bool isChange = verb is "INSERT" or "UPDATE" or "DELETE" or "REPLACE";
+            return new(false, end, isChange ? $"{verb} {_changed}" : "OK") { HasNoRows = isChange && _changed == 0 };
         }
 
         List<string>[] rows = [.. Rows.Take(ShownRowsMax).Select(row => Show(row, isBinary, hidden))];
         string list = string.Join(", ", rows.Select(static row => row is [var only] ? only : $"({string.Join(", ", row)})"));
         string text = MessageText.Count(Rows.Count, "row") + (rows is [] ? null : $": {list}{(Rows.Count > rows.Length ? ", ..." : null)}");
         IEnumerable<string> named = rows.Select(row => string.Join(", ", row.Select((value, i) => $"{Columns[i].Name} = {value}")));
-        return new(false, end, MessageText.Line(text, 120)) { Detail = MessageText.Lines(string.Join('\n', named)) };
+        return new(false, end, MessageText.Line(text, 120))
+        {
+            Detail = MessageText.Lines(string.Join('\n', named)),
+            HasNoRows = Rows.Count == 0,
+        };
     }
 
     /// <summary>Returns whether rows follow.</summary>

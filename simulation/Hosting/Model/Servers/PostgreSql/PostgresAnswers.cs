@@ -115,6 +115,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         {
             IsRoutine = tag == "BEGIN" || (Request is { } request && messages[request.Position].IsRoutine),
             Detail = MessageText.Lines(string.Join('\n', _namedRows)),
+            HasNoRows = isQuery ? _rowCount == 0 : tag.EndsWith(" 0", StringComparison.Ordinal),
         });
     }
 
