@@ -43,7 +43,15 @@ internal static partial class SecretColumns
     public static bool ContainsSecret(string? value) =>
         Secrets.AreMentionedIn(value) && Secrets.AreMentionedIn(Event.Replace(value!, " "));
 
-    /// <summary>Whether a value says that another value of its row is a secret. A member of JSON says so only of its own value.</summary>
+    /// <summary>
+    /// Whether a value says that another one of its row is a secret, as "smtp_password" does, but not "Chocolate cookie".
+    /// </summary>
+    public static bool IsKeyOfSecret(string? value) =>
+        NamesSecret(value) && (!value!.Contains(' ', StringComparison.Ordinal) || Secrets.IsNameOfSecret(value));
+
+    /// <summary>
+    /// Whether a value mentions a secret. The name of a member of JSON does not count, because it concerns only that member.
+    /// </summary>
     public static bool NamesSecret(string? value) => ContainsSecret(value) && ContainsSecret(JsonName.Replace(value!, " "));
 
     /// <summary>Returns what the names and the values of a row say about it.</summary>
@@ -57,7 +65,7 @@ internal static partial class SecretColumns
             {
                 scope = SecretScope.Columns;
             }
-            else if (NamesSecret(value))
+            else if (IsKeyOfSecret(value))
             {
                 return SecretScope.Row;
             }

@@ -45,7 +45,7 @@ internal sealed partial class SqlSecrets
             return;
         }
 
-        _isOpaque = sql.Length > LengthMax || sql.Contains('\\', StringComparison.Ordinal);
+        _isOpaque = sql.Length > LengthMax || sql.Contains('\\', StringComparison.Ordinal) || DollarQuote.IsMatch(sql);
         if (_isOpaque)
         {
             Scope = SecretScope.Row;
@@ -90,7 +90,7 @@ internal sealed partial class SqlSecrets
     public SecretScope Scope { get; private set; }
 
     /// <summary>The statement with a mask in place of each secret literal.</summary>
-    public string Text => field ??= _isOpaque ? SqlText.HideLiterals(AfterEscapedQuote.Replace(_sql, string.Empty)) : WithMasks(IsSecret);
+    public string Text => field ??= _isOpaque ? WithoutAnyText() : WithMasks(IsSecret);
 
     private ILookup<int, string?> ColumnsOfParameters => field ??= _values.Where(static one => one.Value.IsParameter).Index().ToLookup(
         static one => int.TryParse(one.Item.Value.Text[1..], CultureInfo.InvariantCulture, out int number) ? number - 1 : one.Index,
@@ -99,6 +99,10 @@ internal sealed partial class SqlSecrets
     // A backslash may or may not escape a quote, so all that follows it within a literal is hidden, up to the last quote.
     [GeneratedRegex(@"\\'.*(?=')", RegexOptions.Singleline)]
     private static partial Regex AfterEscapedQuote { get; }
+
+    // PostgreSQL's $$text$$ and $tag$text$tag$.
+    [GeneratedRegex(@"(?<![\w$])\$(?:[^\W\d]\w*)?\$")]
+    private static partial Regex DollarQuote { get; }
 
     /// <param name="index">The position among the parameters, from 0.</param>
     public bool HidesParameter(int index) =>
@@ -138,7 +142,9 @@ internal sealed partial class SqlSecrets
     private void Read()
     {
         Stack<Place> outer = [];
-        List<string> inserted = [];
+        
+        // The columns of an INSERT, one for each comma. An entry that is not a plain name, such as [first name], is unknown.
+        List<string?> inserted = [];
         (Place place, int position, string verb) = (Place.Clause, 0, string.Empty);
         for (int i = 0; i < _tokens.Length; i++)
         {
@@ -155,6 +161,10 @@ internal sealed partial class SqlSecrets
                 outer.Push(place);
                 place = InParentheses(place, awaitsColumns: inserted is [] && verb.ToUpperInvariant() is "INSERT" or "REPLACE");
                 position = place == Place.Row ? 0 : position;
+                if (place == Place.InsertedColumns)
+                {
+                    inserted.Add(null);
+                }
             }
             else if (token.Is(")", "]"))
             {
@@ -169,10 +179,9 @@ internal sealed partial class SqlSecrets
             {
                 position++;
             }
-            else if (token.IsName && place == Place.InsertedColumns && !token.Is("SELECT"))
+            else if (place == Place.InsertedColumns && !token.Is("SELECT"))
             {
-                inserted.Add(token.Name);
-                Widen(Secrets.AreMentionedIn(token.Text) ? SecretScope.Columns : SecretScope.None);
+                ReadColumn(i, inserted);
             }
             else
             {
@@ -180,6 +189,21 @@ internal sealed partial class SqlSecrets
                 NoteMention(i, verb is [] ? Place.Tables : place);
             }
         }
+    }
+
+    private void ReadColumn(int index, List<string?> inserted)
+    {
+        SqlToken token = _tokens[index];
+        if (token.Is(","))
+        {
+            inserted.Add(null);
+        }
+        else if (token.IsName && StandsAlone(index))
+        {
+            inserted[^1] = token.Name;
+        }
+
+        Widen(Secrets.AreMentionedIn(token.Text) ? SecretScope.Columns : SecretScope.None);
     }
 
     private static Place InParentheses(Place place, bool awaitsColumns) => place switch
@@ -214,7 +238,7 @@ internal sealed partial class SqlSecrets
     private void AddValue(SqlToken value, string? column)
     {
         _values.Add((value, column));
-        if (!SecretColumns.IsSecret(column) && SecretColumns.NamesSecret(value.Text))
+        if (!SecretColumns.IsSecret(column) && SecretColumns.IsKeyOfSecret(value.Text.Trim('\'')))
         {
             Widen(SecretScope.Row);
         }
@@ -237,7 +261,10 @@ internal sealed partial class SqlSecrets
         Widen(isColumn ? SecretScope.Columns : SecretScope.Row);
     }
 
-    private string? ColumnInRow(int index, string? column) => At(index - 1).Is("(", ",") && At(index + 1).Is(",", ")") ? column : null;
+    /// <summary>Whether a token is a whole entry of a list in parentheses.</summary>
+    private bool StandsAlone(int index) => At(index - 1).Is("(", ",") && At(index + 1).Is(",", ")");
+
+    private string? ColumnInRow(int index, string? column) => StandsAlone(index) ? column : null;
 
     /// <summary>Finds the column in <c>name = 'a'</c>, <c>name IN ('a', 'b')</c> and <c>name = ANY ($1)</c>.</summary>
     private string? ColumnBefore(int index)
@@ -255,6 +282,19 @@ internal sealed partial class SqlSecrets
     }
 
     private bool IsSecret(string literal, string? column) => Hides(column) || SecretColumns.ContainsSecret(literal);
+
+    private string WithoutAnyText()
+    {
+        // An apostrophe in a dollar quote or a comment begins no literal, so it is unknown where the literals after it are.
+        string sql = DollarQuote.Match(_sql) is { Success: true } quote ? $"{_sql[..quote.Index]}'" : _sql;
+        bool mayHaveComment = sql.Contains("/*", StringComparison.Ordinal) || sql.Contains("--", StringComparison.Ordinal);
+        if (mayHaveComment && sql.IndexOf('\'', StringComparison.Ordinal) is >= 0 and var first)
+        {
+            return sql[..first] + HiddenLiteral;
+        }
+
+        return SqlText.HideLiterals(AfterEscapedQuote.Replace(sql, string.Empty));
+    }
 
     private string WithMasks(Func<string, string?, bool> isHidden)
     {

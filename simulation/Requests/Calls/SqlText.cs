@@ -20,7 +20,13 @@ internal static partial class SqlText
             ? $"SELECT {secret.Trim()}, ..." : "SELECT ...").TrimEnd().TrimEnd(';');
 
     /// <summary>Returns one line in which each value, and each list of values, is a question mark.</summary>
-    public static string ShapeOf(string sql) => MessageText.Line(Lists.Replace(Value.Replace(sql, "?"), "?"), LineMax);
+    public static string ShapeOf(string sql)
+    {
+        // An apostrophe in a comment would turn the values into text, and the text into values.
+        string code = QuotedOrComment.Replace(sql, static token =>
+            token.Value[0] is '-' or '/' ? token.Value.Replace('\'', ' ') : token.Value);
+        return MessageText.Line(Lists.Replace(Value.Replace(code, "?"), "?"), LineMax);
+    }
 
     /// <summary>Returns the shape of each statement of a batch.</summary>
     public static string[] ShapesOf(string sql) => Array.ConvertAll(

@@ -78,7 +78,9 @@ internal sealed class CellText(Cell cell, IReadOnlyList<Cell> others, SecretScop
 
     private bool IsSecret(string? value)
     {
-        if (SecretColumns.IsSecret(cell.Name))
+        // A PIN beside a password is short, but secret.
+        bool isCompanion = secrecy != SecretScope.None && SecretColumns.Hides(cell.Name, SecretScope.Columns);
+        if (isCompanion || SecretColumns.IsSecret(cell.Name))
         {
             return true;
         }

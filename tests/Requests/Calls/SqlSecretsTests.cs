@@ -11,6 +11,9 @@ public sealed class SqlSecretsTests
     [InlineData("INSERT INTO \"Users\" (\"SecurityStamp\", \"PasswordHash\", \"Name\") VALUES ('hunter2', 'hunter2', 'tea') RETURNING id")]
     [InlineData("INSERT INTO users (tags, password, name) VALUES (ARRAY['hunter2', 'hunter2'], 'hunter2', 'tea')")]
     [InlineData("INSERT INTO users (a, password, name) VALUES (f(1, 2), X'hunter2', 'tea'::text)")]
+    [InlineData("INSERT INTO users ([first name], password, email) VALUES ('a', 'hunter2', 'tea')")]
+    [InlineData("INSERT INTO users (2fa, `e-mail`, password, name) VALUES ('a', 'b', 'hunter2', 'tea')")]
+    [InlineData("INSERT INTO products (name, shelf) VALUES ('Chocolate cookie', 'tea')")]
     [InlineData("INSERT INTO payments VALUES ('Authorized', 'tea')")]
     [InlineData("INSERT INTO payments (authorized_by, login_code) VALUES ('tea', 'hunter2')")]
     [InlineData("INSERT INTO outbox (payload, topic) VALUES ('{\"resetToken\":\"hunter2\"}', 'tea')")]
@@ -38,6 +41,10 @@ public sealed class SqlSecretsTests
     [InlineData(@"UPDATE users SET password = E'a\', name = \'hunter2', b = 'hunter2'")]
     [InlineData(@"UPDATE users SET path = 'c:\', password = 'hunter2'")]
     [InlineData("UPDATE users SET password = 'hunter2")]
+    [InlineData(@"UPDATE users /* ann's */ SET password = 'hunter2', path = 'c:\x'")]
+    [InlineData("UPDATE users SET a = $$it's$$, password = 'hunter2'")]
+    [InlineData("UPDATE users SET password = $x$hunter2$x$")]
+    [InlineData("UPDATE settings SET wert = 'hunter2' WHERE name = 'SMTP password'")]
     public void A_value_is_hidden_unless_its_column_is_known_to_be_harmless(string sql) =>
         Assert.Contains("'***'", Hide(sql), StringComparison.Ordinal);
 
@@ -66,6 +73,10 @@ public sealed class SqlSecretsTests
     [Fact]
     public void A_value_of_a_result_may_name_a_secret() =>
         Assert.Equal(["7", "'***'", "'***'"], new SqlSecrets("SELECT * FROM t").HideRow(["id", "a", "b"], ["7", "'api_key'", "'hunter2'"]));
+
+    [Fact]
+    public void The_name_of_a_call_has_no_value_even_after_an_apostrophe_in_a_comment() =>
+        Assert.Equal("UPDATE t /* ann s */ SET a = ?", SqlText.ShapeOf("UPDATE t /* ann's */ SET a = 'hunter2'"));
 
     private static string Hide(string sql)
     {

@@ -34,11 +34,16 @@ public sealed class EffectTextTests
 
     [Theory]
     [InlineData("name", "smtp_password", "wert", "set")]
+    [InlineData("name", "Chocolate cookie", "shelf", "hunter1 → hunter2")]
     [InlineData("name", "greeting", "wert", "hunter1 → hunter2")]
     [InlineData("PasswordHash", "x", "SecurityStamp", "set")]
     [InlineData("PasswordHash", "secret", "Nickname", "hunter1 → hunter2")]
     public void An_unchanged_column_can_make_another_one_secret(string other, string value, string column, string expected) => Assert.Equal(
         $"t 1 {column} {expected}", EffectText.Of(Update("t", [other, column], [value, "hunter1"], [value, "hunter2"]), Effect.None));
+
+    [Fact]
+    public void A_short_secret_beside_a_password_is_hidden() =>
+        Assert.Equal("t 1 pin +5165", EffectText.Of(Update("t", ["password", "pin"], ["x", "4711"], ["x", "9876"]), Effect.None));
 
     [Fact]
     public void The_name_of_an_enum_is_shown_but_not_compared()
