@@ -190,9 +190,10 @@ internal static class FindingText
             return $"rule {verdict.Rule.Name}";
         }
 
-        // Unlike a line for the rule, this one leaves the errors of the route in force.
-        bool needsMore = request is { Routes.Count: > 1 } or { Doubts.Count: > 1 };
-        return $"doubt {request.Doubts[0]} {request.Plan.Route}{(needsMore ? " # and such a line for each further route or doubt" : null)}";
+        // Unlike a line for the rule, one for the doubt leaves the errors of the route in force. But it accepts only that doubt.
+        string reason = request.Doubts is [var only] ? $"doubt {only}" : $"rule {verdict.Rule.Name}";
+        bool needsMore = request is { Routes.Count: > 1 } or { Doubts.Count: > 1, OtherRules: not [] };
+        return $"{reason} {request.Plan.Route}{(needsMore ? " # and such a line for each further route or rule" : null)}";
     }
 
     private static IEnumerable<string> Conditions(TestFinding finding)

@@ -1,4 +1,6 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -29,10 +31,11 @@ internal sealed class Compensation : Doubt
         }
 
         // Nor does it take back a call. But if each attempt has its own row and its own key, someone can find out what became of it.
-        if (LookupCall.ChangesSentAgainByRetry(evidence) is { IsEmpty: false } calls)
+        if (LookupCall.ChangesSentAgainByRetry(evidence) is { IsEmpty: false } sentAgain)
         {
+            Effect ofFailedAttempt = evidence.Committed.Where(part => sentAgain.At(part).Any());
             bool hasOwnRow = fault.MarksFailure || fault.LeavesUnfinishedRow();
-            return hasOwnRow && calls.HasOnly(static part => part.Call!.IdempotencyKey is not null)
+            return hasOwnRow && ofFailedAttempt.HasOnly(part => HasStoredKey(part.Call!, evidence.Committed))
                 ? "a reconciliation undoes the call of the failed attempt, which its row and its key identify"
                 : null;
         }
@@ -40,5 +43,21 @@ internal sealed class Compensation : Doubt
         // A handler that refunds the balance takes the payment for failed, although the bank has received it.
         bool refundsArrivedCall = fault.Refunds && !fault.Regular.Calls.IsEmpty;
         return fault.MarksFailure && !refundsArrivedCall ? "what the error handler has written cancels the other changes" : null;
+    }
+
+    // The key is a value of a row, or is made from one, as "payment-17" is.
+    private static bool HasStoredKey(ObservedCall call, Effect committed)
+    {
+        const int UniqueLengthMin = 8;
+        if (call is not { IsIdempotent: false, IdempotencyKey: { } key })
+        {
+            return false;
+        }
+
+        string[] words = key.Split('-', '_', ':', '/');
+        IEnumerable<string?> stored =
+            committed.Rows.Parts.SelectMany(static row => row.Cells.Select(static cell => cell.New).Append(row.Row!.Key));
+        return stored.OfType<string>().Any(value =>
+            value.Length < UniqueLengthMin ? words.Contains(value) : key.Contains(value, StringComparison.OrdinalIgnoreCase));
     }
 }

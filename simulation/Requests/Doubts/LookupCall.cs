@@ -60,12 +60,15 @@ internal sealed partial class LookupCall : DoubtAboutChanges
         return news.Any(static cell => bool.TryParse(cell.New, out _)) && IsCheckBeforeWrite(call, sent, expected);
     }
 
-    // A request asks whether a token or an address is valid before it writes. A payment comes first too, but it names an amount.
+    // A request asks whether a token or an address is valid before it writes. A payment comes first too, but it names an amount. So
+    // does a mail that is then marked as sent, but a second request does not send that again.
     private static bool IsCheckBeforeWrite(ObservedCall call, HashSet<string?> sent, Expectation expected)
     {
         IEnumerable<ObservedCall> beforeFirstWrite = expected.Alone.Calls.TakeWhile(static one => !TableNames.WrittenBy(one).Any());
         bool comesFirst = !expected.Once.Rows.IsEmpty && beforeFirstWrite.Any(one => one.Name == call.Name);
-        return comesFirst && sent.All(static value => Values.NumberOf(value) is null);
+        bool isMadeByEachRequest = expected.Orders.All(order =>
+            order.Second!.Effects.Count(one => one.Effect == call.Effect) > order.First.Effects.Count(one => one.Effect == call.Effect));
+        return comesFirst && isMadeByEachRequest && sent.All(static value => Values.NumberOf(value) is null);
     }
 
     // Such as a latitude or an exchange rate. The caller may store it, but it is no receipt.

@@ -18,7 +18,10 @@ internal static class RoutePattern
     private static bool FillsIn(string pattern, string route)
     {
         string[] given = pattern.Split('/'), declared = route.Split('/');
-        return given.Length == declared.Length && given.Zip(declared).All(static segment => segment.Second is ['{', .., '}']
+
+        // The parameter of /files/{**path} takes all further segments.
+        bool hasEnoughSegments = declared[^1] is ['{', '*', ..] ? given.Length >= declared.Length : given.Length == declared.Length;
+        return hasEnoughSegments && given.Zip(declared).All(static segment => segment.Second is ['{', .., '}']
             || segment.First.Equals(segment.Second, StringComparison.OrdinalIgnoreCase));
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
@@ -55,11 +56,21 @@ internal sealed class DoubleUse : RequestRule
             .Any(static member => MayGrantAccess(member.New!));
     }
 
-    // An ETag replaces the old one in its row. So does a rotated refresh token, but by that column the request has found the row.
-    private static bool IsVersionOfRow(Cell member, Evidence evidence) => evidence.Committed.Where(static part => part.IsUpdate)
-        .Parts.Select(static part => part.Cells[0])
-        .Where(cell => cell.Old is not null && cell.New == member.New?.Trim('"'))
-        .Any(cell => !evidence.Expected.Alone.Calls.Where(static call => !call.Writes).Any(read => TableNames.IsCompared(cell.Name, read)));
+    // An ETag replaces the old one in its row, and so does a rotated refresh token. But no row is found by an ETag, and an outdated one
+    // is a conflict, not a failed sign-in.
+    private static bool IsVersionOfRow(Cell member, Evidence evidence)
+    {
+        Expectation expected = evidence.Expected;
+        if ((HttpStatusCode)expected.Orders[0].Second!.Status is not (HttpStatusCode.Conflict or HttpStatusCode.PreconditionFailed))
+        {
+            return false;
+        }
+
+        ObservedCall[] reads = [.. expected.Alone.Calls.Where(static call => !call.Writes)];
+        return evidence.Committed.Where(static part => part.IsUpdate).Parts.Select(static part => part.Cells[0])
+            .Where(cell => cell.Old is not null && cell.New == member.New?.Trim('"'))
+            .Any(cell => !reads.Any(read => TableNames.IsCompared(cell.Name, read)));
+    }
 
     // A generated number is a key or a duration, a text with spaces is a message, and the W3C's form is that of a trace.
     private static bool MayGrantAccess(string value)
@@ -108,7 +119,7 @@ internal sealed class DoubleUse : RequestRule
     // An address, a slug or a small number identifies a row too, but others know it.
     private static bool MayBeCode(string value, bool isBesideKey)
     {
-        const int LengthMin = 6, RandomLengthMin = 16;
+        const int LengthMin = 6;
         if (value.Length < LengthMin || value.AsSpan().ContainsAny('@', ' '))
         {
             return false;
@@ -120,8 +131,6 @@ internal sealed class DoubleUse : RequestRule
         }
 
         // Beside a key, a plain word is only a filter, as in WHERE id = 7 AND kind = 'INVITATION'.
-        bool isInCapitals = !value.Any(char.IsLower);
-        bool looksRandom = value.Length >= RandomLengthMin && value.Any(char.IsUpper);
-        return looksRandom || (isInCapitals && !isBesideKey);
+        return !isBesideKey && value.Skip(1).Any(char.IsUpper);
     }
 }

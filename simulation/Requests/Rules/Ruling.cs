@@ -51,7 +51,9 @@ internal sealed record Ruling(RequestRule Rule, Breach Breach)
         Ruling ruling = warnings.Find(static warning => warning.IsMinor)
             ?? warnings.FirstOrDefault()
             ?? new Ruling(rule, breach) { Doubts = FindJointDoubts(doubts.OfType<DoubtAboutChanges>(), breach, evidence) };
-        return ruling with { Tried = [.. refutations.Union(ruling.Tried)] };
+
+        // A refuted doubt explains why the breach is an error. Beside the condition of another doubt, it would only confuse.
+        return ruling.IsError ? ruling with { Tried = [.. refutations.Distinct()] } : ruling;
     }
 
     /// <summary>Returns the doubts that together excuse each change of a breach; none if a change has no excuse.</summary>

@@ -43,8 +43,8 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
             from trial in web.Trials.Concat(locked.Trials)
             from call in trial.First.Calls
             where call.Fault is not (null or MachineFaultKind.Hold)
-            select $"{call.Fault} at {call.Source?.Place} ({call.Answer?.Split(':')[0]}): {trial.First.Status}, {trial.First.Rows.Count} rows, "
-                + $"{trial.First.Effects.Count} calls");
+            select $"{call.Fault} at {call.Source?.Place} ({call.Answer?.Split(':')[0]}): {trial.First.Status}, "
+                + $"{trial.First.Rows.Count} rows, {trial.First.Effects.Count} calls");
         Assert.All(web.Trials, static trial => Assert.True(trial is { IsInjected: true, Second: null or { Status: 200 } }));
     }
 

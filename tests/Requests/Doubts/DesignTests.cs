@@ -55,14 +55,19 @@ public sealed class DesignTests
     }
 
     [Theory]
-    [InlineData("duplicate-call? lookup-call", "{'street':'Main'}", true)]
-    [InlineData("duplicate-call", "{'street':'Main'}", false)]
-    [InlineData("duplicate-call", "{'sum':30}", true)]
-    public void A_yes_or_no_before_the_first_write_is_a_check(string verdict, string body, bool comesFirst)
+    [InlineData("duplicate-call? lookup-call", "{'street':'Main'}", true, true)]
+    [InlineData("duplicate-call", "{'street':'Main'}", false, true)]
+    [InlineData("duplicate-call", "{'street':'Main'}", true, false)]
+    [InlineData("duplicate-call", "{'sum':30}", true, true)]
+    public void A_yes_or_no_before_the_first_write_of_each_request_is_a_check(string verdict, string body, bool comesFirst, bool recurs)
     {
         string call = $"/a:{body}>{{'ok':true}}";
         ObservedCall post = Call("POST /a", ServerRole.Service), update = Call("UPDATE docs");
-        var request = new JudgedRequest($"200 {Renamed} {call}") { Calls = comesFirst ? [post, update] : [update, post] };
+        var request = new JudgedRequest($"200 {Renamed} {call}")
+        {
+            Twice = recurs ? $"200 {Renamed} {call} {call}" : $"200 {Renamed} {call}",
+            Calls = comesFirst ? [post, update] : [update, post],
+        };
 
         Assert.Equal(verdict, request.VerdictOf(Trial($"200 {Renamed} {call} {call}")));
     }
@@ -79,15 +84,15 @@ public sealed class DesignTests
     }
 
     [Theory]
-    [InlineData("partial-write? compensation", "k1")]
+    [InlineData("partial-write? compensation", "payment-17")]
+    [InlineData("partial-write", "3f2c9a17")]
     [InlineData("partial-write", null)]
     public void An_attempt_with_its_own_row_and_key_can_be_reconciled(string verdict, string? key)
     {
-        TrialResult trial = Trial("500 +pays:state=open /bank", "200 +pays:state=open +pays:state=ok /bank /bank");
-        RequestOutcome retry =
-            trial.Second! with { Effects = [.. trial.Second.Effects.Select(call => call with { IdempotencyKey = key })] };
+        TrialResult trial = Trial("500 +pays#17:state=open /bank", "200 +pays#17:state=open +pays#18:state=ok /bank /bank");
+        RequestOutcome first = trial.First with { Effects = [trial.First.Effects[0] with { IdempotencyKey = key }] };
 
-        Assert.Equal(verdict, new JudgedRequest("200 +pays:state=ok /bank").VerdictOf(trial with { Second = retry }));
+        Assert.Equal(verdict, new JudgedRequest("200 +pays:state=ok /bank").VerdictOf(trial with { First = first }));
     }
 
     [Fact]
@@ -100,14 +105,15 @@ public sealed class DesignTests
     }
 
     [Theory]
-    [InlineData("unhandled-conflict? tolerated-answer", "id")]
-    [InlineData("double-use", "tag")]
-    public void A_new_value_of_a_row_grants_access_only_if_rows_are_found_by_it(string verdict, string column)
+    [InlineData("unhandled-conflict? tolerated-answer", "id", 409)]
+    [InlineData("double-use", "id", 401)]
+    [InlineData("double-use", "tag", 409)]
+    public void A_new_value_of_a_row_grants_access_unless_it_behaves_like_a_version(string verdict, string column, int refusal)
     {
         var request = new JudgedRequest("200 ~a docs#7:tag=z>a")
         {
             Again = "200 ~b docs#7:tag=z>b",
-            Twice = "409 docs#7:tag=z>b",
+            Twice = $"{refusal} docs#7:tag=z>b",
             Calls = [Call($"SELECT * FROM docs WHERE {column} = ?")],
         };
 

@@ -50,4 +50,10 @@ public sealed class RouteTests
     [Fact]
     public void A_route_that_is_no_text_is_a_damaged_file() =>
         Assert.Throws<JsonException>(static () => JsonSerializer.Deserialize<RequestPlan>("""{"Route":7}"""));
+
+    [Theory]
+    [InlineData("GET /files/a/b", true)]
+    [InlineData("GET /folders/a/b", false)]
+    public void A_catch_all_parameter_takes_several_segments(string pattern, bool matches) =>
+        Assert.Equal(matches, RoutePattern.Matches(pattern, Route.Parse("GET /files/{**path}")));
 }

@@ -77,6 +77,9 @@ internal sealed partial class ServerExceptions(TestSession session, OwnCode own)
         return inputs.Any(static type => type.Name == "HttpContext");
     }
 
+    private static bool IsOfFramework(MethodBase method) =>
+        method.DeclaringType?.Namespace?.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal) == true;
+
     private bool MayBeAnswer(Exception exception, bool quotesStatus)
     {
         MethodBase[] methods = [.. new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>()];
@@ -91,16 +94,16 @@ internal sealed partial class ServerExceptions(TestSession session, OwnCode own)
             return false;
         }
 
-        // A middleware of the user, or a handler with a catch block of its own.
+        // A middleware of the user, or a handler with a catch block of its own. Such a handler may also have answered with success.
         if (own.Contains(catcher))
         {
-            return ReceivesContext(catcher) || (quotesStatus && catcher.Module.Assembly != session.Assembly);
+            bool isMiddleware = ReceivesContext(catcher) && (quotesStatus || Array.Exists(methods, IsOfFramework));
+            return isMiddleware || (quotesStatus && catcher.Module.Assembly != session.Assembly);
         }
 
         // The developer page, UseExceptionHandler, a filter of MVC, or the middleware of a package. The exception need not pass any code
         // of the user, as if a service is not registered.
-        bool isOfPipeline = catcher.DeclaringType?.Namespace?.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal) == true
-            || ReceivesContext(catcher);
+        bool isOfPipeline = IsOfFramework(catcher) || ReceivesContext(catcher);
         return isOfPipeline && (quotesStatus || Array.Exists(methods, own.Contains));
     }
 }
