@@ -70,6 +70,7 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
         string runs = $"{report.Scenario}, profile {report.Profile}: {Quantity.Count(report.Runs + report.Sweeps, "run")}.";
         string[] missed = report.RequiredProbesMissed.Count == 0 ? []
             : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
+        IEnumerable<string> schedules = report.Schedules?.Sentences() ?? [];
         string[] gaps = [.. RunGaps.Sentences(report.Counters).Except(_results.Gaps)];
         ResultRow[] rows = [.. _results.Rows, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
         return new SearchResults(rows, _results.Elapsed + report.WallTime)
@@ -78,7 +79,7 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
             Findings = [.. _results.Findings, .. failures.Concat(races).Select(new ScenarioSources(scenario).Locate)],
             Accepted = _results.Accepted + accepted,
             Shortcoming = _decisive!.Interrupted ? "interrupted" : _decisive.Shortcoming,
-            Summary = [.. _results.Summary, runs, .. ExerciseText.Sentences(report.CountersAndFaults()), .. missed],
+            Summary = [.. _results.Summary, runs, .. schedules, .. ExerciseText.Sentences(report.CountersAndFaults()), .. missed],
         };
     }
 

@@ -17,7 +17,7 @@ internal static class ExploreCommand
     public static Example[] Examples { get; } =
     [
         new("simgraph explore --scenario interleavings-aba", "all strategies in turns, until one finds it"),
-        new("simgraph explore --strategy dfs --scenario interleavings-lost-wake-up --keep-going", "every schedule, within a bound"),
+        new("simgraph explore --strategy dfs --preemptions 3 --scenario interleavings-aba-repaired", "every schedule within a bound"),
         new("simgraph explore --strategy pct --depth 2 --scenario mailboxes --seeds 1000", "a thousand runs"),
     ];
 
@@ -25,25 +25,38 @@ internal static class ExploreCommand
     {
         var strategy = new StrategyArguments(StrategyCatalog.Names);
         strategy.Strategy.DefaultValueFactory = static _ => StrategyCatalog.Portfolio;
-        var campaign = new CampaignOptions(CampaignArguments.Seeds("How many runs, each with a seed of its own, over all strategies."));
+        var campaign = new CampaignOptions(CampaignArguments.Seeds("How many runs, over all strategies. Only those of dfs share a seed."));
         Option<int> decisions = Parsing.Bound(
-            "--decisions", "Decisions of a run whose alternatives dfs tries.", new StrategyOptions().DecisionsMax, 1, 1_000_000);
+            "--decisions", "Decisions of a run at which dfs tries a preemption.", new StrategyOptions().DecisionsMax, 1, 1_000_000);
+        var preemptions = new Option<int?>("--preemptions")
+        {
+            Description = "The bound at which dfs ends; the exit code is 7 if it is not finished. Default: it rises until the time is up.",
+            HelpName = "N",
+            CustomParser = static result => Parsing.Number(result, "--preemptions", 0, 1_000_000),
+        };
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
         var command = new Command(Name, Description)
         {
-            strategy.Strategy, what.Scenario, what.Assembly, profile, strategy.Depth, strategy.Delays, decisions,
+            strategy.Strategy, what.Scenario, what.Assembly, profile, strategy.Depth, strategy.Delays, preemptions, decisions,
         };
         campaign.AddTo(command);
         command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
             string name = strategy.NameOf(parsed)!;
+            int? bound = parsed.GetValue(preemptions);
+            if (bound is not null && name is not (StrategyCatalog.DepthFirst or StrategyCatalog.Portfolio))
+            {
+                throw new UsageException($"--preemptions is a bound of dfs, and the strategy is {name}: pass --strategy dfs");
+            }
+
             IReadOnlyList<IStrategy> strategies =
-                StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) });
+                StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) }, bound);
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario scenario = what.Of(parsed).Wanted;
             CampaignSession session = campaign.Open(parsed, files, terminal);
-            terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, seeds from {options.FromSeed}");
+            string seeds = name == StrategyCatalog.DepthFirst ? "seed" : "seeds from";
+            terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, {seeds} {options.FromSeed}");
             session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal));
             return session.ExitCode;
         });
@@ -54,8 +67,8 @@ internal static class ExploreCommand
         IScenario scenario, IReadOnlyList<IStrategy> strategies, ExplorerOptions options, bool isVerbose, Terminal terminal)
     {
         var source = new StrategySource(strategies, options.FromSeed);
-        CampaignReport report =
-            new Explorer(scenario, options with { Jobs = Math.Min(options.Jobs, strategies.Count) }, source).Run(terminal.Interrupted);
+        var explorer = new Explorer(scenario, options with { Jobs = Math.Min(options.Jobs, strategies.Count) }, source);
+        CampaignReport report = source.WithCoverage(explorer.Run(terminal.Interrupted));
         StrategyView.Write(source.Report(report.WithAccepted()), terminal);
         SummaryView.WriteVerdict(report, isVerbose, terminal.Console);
         return report;

@@ -29,7 +29,7 @@ internal static class OptionGroups
         ("Seeds and limits", "--seeds --from --cpu-time --until-flat --jobs --keep-going --shrink-time --run-limit --memory-limit"),
         ("Reproducing one run", "--seed --parallel --until --break --events --no-events --stacks --output --picture --trace"),
         ("Build", "--configuration --framework --property --no-build --no-restore --settings"),
-        ("Search method", "--method --strategy --depth --delays --decisions --fresh --warm --no-warm"),
+        ("Search method", "--method --strategy --depth --delays --preemptions --decisions --fresh --warm --no-warm"),
         ("Sessions", "--state --on-new --bisect --planted --build"),
         ("Several machines", "--shard --merge --postgres --campaign --lease --reconnect"),
     ];

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints the statistics of each strategy.</summary>
+/// <summary>Prints the statistics of each strategy, and the bound that dfs has finished.</summary>
 internal static class StrategyView
 {
     public static void Write(StrategyCampaignReport report, Terminal terminal)
@@ -15,7 +15,7 @@ internal static class StrategyView
         {
             StrategyFinding? first = strategy.Findings.Count > 0 ? strategy.Findings[0] : null;
             grid.AddRow(
-                $"{strategy.Name}{Ended(strategy)}",
+                strategy.Name,
                 Quantity.Count(strategy.Runs),
                 Quantity.Count(strategy.Steps),
                 Quantity.Count(strategy.Findings.Sum(finding => finding.Runs)),
@@ -24,8 +24,13 @@ internal static class StrategyView
 
         terminal.Console.Write(grid);
         terminal.Out.WriteLine($"  {Quantity.Count(report.Runs)} schedules in {Quantity.Time(report.WallTime)}");
+        if (report.Strategies.FirstOrDefault(static strategy => strategy is { Coverage: not null, Runs: > 0 }) is { } search)
+        {
+            terminal.Out.WriteLine();
+            foreach (string sentence in search.Coverage!.Sentences())
+            {
+                terminal.Out.WriteLine(sentence);
+            }
+        }
     }
-
-    private static string Ended(StrategyReport strategy) =>
-        !strategy.Exhausted ? string.Empty : strategy.CameToBound ? ", exhausted within its bound" : ", exhausted: every schedule";
 }

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -74,6 +75,12 @@ public sealed record CampaignReport
     /// <summary>The data races of hosted programs. They do not change the <see cref="ExitCode"/>.</summary>
     internal IReadOnlyList<(RaceWarning Race, RunCase First, int Runs)> Races { get; init; } = [];
 
+    /// <summary>The schedules that <c>dfs</c> has covered; null in a campaign without it.</summary>
+    internal ScheduleCoverage? Schedules { get; init; }
+
+    /// <summary>The bound on preemptions that the campaign had to finish; null for none.</summary>
+    internal int? RequiredPreemptions { get; init; }
+
     /// <summary>Steps per second of real time.</summary>
     public double StepsPerWallSecond => PerSecond(Steps + RepeatedSteps, WallTime);
 
@@ -87,12 +94,15 @@ public sealed record CampaignReport
     /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or hosted
     /// programs have exercised nothing or skipped a scripted step, or no history could have failed, or a required probe was not hit in
     /// <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
+    /// A campaign that was given a bound on preemptions must also finish it.
     /// </summary>
     public string? Shortcoming => this switch
     {
         { Runs: 0 } => "no run was completed: this proves nothing",
         _ when Accepted.Sum(static group => group.Runs) == Runs + Sweeps => "every run had an accepted violation: this proves nothing",
         { Violations: [], Interrupted: false } when Premises.ShortcomingOf(Counters) is { } unmet => unmet,
+        { Violations: [], Interrupted: false, RequiredPreemptions: { } bound } when Schedules?.Covers(bound) != true =>
+            FormattableString.Invariant($"dfs has not finished the bound {bound}"),
         _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
             "no history has a successful read: this proves nothing",
         _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)

@@ -14,7 +14,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
     {
         RunWindows? windows = options.Sweeps is null ? null : new RunWindows(tried.Seed);
         var request = new ScenarioRequest { Seed = tried.Seed, Profile = options.Profile, Abort = abort };
-        bool isRunTwice = tried.Swept is null && IsRunTwice(tried.Seed);
+        bool isRunTwice = tried.Swept is null && IsRunTwice(tried.SampleKey);
         try
         {
             tried = tried with { Plan = tried.PlanIn(scenario, options.Profile) };
@@ -33,7 +33,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
 
     public static Violation Thrown(Exception exception) => ScenarioFailure.Of(exception, 0, TimeSpan.Zero);
 
-    private bool IsRunTwice(ulong seed) => StableHash.Mix(seed ^ TwiceSalt) % 100 < (ulong)options.RunTwicePercent;
+    private bool IsRunTwice(ulong key) => StableHash.Mix(key ^ TwiceSalt) % 100 < (ulong)options.RunTwicePercent;
 
     private RunDigest RunAgain(RunDigest digest, RunResult first, ScenarioRequest request)
     {

@@ -34,7 +34,8 @@ public sealed class StrategyCampaign
             KeepGoing = _options.KeepGoing,
             ArtifactFolder = _options.ArtifactFolder,
         };
-        var source = new StrategySource(StrategyCatalog.CreateAll(_options.Strategy, _options.Bounds), _options.FromSeed);
-        return source.Report(new Explorer(_scenario, limits, source).Run(cancellation));
+        IReadOnlyList<IStrategy> strategies = StrategyCatalog.CreateAll(_options.Strategy, _options.Bounds, _options.Preemptions);
+        var source = new StrategySource(strategies, _options.FromSeed);
+        return source.Report(source.WithCoverage(new Explorer(_scenario, limits, source).Run(cancellation)));
     }
 }

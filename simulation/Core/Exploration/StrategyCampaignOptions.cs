@@ -11,6 +11,12 @@ public sealed record StrategyCampaignOptions
     /// <summary>Bounds of the strategies.</summary>
     public StrategyOptions Bounds { get; init; } = new();
 
+    /// <summary>
+    /// The bound on preemptions at which <c>dfs</c> ends. A campaign that ends before it is inconclusive. Null, the default, raises the
+    /// bound until another limit is reached.
+    /// </summary>
+    public int? Preemptions { get; init; }
+
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
@@ -40,6 +46,15 @@ public sealed record StrategyCampaignOptions
             throw new ArgumentException(
                 $"there is no strategy '{Strategy}'; there are: {string.Join(", ", StrategyCatalog.Names)}, {StrategyCatalog.Portfolio}",
                 nameof(Strategy));
+        }
+
+        if (Preemptions is { } preemptions)
+        {
+            ArgumentOutOfRangeException.ThrowIfNegative(preemptions, nameof(Preemptions));
+            if (Strategy is not (StrategyCatalog.DepthFirst or StrategyCatalog.Portfolio))
+            {
+                throw new ArgumentException($"only dfs has a bound on preemptions, and the strategy is {Strategy}", nameof(Preemptions));
+            }
         }
 
         if (Seeds is { } seeds)

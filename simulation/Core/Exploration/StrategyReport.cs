@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Strategies;
+
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>The results of one strategy in a campaign.</summary>
@@ -17,6 +19,9 @@ public sealed record StrategyReport
 
     /// <summary>Whether a bound made the strategy skip alternatives.</summary>
     public required bool CameToBound { get; init; }
+
+    /// <summary>The bound that <c>dfs</c> has finished; null for the other strategies, which only sample.</summary>
+    public ScheduleCoverage? Coverage { get; init; }
 
     /// <summary>Violations by class and name, in order of their first runs.</summary>
     public required IReadOnlyList<StrategyFinding> Findings { get; init; }

@@ -1,5 +1,6 @@
 // Strategies take turns. The runs of one strategy do not overlap, because it uses what it learned in one run for the next. Choices are
-// recorded during each run, since repeating a run would otherwise require rebuilding the strategy's state.
+// recorded during each run, since repeating a run would otherwise require rebuilding the strategy's state. A report takes the
+// state of a strategy only from runs that were observed, so a run that a limit or Ctrl-C has aborted never counts towards a bound.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -7,16 +8,36 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Consecutive seeds whose schedules the strategies choose, until all strategies are exhausted.</summary>
+/// <summary>Consecutive seeds whose schedules the strategies choose, until all are exhausted. dfs keeps its first seed.</summary>
 internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong fromSeed) : ICaseSource
 {
     private readonly Queue<int> _turns = new(Enumerable.Range(0, strategies.Count));
     private readonly StrategyReport[] _reports = [.. strategies.Select(EmptyReportOf)];
     private ulong _seed = fromSeed;
+    private long _failedSchedules;
+    private string? _spoiledBy;
 
-    public RunCase? Next() => _turns.TryDequeue(out int index)
-        ? new Scheduled(_seed++, strategies[index], index, _reports[index].Runs + 1) { Strategy = strategies[index].Name }
-        : null;
+    public RunCase? Next()
+    {
+        if (!_turns.TryDequeue(out int index))
+        {
+            return null;
+        }
+
+        StrategyReport report = _reports[index];
+        var next = new Scheduled(_seed, strategies[index], index, report.Runs + 1) { Strategy = report.Name, Turn = _seed++ };
+        if (report.Coverage is null)
+        {
+            return next;
+        }
+
+        // A scenario may also use the seed of its request directly, so that must not change either.
+        return next with
+        {
+            Seed = report.Runs == 0 ? next.Seed : report.Coverage.Seed,
+            Label = FormattableString.Invariant($"schedule-{next.Number}"),
+        };
+    }
 
     public IReadOnlyList<RunCase> Observe(RunDigest run)
     {
@@ -30,6 +51,16 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
             CameToBound = strategy.CameToBound,
         };
 
+        if (strategy is DepthFirstSearch search)
+        {
+            ScheduleCoverage coverage = CoverageAfter(run, search);
+            _reports[index] = _reports[index] with
+            {
+                Coverage = coverage,
+                Exhausted = strategy.IsExhausted && coverage.Bound is not null,
+            };
+        }
+
         // An abandoned thread may still use its strategy.
         if (!strategy.IsExhausted && run.Violation != EndlessStep.Violation)
         {
@@ -39,27 +70,69 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
         return [];
     }
 
+    /// <summary>Adds what dfs has covered, and the bound that it had to finish, to the report of this source's campaign.</summary>
+    public CampaignReport WithCoverage(CampaignReport campaign) => campaign with
+    {
+        Schedules = _reports.Select(static report => report.Coverage).OfType<ScheduleCoverage>().FirstOrDefault(),
+        RequiredPreemptions = strategies.OfType<DepthFirstSearch>().FirstOrDefault()?.PreemptionsMax,
+    };
+
     public StrategyCampaignReport Report(CampaignReport campaign)
     {
-        StrategyReport WithFindings(StrategyReport report) =>
-            report with { Findings = [.. campaign.Violations.Where(group => group.Case.Strategy == report.Name).Select(FindingOf)] };
+        StrategyReport WithFindings(StrategyReport report) => report with
+        {
+            Findings =
+            [
+                .. campaign.Violations.Where(group => group.Case.Strategy == report.Name).Select(FindingOf)
+                    .OrderBy(static finding => finding.FirstRun),
+            ],
+        };
         return new([.. _reports.Select(WithFindings)], campaign.WallTime, campaign.Interrupted) { Shortcoming = campaign.Shortcoming };
     }
 
     private static StrategyFinding FindingOf(ViolationGroup group) =>
         new(group.First, group.FirstSeed, ((Scheduled)group.Case).Number, group.Runs, group.ArtifactPath, group.ArtifactProblem);
 
-    private static StrategyReport EmptyReportOf(IStrategy strategy) =>
-        new() { Name = strategy.Name, Runs = 0, Steps = 0, Exhausted = false, CameToBound = false, Findings = [], Hash = 0 };
+    private static StrategyReport EmptyReportOf(IStrategy strategy) => new()
+    {
+        Name = strategy.Name,
+        Runs = 0,
+        Steps = 0,
+        Exhausted = false,
+        CameToBound = false,
+        Coverage = (strategy as DepthFirstSearch)?.Coverage,
+        Findings = [],
+        Hash = 0,
+    };
+
+    /// <summary>The search sees only its picks, so it cannot know that a run was cut short, or that its repetition differed.</summary>
+    private ScheduleCoverage CoverageAfter(RunDigest run, DepthFirstSearch search)
+    {
+        _failedSchedules += run.Violation is null ? 0 : 1;
+        if (run.Violation is { Class: ViolationClass.Nondeterminism or ViolationClass.Harness } || run.Violation == EndlessStep.Violation)
+        {
+            _spoiledBy ??= run.Violation!.Name;
+        }
+
+        ScheduleCoverage coverage = search.Coverage with { Seed = run.Case.Seed, FailedRuns = _failedSchedules };
+        return _spoiledBy is null ? coverage : coverage.Retracted($"a run ended with {_spoiledBy}");
+    }
 
     private sealed record Scheduled(ulong Seed, IStrategy Scheduler, int Index, long Number) : RunCase(Seed)
     {
+        /// <summary>The consecutive seed of this case, which dfs does not use.</summary>
+        public ulong Turn { get; init; }
+
+        public override ulong SampleKey => Turn;
+
         public override string Describe() => FormattableString.Invariant($"{Strategy}, at schedule {Number:N0}");
 
         public override (ScenarioOutcome Outcome, RunCase Repeatable) RunFirst(IScenario scenario, ScenarioRequest request, bool mayRepeat)
         {
             IChoiceSource choices = Scheduler.Begin(Seed);
-            RecordingChoices? recorded = mayRepeat ? new RecordingChoices(choices) : null;
+
+            // A test saves the recording of a failed schedule of dfs after the campaign, which has no folder for it.
+            RecordingChoices? recorded = mayRepeat || Scheduler is DepthFirstSearch ? new RecordingChoices(choices) : null;
             ScenarioOutcome outcome;
             Violation? own;
             try

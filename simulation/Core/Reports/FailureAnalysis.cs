@@ -34,7 +34,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 
     public ShownFailure Show(FoundFailure found) => ShowShrunk(found) ?? ShowOriginal(found);
 
-    /// <summary>For a campaign that saves no recordings: saves that of a sweep, because its seed alone does not repeat it.</summary>
+    /// <summary>For a campaign that saves no recordings: saves that of a run that its seed alone does not repeat.</summary>
     public FoundFailure Keep(ViolationGroup group, RunCommands ofSeed, string? path)
     {
         var found = FoundFailure.Of(group, ofSeed, path);
@@ -43,9 +43,14 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
             return found;
         }
 
-        string? recording = path is null || !group.CanRunAgain ? null : Attempt(
-            () => group.Case.Record(scenario, RequestOf(found.Seed, found.Violation), out _).SaveAs(path + RunArtifact.Extension));
-        return found with { Commands = recording is null ? new RunCommands(string.Empty) : replay(recording) };
+        RunArtifact? artifact = path is null || !group.CanRunAgain ? null
+            : Attempt(() => group.Case.Record(scenario, RequestOf(found.Seed, found.Violation), out _));
+        string? recording = artifact is null ? null : Attempt(() => artifact.SaveAs(path + RunArtifact.Extension));
+        return found with
+        {
+            Commands = recording is null ? new RunCommands(string.Empty) : replay(recording),
+            Schedule = group.Case.Choices is null ? null : artifact,
+        };
     }
 
     public bool CanShrink(FoundFailure found) => scenario is IPlannedScenario && found is { IsRepeatable: true, Path: not null }

@@ -1,28 +1,33 @@
-// Exhaustive stateless search over scheduling decisions (Godefroid, "Model Checking for Programming Languages using VeriSoft", POPL 1997).
-// A run repeats the previous path up to the deepest decision with an untried alternative, takes that alternative, and continues with first
-// alternatives. There is no partial-order reduction: schedules that differ only in the order of independent steps are all run, so it suits
-// only tiny configurations. All other choices come from the first seed.
+// Stateless search over the schedules of one seed, with a rising bound on preemptions (docs/decisions/0063-bounded-schedules.md). The bound
+// 0 has one schedule. Each run of the bound k leaves a ScheduleFamily, and these families are the schedules of the bound k + 1. So no
+// schedule runs twice, and the size of a bound is known when it begins. There is no partial-order reduction.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>Bounded depth-first search.</summary>
+/// <summary>Runs the schedule without a preemption, then every schedule with one, then with two, and so on.</summary>
 public sealed class DepthFirstSearch : IStrategy
 {
     private readonly int _decisionsMax;
-    private readonly List<(int Picked, int Ready)> _path = [];
+    private readonly HashSet<string> _sites = new(StringComparer.Ordinal);
+    private IEnumerator<(ScheduleFamily? Family, Preemption[] Schedule)> _schedules = FirstSchedule();
+    private List<ScheduleFamily> _nextFamilies = [];
+    private long _nextCount;
+    private long _nextBytes;
+    private int _bound;
+    private long _runsOfBound;
+    private bool _hasSkippedDecisions;
     private DepthFirst? _running;
     private ulong? _seed;
 
-    /// <param name="decisionsMax">
-    /// The number of decisions, from the start of a run, whose alternatives are tried. At later decisions the oldest continuation runs.
-    /// </param>
+    /// <param name="decisionsMax">The number of decisions, from the start of a run, at which a preemption is tried.</param>
     public DepthFirstSearch(int decisionsMax)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(decisionsMax, 1);
         _decisionsMax = decisionsMax;
+        _schedules.MoveNext();
     }
 
     /// <inheritdoc/>
@@ -34,43 +39,149 @@ public sealed class DepthFirstSearch : IStrategy
     /// <inheritdoc/>
     public bool CameToBound { get; private set; }
 
+    /// <summary>The last bound to search; null to continue until no schedule is left.</summary>
+    internal int? PreemptionsMax { get; init; }
+
+    /// <summary>The memory for the families of one bound. The search ends before a bound that needs more.</summary>
+    internal long BytesMax { get; init; } = 128L << 20;
+
+    /// <summary>What the runs so far have covered, provided that each of them reached its end.</summary>
+    internal ScheduleCoverage Coverage { get; private set; } = new();
+
     /// <inheritdoc/>
+    /// <remarks>Every run uses the seed of the first.</remarks>
     public IChoiceSource Begin(ulong seed)
     {
         _seed ??= seed;
-        return _running = new DepthFirst(new SeededChoices(_seed.Value), _path, _decisionsMax);
+        return _running = new DepthFirst(new WatchedChoices(_seed.Value, _sites), _schedules.Current.Schedule, _decisionsMax);
     }
 
     /// <inheritdoc/>
     public Violation? End()
     {
         DepthFirst run = _running!;
-        CameToBound |= run.CameToBound;
-        if (run.Diverged || run.Decisions < _path.Count)
+        (ScheduleFamily? family, Preemption[] schedule) = _schedules.Current;
+        CountRun();
+        if (family?.Matches(schedule, run.Widths) == false)
         {
-            IsExhausted = true;
-            return new Violation(
-                ViolationClass.Nondeterminism,
-                "nondeterminism.search-diverged",
-                "a run that repeated the previous run's picks had different ready continuations: it is not a function of its choices, "
-                    + "and cannot be searched",
-                run.Steps,
-                TimeSpan.Zero);
+            Abandon("the runs are not deterministic");
+            return Divergence(run);
         }
 
-        while (_path.Count > 0 && _path[^1].Picked + 1 == _path[^1].Ready)
+        if (run.Steps == 0)
         {
-            _path.RemoveAt(_path.Count - 1);
-        }
-
-        if (_path.Count == 0)
-        {
-            IsExhausted = true;
+            Abandon("the scenario does not let a strategy choose its schedule");
             return null;
         }
 
-        (int picked, int ready) = _path[^1];
-        _path[^1] = (picked + 1, ready);
+        _hasSkippedDecisions |= run.HasSkippedDecisions;
+        CameToBound |= run.HasSkippedDecisions;
+        Keep(new ScheduleFamily(schedule, [.. run.Widths]));
+        if (!_schedules.MoveNext())
+        {
+            FinishBound();
+        }
+
         return null;
+    }
+
+    private static IEnumerator<(ScheduleFamily?, Preemption[])> FirstSchedule()
+    {
+        yield return (null, []);
+    }
+
+    private static IEnumerator<(ScheduleFamily?, Preemption[])> SchedulesOf(List<ScheduleFamily> families)
+    {
+        foreach (ScheduleFamily family in families)
+        {
+            foreach (Preemption[] schedule in family.Schedules())
+            {
+                yield return (family, schedule);
+            }
+        }
+    }
+
+    private static Violation Divergence(DepthFirst run) => new(
+        ViolationClass.Nondeterminism,
+        "nondeterminism.search-diverged",
+        "a run that repeated an earlier run's picks had different ready continuations: it is not a function of its choices, "
+            + "and cannot be searched",
+        run.Steps,
+        TimeSpan.Zero);
+
+    private void CountRun()
+    {
+        _runsOfBound++;
+        Coverage = Coverage with { Seed = _seed!.Value, Runs = Coverage.Runs + 1 };
+        if (Coverage.FixedChoices.Count != _sites.Count)
+        {
+            Coverage = Coverage with { FixedChoices = [.. _sites.Order(StringComparer.Ordinal)] };
+        }
+    }
+
+    private void Keep(ScheduleFamily family)
+    {
+        long count = family.Count;
+        _nextCount += count;
+        if (count == 0 || _bound == PreemptionsMax)
+        {
+            return;
+        }
+
+        _nextBytes += family.Bytes;
+        if (_nextBytes > BytesMax)
+        {
+            _nextFamilies.Clear();
+            return;
+        }
+
+        _nextFamilies.Add(family);
+    }
+
+    private void FinishBound()
+    {
+        // After an obstacle the search goes on, because it may still find a violation, but it finishes no further bound.
+        if (Coverage.Obstacle is null)
+        {
+            Coverage = Coverage with
+            {
+                SchedulesByPreemptions = [.. Coverage.SchedulesByPreemptions, _runsOfBound],
+                SchedulesOfNextBound = _hasSkippedDecisions ? null : _nextCount,
+                Obstacle = ObstacleOfNextBound(),
+            };
+        }
+
+        if (_nextFamilies.Count == 0)
+        {
+            IsExhausted = true;
+            CameToBound |= _nextCount > 0;
+            return;
+        }
+
+        _schedules = SchedulesOf(_nextFamilies);
+        _schedules.MoveNext();
+        _bound++;
+        (_nextFamilies, _nextCount, _nextBytes, _runsOfBound) = ([], 0, 0, 0);
+    }
+
+    private string? ObstacleOfNextBound()
+    {
+        if (_bound == PreemptionsMax)
+        {
+            return null;
+        }
+
+        if (_hasSkippedDecisions)
+        {
+            return FormattableString.Invariant($"preemptions are tried only at the first {_decisionsMax:N0} decisions, and a run has more");
+        }
+
+        return _nextBytes > BytesMax ? "the list of its schedules needs too much memory" : null;
+    }
+
+    private void Abandon(string reason)
+    {
+        (IsExhausted, CameToBound) = (true, true);
+        Coverage = Coverage.Retracted(reason);
     }
 }

@@ -37,7 +37,18 @@ public static class StrategyCatalog
 
     /// <summary>Creates a strategy for one campaign.</summary>
     /// <exception cref="ArgumentException">No strategy has this name.</exception>
-    public static IStrategy Create(string name, StrategyOptions options)
+    public static IStrategy Create(string name, StrategyOptions options) => Create(name, options, preemptionsMax: null);
+
+    /// <summary>Creates the named strategy, or all strategies for the portfolio.</summary>
+    /// <exception cref="ArgumentException">No strategy has this name.</exception>
+    public static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options) =>
+        CreateAll(name, options, preemptionsMax: null);
+
+    /// <summary>The bound of <c>dfs</c> is no part of the options, because those are stored in the plans of hosted runs.</summary>
+    internal static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options, int? preemptionsMax) =>
+        name == Portfolio ? [.. Names.Select(each => Create(each, options, preemptionsMax))] : [Create(name, options, preemptionsMax)];
+
+    private static IStrategy Create(string name, StrategyOptions options, int? preemptionsMax)
     {
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
@@ -49,14 +60,9 @@ public static class StrategyCatalog
             FairPct => new LengthStrategy(name, (below, steps) => new FairPriorityChangePoints(below, options.Depth, steps)),
             Pos => new SeededStrategy(name, static below => new PartialOrderSampling(below)),
             Delays => new LengthStrategy(name, (below, steps) => new DelayBounded(below, options.Delays, steps)),
-            DepthFirst => new DepthFirstSearch(options.DecisionsMax),
+            DepthFirst => new DepthFirstSearch(options.DecisionsMax) { PreemptionsMax = preemptionsMax },
             _ => throw new ArgumentException(
                 $"there is no strategy '{name}'; there are: {string.Join(", ", Names)}, {Portfolio}", nameof(name)),
         };
     }
-
-    /// <summary>Creates the named strategy, or all strategies for the portfolio.</summary>
-    /// <exception cref="ArgumentException">No strategy has this name.</exception>
-    public static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options) =>
-        name == Portfolio ? [.. Names.Select(each => Create(each, options))] : [Create(name, options)];
 }

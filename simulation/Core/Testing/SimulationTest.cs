@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -13,6 +14,7 @@ namespace SimGraph.Simulation.Testing;
 public static class SimulationTest
 {
     private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DefaultTimeOfSchedules = TimeSpan.FromMinutes(1);
 
     /// <summary>Tests a scenario.</summary>
     /// <param name="scenario">The scenario. Its runs execute on several threads, so they must not share state.</param>
@@ -28,19 +30,10 @@ public static class SimulationTest
         options ??= new SimulationTestOptions();
         options.Validate();
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
-        if (variables.Recording is { } recording)
+        if (!TryRunSelected(scenario, options, test, variables))
         {
-            new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime }.RunRecording(recording, variables.BreakAtStep);
-            return;
+            new TimedTest(scenario, options, test).Run(variables.Time ?? time ?? DefaultTime);
         }
-
-        if (variables.Seed is { } seed)
-        {
-            new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime }.Run(seed, variables.BreakAtStep);
-            return;
-        }
-
-        new TimedTest(scenario, options, test).Run(variables.Time ?? time ?? DefaultTime);
     }
 
     /// <summary>Tests a function that adds machines, boots programs on them, injects faults and asserts its invariants.</summary>
@@ -60,5 +53,83 @@ public static class SimulationTest
         ArgumentNullException.ThrowIfNull(scenario);
         options ??= new SimulationTestOptions();
         Run(new FunctionScenario(test, scenario, options.Network), time, options, test);
+    }
+
+    /// <summary>
+    /// Runs every schedule of one seed that has at most a number of preemptions, those with the fewest first. The seed fixes everything
+    /// else, such as latencies and faults. This suits tasks that share memory; for machines on a network, use <c>Run</c>.
+    /// </summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="preemptions">The bound. <see cref="ScheduleCoverage"/> defines a preemption.</param>
+    /// <param name="seed">The seed of all runs.</param>
+    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default 1 minute.</param>
+    /// <param name="options">Further options; null for the defaults. The runs do not overlap, and a schedule is not shrunk.</param>
+    /// <param name="test">Name of the test method: filled in by the compiler.</param>
+    /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>
+    /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    public static ScheduleCoverage RunSchedules(
+        IScenario scenario,
+        int preemptions = 2,
+        ulong seed = 1,
+        TimeSpan? time = null,
+        SimulationTestOptions? options = null,
+        [CallerMemberName] string test = "")
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        ArgumentOutOfRangeException.ThrowIfNegative(preemptions);
+        ArgumentException.ThrowIfNullOrEmpty(test);
+        options ??= new SimulationTestOptions();
+        options.Validate();
+        var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
+        if (TryRunSelected(scenario, options, test, variables))
+        {
+            return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };
+        }
+
+        ScheduleCoverage coverage =
+            new TimedTest(scenario, options, test).RunSchedules(preemptions, seed, variables.Time ?? time ?? DefaultTimeOfSchedules);
+        Console.WriteLine($"{test}: {coverage}");
+        return coverage;
+    }
+
+    /// <summary>Runs every schedule of a function, for one seed and up to a number of preemptions.</summary>
+    /// <param name="scenario">Called once per run. It receives the world and the scenario's own platform, whose clock is exact.</param>
+    /// <param name="preemptions">The bound. <see cref="ScheduleCoverage"/> defines a preemption.</param>
+    /// <param name="seed">The seed of all runs, which fixes everything except the order of ready tasks.</param>
+    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default 1 minute.</param>
+    /// <param name="options">Further options; null for the defaults.</param>
+    /// <param name="test">Name of the test method: filled in by the compiler.</param>
+    /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>
+    /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    public static ScheduleCoverage RunSchedules(
+        Func<World, IPlatform, Task> scenario,
+        int preemptions = 2,
+        ulong seed = 1,
+        TimeSpan? time = null,
+        SimulationTestOptions? options = null,
+        [CallerMemberName] string test = "")
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        options ??= new SimulationTestOptions();
+        return RunSchedules(new FunctionScenario(test, scenario, options.Network), preemptions, seed, time, options, test);
+    }
+
+    /// <summary>Returns false if the variables select no single run.</summary>
+    private static bool TryRunSelected(IScenario scenario, SimulationTestOptions options, string test, TestVariables variables)
+    {
+        var single = new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime };
+        if (variables.Recording is { } recording)
+        {
+            single.RunRecording(recording, variables.BreakAtStep);
+            return true;
+        }
+
+        if (variables.Seed is { } seed)
+        {
+            single.Run(seed, variables.BreakAtStep);
+            return true;
+        }
+
+        return false;
     }
 }

@@ -4,23 +4,40 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs seeds from 1 upwards, and their sweeps, until the time is up, and reports the first failure.</summary>
+/// <summary>Runs the campaign of a test within its time, and reports the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
+    /// <summary>Runs seeds from 1 upwards, and their sweeps.</summary>
     public void Run(TimeSpan time)
     {
-        var campaign = new ExplorerOptions { Time = time, Jobs = options.Jobs, Profile = options.Profile };
-        if (Debugger.IsAttached)
-        {
-            // A run that is paused in a debugger can take arbitrarily long.
-            campaign = campaign with { Grace = TimeSpan.FromDays(1), RunTimeMax = TimeSpan.FromDays(1) };
-        }
+        ExplorerOptions limits = LimitsOf(time) with { Sweeps = Sweep.PlannerFor(scenario, options.Profile) };
+        Judge(new Explorer(scenario, limits).Run(CancellationToken.None), time);
+    }
 
-        CampaignReport report = new Explorer(scenario, campaign with { Sweeps = Sweep.PlannerFor(scenario, options.Profile) })
-            .Run(CancellationToken.None);
+    /// <summary>Runs every schedule of a seed up to a bound on preemptions.</summary>
+    public ScheduleCoverage RunSchedules(int preemptions, ulong seed, TimeSpan time)
+    {
+        var source = new StrategySource(StrategyCatalog.CreateAll(StrategyCatalog.DepthFirst, new StrategyOptions(), preemptions), seed);
+        var explorer = new Explorer(scenario, LimitsOf(time) with { Jobs = 1 }, source);
+        CampaignReport report = source.WithCoverage(explorer.Run(CancellationToken.None));
+        Judge(report, time);
+        return report.Schedules!;
+    }
+
+    private ExplorerOptions LimitsOf(TimeSpan time)
+    {
+        var limits = new ExplorerOptions { Time = time, Jobs = options.Jobs, Profile = options.Profile };
+
+        // A run that is paused in a debugger can take arbitrarily long.
+        return Debugger.IsAttached ? limits with { Grace = TimeSpan.FromDays(1), RunTimeMax = TimeSpan.FromDays(1) } : limits;
+    }
+
+    private void Judge(CampaignReport report, TimeSpan time)
+    {
         if (report.Violations.Count > 0)
         {
             throw Explain(report.Violations[0]);
@@ -28,11 +45,20 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         if (report.Shortcoming is { } shortcoming)
         {
-            string longer = RepeatCommand.With(test, (TestVariables.TimeName, "10m"));
-            throw new SimulationFailedException(
-                $"{report.Runs} runs in {Seconds(time)}: {shortcoming}.\n\nTo run it for longer:\n  {longer}", violation: null,
-                seed: null);
+            throw new SimulationFailedException(Inconclusive(report, shortcoming, time), violation: null, seed: null);
         }
+    }
+
+    private string Inconclusive(CampaignReport report, string shortcoming, TimeSpan time)
+    {
+        string longer = $"\n\nTo run it for longer:\n  {RepeatCommand.With(test, (TestVariables.TimeName, "10m"))}";
+        if (report is not { Schedules: { } coverage, RequiredPreemptions: { } bound })
+        {
+            return $"{report.Runs} runs in {Seconds(time)}: {shortcoming}.{longer}";
+        }
+
+        bool needsTime = coverage.Obstacle is null && !coverage.Covers(bound);
+        return $"{report.Runs} runs in {Seconds(report.WallTime)}: {shortcoming}.\n\n{coverage}{(needsTime ? longer : string.Empty)}";
     }
 
     private SimulationFailedException Explain(ViolationGroup group)

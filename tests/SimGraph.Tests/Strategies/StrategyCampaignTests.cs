@@ -95,10 +95,29 @@ public sealed class StrategyCampaignTests
     }
 
     [Theory]
+    [InlineData("10000", 0, "dfs finished the bound 2: it ran all [0-9]+ schedules of seed 5 with at most 2 preemptions")]
+    [InlineData("2", 7, "The bound 1 is not finished: it adds [0-9]+ schedules, of which 1 ran")]
+    public void The_command_and_its_report_name_the_bound_that_dfs_has_finished(string runs, int exitCode, string sentence)
+    {
+        using var folder = new TemporaryFolder();
+        string markdown = Path.Combine(folder.Path, "report.md");
+        CommandRun run = CommandRun.Of(
+            InterleavingScenarios.Repaired,
+            "explore", "--strategy", "dfs", "--scenario", "interleavings-aba-repaired", "--preemptions", "2", "--from", "5",
+            "--seeds", runs, "--artifacts", folder.Path, "--markdown", markdown);
+        Assert.Equal(exitCode, run.ExitCode);
+        Assert.Matches(sentence, run.Out);
+        Assert.Matches(sentence, File.ReadAllText(markdown));
+        Assert.Contains("Seed 5 fixes them", run.Out, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("explore --strategy nothing --scenario interleavings-aba")]
     [InlineData("explore --scenario nothing")]
     [InlineData("explore --depth 0 --scenario interleavings-aba")]
     [InlineData("explore --seeds 0 --scenario interleavings-aba")]
+    [InlineData("explore --strategy dfs --preemptions few --scenario interleavings-aba")]
+    [InlineData("explore --strategy pct --preemptions 2 --scenario interleavings-aba")]
     [InlineData("bench strategies --trials 0")]
     public void A_usage_error_prints_one_line_and_exits_with_1(string line)
     {
