@@ -13,6 +13,9 @@ internal abstract class StopComponent
     /// <summary>The component's current activity, for <see cref="StopSubject.States"/>.</summary>
     public virtual string State => "running";
 
+    /// <summary>The task with which the component reports its end and a fatal error, if it has one.</summary>
+    public virtual Task Completion => Task.CompletedTask;
+
     /// <summary>Starts the component. Called once, and again after the stop, when it must be refused.</summary>
     public abstract Task StartAsync(CancellationToken cancellationToken);
 

@@ -3,9 +3,11 @@
 // a further start or use must be refused with a clear error. Virtual time makes the bound exact.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -76,6 +78,7 @@ internal sealed class StopRun
         _lab.Machine.Disk.Heal();
         await Component.AuditAsync(platform);
         await Component.CloseAsync();
+        await StoredTrees.RequireIntactAsync(_lab, platform);
         Assert.Equal(1, _lab.Machine.Process!.Ledger.Count);
     }
 
@@ -141,11 +144,27 @@ internal sealed class StopRun
         {
             // Other callers may still wait, each with a timer. Those are checked when the last one has returned.
             AssertNothingIsLeft("a stop has returned", static entry => entry is { Kind: LedgerKind.Timer, CreatedBy: Main });
+            CheckCompletion();
             Component.CheckStopped();
         }
 
         return inTime;
     }
+
+    // Only the disk may end a component with an error. A stop must not, even if it closes a part that a late task still uses.
+    private void CheckCompletion()
+    {
+        Task completion = Component.Completion;
+        _lab.Require(completion.IsCompleted, "stop.completion-pending", "the component has stopped, but its Completion has not");
+        if (completion.Exception?.InnerException is { } fatal && !IsCausedByDisk(fatal))
+        {
+            _lab.World.Fail(
+                ViolationClass.Safety, "stop.fatal", $"a fatal error has no cause in the disk: {fatal.GetType().Name}: {fatal.Message}");
+        }
+    }
+
+    private static bool IsCausedByDisk(Exception? exception) =>
+        exception is not null && (exception is DiskException or LsmStalledException || IsCausedByDisk(exception.InnerException));
 
     private async Task StartAsync()
     {

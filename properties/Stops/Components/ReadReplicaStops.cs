@@ -13,11 +13,16 @@ internal sealed class ReadReplicaStops : StopSubject
 {
     private static readonly NetworkAddress OtherCentre = new("m", 9100);
 
+    // A stop cancels a query that needs several reads, while one that needs a single read lets the loop continue. The last needs none.
+    private static readonly GraphQuery[] Queries =
+        [new FindByLabel("written", Limit: 1), new GetNode(ElementId.Of(logIndex: 5, ordinal: 0)), new CountNodes()];
+
     public override string Name => "ReadReplica";
 
     public override TimeSpan Bound => ClusterAround.Following("m").StopBound;
 
-    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
+    // Only a hung disk lets the loop outlast the stop of its state, so that fault counts three times.
+    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults, StopFault.HungDisk, StopFault.HungDisk];
 
     public override IReadOnlyList<string> States => ["starting", "behind", "following", "operations", "refusals"];
 
@@ -39,6 +44,9 @@ internal sealed class ReadReplicaStops : StopSubject
     public override StopComponent Create(StopLab lab, IPlatform platform)
     {
         ReadReplicaOptions options = ClusterAround.Following("m", IsRemote(lab) ? OtherCentre : null);
+
+        // Without a cache, queries and entries read tables, so that a stop meets the loop in a disk call.
+        options = options with { State = options.State with { Tree = options.State.Tree with { BlockCacheBytes = 0 } } };
         if (lab.Plan.HasShortQueues)
         {
             options = options with { InboxMax = 1, HighWaterMark = 2 };
@@ -52,21 +60,19 @@ internal sealed class ReadReplicaStops : StopSubject
 
     private sealed class Component(StopLab lab, ReadReplica replica, ObservedState state) : StopComponent
     {
-        public override int Operators => 3;
+        public override int Operators => Queries.Length;
 
         public override string State => replica.Status.Applied.Index > 0 ? "following" : "behind";
 
+        public override Task Completion => replica.Completion;
+
         public override Task StartAsync(CancellationToken cancellationToken) => replica.StartAsync(cancellationToken);
 
-        public override Task OperateAsync(int user) => replica.AskAsync(new CountNodes(), CancellationToken.None);
+        public override Task OperateAsync(int user) => replica.AskAsync(Queries[user], CancellationToken.None);
 
         public override Task StopAsync(int way) => replica.StopAsync();
 
-        public override void CheckStopped()
-        {
-            lab.Require(replica.Completion.IsCompleted, "stop.completion-pending", "the replica has stopped, but its Completion has not");
-            StateChecks.RequireReleased(lab.Machine, state.Machine);
-        }
+        public override void CheckStopped() => StateChecks.RequireReleased(lab.Machine, state.Machine);
 
         public override bool IsAnswer(Exception exception) =>
             lab.Plan.Fault >= StopFault.SlowDisk && (IsDiskFailure(exception) || exception is LsmException);

@@ -187,6 +187,8 @@ internal sealed class ReplicaNodeStops : StopSubject
             _ => "electing",
         };
 
+        public override Task Completion => node.Completion;
+
         private bool HasUnansweredCalls => _clients.Exists(static client => client.Unanswered > 0);
 
         public override Task StartAsync(CancellationToken cancellationToken) => node.StartAsync(cancellationToken);
@@ -250,7 +252,6 @@ internal sealed class ReplicaNodeStops : StopSubject
 
         public override void CheckStopped()
         {
-            lab.Require(node.Completion.IsCompleted, "stop.completion-pending", "the node has stopped, but its Completion has not");
             StateChecks.RequireReleased(lab.Machine, state.Machine);
             if (_situation != Situation.Failing && lab.Plan.Fault < StopFault.SlowDisk)
             {

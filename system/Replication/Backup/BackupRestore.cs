@@ -172,18 +172,29 @@ public static class BackupRestore
             return;
         }
 
-        StagedState staged = machine.BeginReceive(manifest.Base, long.MaxValue);
         try
         {
-            await reader.ReadBaseAsync(AddAsync, cancellationToken);
-            await staged.CompleteAsync((ulong)staged.Length, staged.Hash, cancellationToken);
+            StagedState staged = await StageBaseAsync(machine, reader, probes, cancellationToken);
+
+            // The tree owns the state from here on: its manifest may name the tables even if the call fails.
             await machine.InstallAsync(staged, cancellationToken);
         }
         catch (FormatException exception)
         {
-            await staged.AbandonAsync();
             throw new BackupException(
                 $"the base at {manifest.Base} is intact, but is not a valid cluster state: {exception.Message}", exception);
+        }
+    }
+
+    private static async Task<StagedState> StageBaseAsync(
+        ReplicatedStateMachine machine, BackupReader reader, IProbes probes, CancellationToken cancellationToken)
+    {
+        StagedState staged = machine.BeginReceive(reader.Manifest.Base, long.MaxValue);
+        try
+        {
+            await reader.ReadBaseAsync(AddAsync, cancellationToken);
+            await staged.CompleteAsync((ulong)staged.Length, staged.Hash, cancellationToken);
+            return staged;
         }
         catch
         {

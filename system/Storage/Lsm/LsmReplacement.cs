@@ -1,6 +1,7 @@
 // Content that will replace everything in a tree. It is written to unreferenced bottom-level tables, until a single manifest edit makes
 // them the tree's content. A crash before that leaves orphans, which the next open removes.
 
+using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Lsm.Compaction;
 using SimGraph.Storage.Lsm.Tree;
@@ -31,6 +32,9 @@ public sealed class LsmReplacement
     public ulong Sequence { get; }
 
     internal bool IsFinished { get; private set; }
+
+    /// <summary>Whether the tree owns the tables. The next open removes them if the manifest does not name them.</summary>
+    internal bool IsTaken { get; set; }
 
     internal IReadOnlyList<LsmTable> Tables => _output.Tables;
 
@@ -69,9 +73,10 @@ public sealed class LsmReplacement
         IsFinished = true;
     }
 
-    /// <summary>Discards the replacement. Idempotent.</summary>
+    /// <summary>Discards the replacement. Idempotent. Not allowed after <see cref="LsmTree.ReplaceAsync"/>, even if that failed.</summary>
     public async Task AbandonAsync()
     {
+        Invariant.Check(!IsTaken, "a replacement is not abandoned once the manifest may name its tables");
         if (!_abandoned)
         {
             _abandoned = true;

@@ -18,7 +18,8 @@ public sealed partial class LsmTree
 
     /// <summary>
     /// Durably replaces the tree's content with a finished replacement. Open cursors are unaffected; earlier snapshots become invalid. Must
-    /// not run concurrently with <see cref="ApplyAsync"/> or with itself.
+    /// not run concurrently with <see cref="ApplyAsync"/> or with itself. The tree owns the replacement from this call on, also if the call
+    /// fails or is cancelled.
     /// </summary>
     /// <exception cref="LsmException">The tree is stopped or has failed; it is then unknown which content a restart finds.</exception>
     public async Task ReplaceAsync(LsmReplacement replacement, CancellationToken cancellationToken)
@@ -29,6 +30,7 @@ public sealed partial class LsmTree
         try
         {
             Invariant.Check(replacement.Sequence > _core.LastSequence, "sequences ascend");
+            replacement.IsTaken = true;
             await CommitAsync(replacement, cancellationToken);
             _core.Platform.Probes.Reachable("lsm.replaced");
         }

@@ -98,13 +98,14 @@ internal sealed class StateMachineUnderTest : IDisposable
         {
             await staged.AddAsync(content, CancellationToken.None);
             await staged.CompleteAsync((ulong)content.Length, XxHash3.HashToUInt64(content), CancellationToken.None);
-            await Machine.InstallAsync(staged, CancellationToken.None);
         }
         catch
         {
             await staged.AbandonAsync();
             throw;
         }
+
+        await Machine.InstallAsync(staged, CancellationToken.None);
     }
 
     public void Restart()

@@ -115,8 +115,17 @@ internal sealed partial class FollowLoop(
 
     private async Task AnswerAsync(ReplicaQuery query, CancellationToken cancellationToken)
     {
-        ReadOnlyMemory<byte> answer = await Machine.AskAsync(query.Query, cancellationToken);
-        query.Answer.TrySetResult(new ReplicaAnswer(GraphAnswer.Decode(answer.Span), Machine.Applied));
+        try
+        {
+            ReadOnlyMemory<byte> answer = await Machine.AskAsync(query.Query, cancellationToken);
+            query.Answer.TrySetResult(new ReplicaAnswer(GraphAnswer.Decode(answer.Span), Machine.Applied));
+        }
+        catch
+        {
+            // The loop ends, and the replica refuses only the queries that are still in the inbox.
+            query.Refuse();
+            throw;
+        }
     }
 
     private async Task TakeEntryAsync(FollowInput input, CancellationToken cancellationToken)

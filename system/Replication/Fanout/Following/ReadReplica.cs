@@ -13,6 +13,7 @@ using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.Fanout.Following;
 
@@ -71,7 +72,7 @@ public sealed class ReadReplica
     /// The token was cancelled, or the replica was stopped before or during the call.
     /// </exception>
     /// <exception cref="DataFolderException">The data folder is in use, or belongs to a node or to another cluster.</exception>
-    /// <exception cref="Storage.Lsm.LsmException">The tree is damaged, or the disk failed.</exception>
+    /// <exception cref="LsmException">The tree is damaged, or the disk failed.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (_stopRequested.IsCancellationRequested)
@@ -155,6 +156,10 @@ public sealed class ReadReplica
         {
             await loop.RunAsync(cancellationToken);
         }
+        catch (LsmClosedException) when (cancellationToken.IsCancellationRequested)
+        {
+            // The disk was unresponsive for so long that the stop has already closed the state, which refuses the loop's next operation.
+        }
         catch (Exception exception) when (exception is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
             FanoutLog.ReplicaFatal(_logger, _options.Name, exception);
@@ -185,7 +190,7 @@ public sealed class ReadReplica
     {
         while (_inbox.TryReceive(out FollowInput input))
         {
-            input.Query?.Answer.TrySetException(new ObjectDisposedException(nameof(ReadReplica), "the read replica stopped"));
+            input.Query?.Refuse();
         }
     }
 

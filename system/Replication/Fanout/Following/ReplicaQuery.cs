@@ -8,4 +8,7 @@ internal sealed class ReplicaQuery(ReadOnlyMemory<byte> query)
 
     /// <summary>Completed by the loop, or cancelled by the caller.</summary>
     public TaskCompletionSource<ReplicaAnswer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Tells the caller that the loop has ended without an answer.</summary>
+    public void Refuse() => Answer.TrySetException(new ObjectDisposedException(nameof(ReadReplica), "the read replica stopped"));
 }
