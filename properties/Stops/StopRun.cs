@@ -6,6 +6,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Simulation;
@@ -37,7 +38,7 @@ internal sealed class StopRun
     private StopPlan Plan => _lab.Plan;
 
     /// <summary>Runs the plan. The result's counters show which state the component was in when it was stopped.</summary>
-    public static RunResult Run(StopSubject subject, StopPlan plan) => Worlds.Run(
+    public static RunResult Run(StopSubject subject, StopPlan plan, ScenarioRequest? request = null) => Worlds.Run(
         (ulong)plan.Seed,
         async (world, harness) =>
         {
@@ -49,7 +50,7 @@ internal sealed class StopRun
             await process.Exited;
             await lab.EndAsync();
         },
-        options => options with { VirtualTimeMax = TimeSpan.FromMinutes(30), StepsMax = 5_000_000 });
+        options => (request?.ToWorldOptions() ?? options) with { VirtualTimeMax = TimeSpan.FromMinutes(30), StepsMax = 5_000_000 });
 
     private async Task UseAsync(IPlatform platform)
     {
