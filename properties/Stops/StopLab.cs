@@ -1,3 +1,4 @@
+using SimGraph.Properties;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Disk;
@@ -13,8 +14,18 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ClogTime = TimeSpan.FromHours(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
+
+    // One task starts and stops the component concurrently, so it may be resumed during a change of the disk.
+    private static readonly MachineOptions Strict = StrictMachines.Options with { ChangesAreAwaited = false };
+
     private readonly List<Machine> _peers = [];
     private Machine? _machine;
+
+    /// <summary>
+    /// The token of a caller that never cancels, so that only the stop can end its call. Unlike <see cref="CancellationToken.None"/>, it
+    /// can be told from a token that the component has lost.
+    /// </summary>
+    public static CancellationToken Uncancelled => new CancellationTokenSource().Token;
 
     public World World => world;
 
@@ -27,8 +38,10 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 
     public TimeSpan Now => world.Now;
 
-    /// <summary>Adds the component's machine.</summary>
-    public Machine AddMachine(string name) => _machine = world.AddMachine(name, new MachineOptions());
+    /// <summary>
+    /// Adds the component's machine. Its strict checks notice a lost token or a missing await at the call, wherever the stop falls.
+    /// </summary>
+    public Machine AddMachine(string name) => _machine = world.AddMachine(name, Strict);
 
     /// <summary>Boots a peer with a program that runs until it is stopped.</summary>
     public Machine BootPeer(string name, Func<IPlatform, CancellationToken, Task> program)

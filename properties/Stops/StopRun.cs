@@ -171,7 +171,7 @@ internal sealed class StopRun
     {
         try
         {
-            await Component.StartAsync(CancellationToken.None);
+            await Component.StartAsync(StopLab.Uncancelled);
             _lab.Require(Plan.Moment >= TimeSpan.Zero, "stop.restarted", "a start after the stop succeeded");
         }
         catch (Exception exception) when (Component.IsAnswer(exception) || Component.IsRefusal(exception))
@@ -225,7 +225,7 @@ internal sealed class StopRun
         TimeSpan begun = _lab.Now;
         Assert.True(await StopOnceAsync(Plan.FirstWay));
         _lab.Require(begun == _lab.Now, "stop.repeated", "a further stop took time");
-        Exception? refusal = await Record.ExceptionAsync(() => Component.StartAsync(CancellationToken.None));
+        Exception? refusal = await Record.ExceptionAsync(() => Component.StartAsync(StopLab.Uncancelled));
         _lab.Require(refusal is not null, "stop.restarted", "a start after the stop succeeded");
         Assert.True(Component.IsRefusal(refusal!) || Component.IsAnswer(refusal!), $"a start after the stop failed with {refusal}");
         Assert.Contains("stop", refusal!.Message, StringComparison.Ordinal);

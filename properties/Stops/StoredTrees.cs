@@ -20,7 +20,7 @@ internal static class StoredTrees
             var options = new LsmOptions { Folder = DiskPath.DirectoryOf(manifest) };
             try
             {
-                LsmTree tree = await LsmTree.OpenAsync(platform, owner, options, CancellationToken.None);
+                LsmTree tree = await LsmTree.OpenAsync(platform, owner, options, StopLab.Uncancelled);
                 await tree.StopAsync();
             }
             catch (LsmCorruptException exception)

@@ -44,14 +44,14 @@ internal sealed class AuditLogStops : StopSubject
             AuditLog log = _log ?? throw NotRunning();
             if (user == 0)
             {
-                await log.RotateAsync(CancellationToken.None);
+                await log.RotateAsync(StopLab.Uncancelled);
                 return;
             }
 
             try
             {
                 AuditPosition position = await log.AppendAsync(
-                    new AuditEvent { Actor = "operator", Action = "something" }, CancellationToken.None);
+                    new AuditEvent { Actor = "operator", Action = "something" }, StopLab.Uncancelled);
                 _lastDurable = Math.Max(_lastDurable, position.Sequence);
                 _durable++;
             }
@@ -70,8 +70,8 @@ internal sealed class AuditLogStops : StopSubject
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
-            AuditLog log = await AuditLog.OpenAsync(platform, owner, Options, CancellationToken.None);
-            AuditVerification found = await log.VerifyAsync(CancellationToken.None);
+            AuditLog log = await AuditLog.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
+            AuditVerification found = await log.VerifyAsync(StopLab.Uncancelled);
             await log.StopAsync();
             Assert.True(found.IsSound, "the chain is broken");
             Assert.True(found.LastSequence >= _lastDurable, "durable events were lost");

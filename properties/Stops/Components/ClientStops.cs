@@ -16,8 +16,8 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
     {
         var client = new GraphClient(platform, ClusterAround.Client(2));
         return new Calls(
-            user => user == 0 ? client.ReadAsync(new CountNodes(), CancellationToken.None)
-                : client.WriteAsync(ClusterAround.Write(100), CancellationToken.None),
+            user => user == 0 ? client.ReadAsync(new CountNodes(), StopLab.Uncancelled)
+                : client.WriteAsync(ClusterAround.Write(100), StopLab.Uncancelled),
             client.StopAsync);
     });
 
@@ -26,8 +26,8 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
         var shared = new SharedConnections(platform, ClusterAround.Client(2));
         GraphClient[] clients = [shared.CreateClient(), shared.CreateClient()];
         return new Calls(
-            user => user == 2 ? clients[0].ReadAsync(new CountNodes(), CancellationToken.None)
-                : clients[user].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
+            user => user == 2 ? clients[0].ReadAsync(new CountNodes(), StopLab.Uncancelled)
+                : clients[user].WriteAsync(ClusterAround.Write(100), StopLab.Uncancelled),
             () => Join.AllAsync([clients[0].StopAsync(), clients[1].StopAsync(), shared.StopAsync()]));
     });
 
@@ -36,15 +36,15 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
         var client = new ClusterAdministrator(platform, ClusterAround.Client(2));
         return new Calls(
             user => user == 0
-                ? client.DescribeAsync(CancellationToken.None)
-                : client.TransferLeadershipAsync(new NodeId(1 + (user % 2)), CancellationToken.None),
+                ? client.DescribeAsync(StopLab.Uncancelled)
+                : client.TransferLeadershipAsync(new NodeId(1 + (user % 2)), StopLab.Uncancelled),
             client.StopAsync);
     });
 
     public static ClientStops Forwarding { get; } = new("ForwardingClient", platform =>
     {
         var client = new ForwardingClient(platform, ClusterAround.Forwarding("m"));
-        return new Calls(_ => client.WriteAsync(ClusterAround.Write(100), CancellationToken.None), client.StopAsync);
+        return new Calls(_ => client.WriteAsync(ClusterAround.Write(100), StopLab.Uncancelled), client.StopAsync);
     });
 
     public override string Name => name;

@@ -68,7 +68,7 @@ internal sealed class DiscoveryServiceStops : StopSubject
         public override Task StartAsync(CancellationToken cancellationToken) => service.StartAsync(cancellationToken);
 
         public override Task OperateAsync(int user) =>
-            service.WaitForAsync(static _ => false, TimeSpan.FromHours(1), CancellationToken.None);
+            service.WaitForAsync(static _ => false, TimeSpan.FromHours(1), StopLab.Uncancelled);
 
         public override Task StopAsync(int way) => service.StopAsync();
 

@@ -44,9 +44,9 @@ internal sealed class KeyValueStoreStops : StopSubject
             KeyValueStore store = _store ?? throw NotRunning();
             await (user switch
             {
-                0 => store.GetAsync(BitConverter.GetBytes(_written / 2), null, CancellationToken.None).AsTask(),
-                1 => store.SyncAsync(CancellationToken.None),
-                2 => store.DeleteAsync("absent"u8.ToArray(), CancellationToken.None),
+                0 => store.GetAsync(BitConverter.GetBytes(_written / 2), null, StopLab.Uncancelled).AsTask(),
+                1 => store.SyncAsync(StopLab.Uncancelled),
+                2 => store.DeleteAsync("absent"u8.ToArray(), StopLab.Uncancelled),
                 _ => PutAsync(store),
             });
         }
@@ -56,7 +56,7 @@ internal sealed class KeyValueStoreStops : StopSubject
             int key = ++_written;
             try
             {
-                await store.PutAsync(BitConverter.GetBytes(key), new byte[500], CancellationToken.None);
+                await store.PutAsync(BitConverter.GetBytes(key), new byte[500], StopLab.Uncancelled);
                 _durable.Add(key);
             }
             catch (LsmClosedException)
@@ -75,11 +75,11 @@ internal sealed class KeyValueStoreStops : StopSubject
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
-            KeyValueStore store = await KeyValueStore.OpenAsync(platform, owner, Options, CancellationToken.None);
+            KeyValueStore store = await KeyValueStore.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
             foreach (int key in _durable.Concat(_refused))
             {
                 Assert.Equal(
-                    _durable.Contains(key), (await store.GetAsync(BitConverter.GetBytes(key), null, CancellationToken.None)).Found);
+                    _durable.Contains(key), (await store.GetAsync(BitConverter.GetBytes(key), null, StopLab.Uncancelled)).Found);
             }
 
             await store.StopAsync();

@@ -47,26 +47,26 @@ internal sealed class LsmTreeStops : StopSubject
                 case 0:
                     var batch = new WriteBatch();
                     batch.Put([(byte)(_applied % 60)], new byte[700]);
-                    await tree.ApplyAsync(batch, _applied + 1, CancellationToken.None);
+                    await tree.ApplyAsync(batch, _applied + 1, StopLab.Uncancelled);
                     _applied++;
                     break;
                 case 1:
-                    await tree.FlushAsync(CancellationToken.None);
+                    await tree.FlushAsync(StopLab.Uncancelled);
                     _flushed = tree.DurableSequence;
                     break;
                 case 2:
-                    await tree.CompactAsync(LsmRange.All, CancellationToken.None);
+                    await tree.CompactAsync(LsmRange.All, StopLab.Uncancelled);
                     break;
                 case 3:
-                    await tree.GetAsync(new[] { (byte)((_applied + 30) % 60) }, null, CancellationToken.None);
+                    await tree.GetAsync(new[] { (byte)((_applied + 30) % 60) }, null, StopLab.Uncancelled);
                     break;
                 case 4:
-                    await tree.VerifyAsync(CancellationToken.None);
+                    await tree.VerifyAsync(StopLab.Uncancelled);
                     break;
                 default:
                     await using (LsmCursor cursor = tree.OpenCursor(LsmRange.All, null))
                     {
-                        await cursor.MoveToFirstAsync(CancellationToken.None);
+                        await cursor.MoveToFirstAsync(StopLab.Uncancelled);
                     }
 
                     break;
@@ -80,9 +80,9 @@ internal sealed class LsmTreeStops : StopSubject
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
-            LsmTree tree = await LsmTree.OpenAsync(platform, owner, Options, CancellationToken.None);
+            LsmTree tree = await LsmTree.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
             Assert.True(tree.DurableSequence >= _flushed, "flushed data was lost");
-            LsmVerification found = await tree.VerifyAsync(CancellationToken.None);
+            LsmVerification found = await tree.VerifyAsync(StopLab.Uncancelled);
             await tree.StopAsync();
             Assert.Empty(found.Problems);
         }

@@ -51,7 +51,7 @@ internal sealed class PipelineStops : StopSubject
             _open.Add(stream);
             try
             {
-                while (await stream.WaitToReadAsync(CancellationToken.None))
+                while (await stream.WaitToReadAsync(StopLab.Uncancelled))
                 {
                     stream.TryRead(out _);
                     await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);

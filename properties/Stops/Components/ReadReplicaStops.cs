@@ -68,7 +68,7 @@ internal sealed class ReadReplicaStops : StopSubject
 
         public override Task StartAsync(CancellationToken cancellationToken) => replica.StartAsync(cancellationToken);
 
-        public override Task OperateAsync(int user) => replica.AskAsync(Queries[user], CancellationToken.None);
+        public override Task OperateAsync(int user) => replica.AskAsync(Queries[user], StopLab.Uncancelled);
 
         public override Task StopAsync(int way) => replica.StopAsync();
 

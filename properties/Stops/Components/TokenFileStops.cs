@@ -33,7 +33,7 @@ internal sealed class TokenFileStops : StopSubject
         };
 
         protected override async Task CreateAsync(CancellationToken stopping) =>
-            _file = await TokenFile.OpenAsync(platform, "tokens", _ => ReadAsync(), CancellationToken.None);
+            _file = await TokenFile.OpenAsync(platform, "tokens", _ => ReadAsync(), StopLab.Uncancelled);
 
         protected override Task EndAsync() => _file?.StopAsync() ?? Task.CompletedTask;
 

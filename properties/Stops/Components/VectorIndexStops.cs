@@ -84,19 +84,19 @@ internal sealed class VectorIndexStops : StopSubject
 
         private async Task OpenAsync()
         {
-            LsmTree tree = await LsmTree.OpenAsync(platform, Support, new LsmOptions(), CancellationToken.None);
+            LsmTree tree = await LsmTree.OpenAsync(platform, Support, new LsmOptions(), StopLab.Uncancelled);
             _store = new GraphStore(tree, platform.Probes);
-            await _store.LoadAsync(CancellationToken.None);
+            await _store.LoadAsync(StopLab.Uncancelled);
             for (ulong index = 1; index <= Nodes; index++)
             {
                 var batch = new WriteBatch();
-                await _store.PrepareAsync(NodeAt(index), index, batch, CancellationToken.None);
-                await tree.ApplyAsync(batch, index, CancellationToken.None);
+                await _store.PrepareAsync(NodeAt(index), index, batch, StopLab.Uncancelled);
+                await tree.ApplyAsync(batch, index, StopLab.Uncancelled);
                 _store.Applied();
             }
 
             // The first build must wait for the disk.
-            await tree.FlushAsync(CancellationToken.None);
+            await tree.FlushAsync(StopLab.Uncancelled);
             Feed = new ChangeFeed(platform, Support, Nodes, new ChangeFeedOptions());
             _cache = new VectorIndexCache(Owner, Feed);
         }

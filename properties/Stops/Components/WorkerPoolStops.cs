@@ -36,7 +36,7 @@ internal sealed class WorkerPoolStops : StopSubject
         public override async Task OperateAsync(int user)
         {
             WorkerPool pool = _pool ?? throw NotRunning();
-            await pool.RunAsync((worker, token) => WorkAsync(worker, user % 3, token), CancellationToken.None);
+            await pool.RunAsync((worker, token) => WorkAsync(worker, user % 3, token), StopLab.Uncancelled);
         }
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is PoolClosedException;

@@ -37,13 +37,13 @@ internal sealed class WriteAheadLogStops : StopSubject
             WriteAheadLog log = _log ?? throw NotRunning();
             if (user == 0)
             {
-                await log.TruncatePrefixAsync(_lastDurable, CancellationToken.None);
+                await log.TruncatePrefixAsync(_lastDurable, StopLab.Uncancelled);
                 return;
             }
 
             try
             {
-                ulong index = await log.AppendNextAsync(1, LogEntryKind.Command, new byte[200 + user], CancellationToken.None);
+                ulong index = await log.AppendNextAsync(1, LogEntryKind.Command, new byte[200 + user], StopLab.Uncancelled);
                 _lastDurable = Math.Max(_lastDurable, index);
                 _durable++;
             }
@@ -62,7 +62,7 @@ internal sealed class WriteAheadLogStops : StopSubject
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
-            WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, Options, CancellationToken.None);
+            WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
             ulong last = log.Recovered.Entries.Count > 0 ? log.Recovered.Entries[^1].Index : log.Recovered.Start.Index;
             await log.StopAsync();
             Assert.True(last >= _lastDurable, "durable entries were lost");

@@ -120,11 +120,10 @@ internal sealed partial class FollowLoop(
             ReadOnlyMemory<byte> answer = await Machine.AskAsync(query.Query, cancellationToken);
             query.Answer.TrySetResult(new ReplicaAnswer(GraphAnswer.Decode(answer.Span), Machine.Applied));
         }
-        catch
+        finally
         {
-            // The loop ends, and the replica refuses only the queries that are still in the inbox.
-            query.Refuse();
-            throw;
+            // If a read ends the loop, the replica refuses only the queries that are still in the inbox.
+            query.RefuseIfUnanswered();
         }
     }
 

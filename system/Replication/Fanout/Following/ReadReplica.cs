@@ -190,7 +190,7 @@ public sealed class ReadReplica
     {
         while (_inbox.TryReceive(out FollowInput input))
         {
-            input.Query?.Refuse();
+            input.Query?.RefuseIfUnanswered();
         }
     }
 

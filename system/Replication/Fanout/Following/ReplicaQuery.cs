@@ -10,5 +10,11 @@ internal sealed class ReplicaQuery(ReadOnlyMemory<byte> query)
     public TaskCompletionSource<ReplicaAnswer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Tells the caller that the loop has ended without an answer.</summary>
-    public void Refuse() => Answer.TrySetException(new ObjectDisposedException(nameof(ReadReplica), "the read replica stopped"));
+    public void RefuseIfUnanswered()
+    {
+        if (!Answer.Task.IsCompleted)
+        {
+            Answer.TrySetException(new ObjectDisposedException(nameof(ReadReplica), "the read replica stopped"));
+        }
+    }
 }
