@@ -27,6 +27,12 @@ part_planted() {
     step "planted defects compile" "${mutants[@]}" --compile-only
 }
 
+part_states() {
+    step "three entries" "${simgraph[@]}" states --terms 2 --entries 3
+    step "three terms with snapshots" "${simgraph[@]}" states --terms 3 --entries 2 --snapshots
+    step "the search finds planted defects" "${mutants[@]}" --states
+}
+
 part_stops() {
     step "broken stops are found" "${mutants[@]}" --only S01,S02
 }

@@ -56,6 +56,7 @@ internal static class RuntimeSettings
             ["run" or "explore" or "guide", ..] => ForCampaign(ExpectedTime(args), precompiled: []),
             ["shrink" or "cause", ..] => ForCampaign(TimeSpan.Zero, precompiled),
             ["mutants", ..] => [LargeYoungestGeneration],
+            ["states", ..] => ForCampaign(TimeSpan.Zero, precompiled: []),
             _ => [],
         };
     }

@@ -58,6 +58,11 @@ internal sealed class MutantsArguments
 
     private readonly Option<bool> _compileOnly = new("--compile-only") { Description = "Only check that the patches compile." };
 
+    private readonly Option<bool> _states = new("--states")
+    {
+        Description = "Try the patches that `simgraph states` should find, with the bounds that their index names.",
+    };
+
     private readonly Option<string?> _edit = new("--edit")
     {
         Description = "Also report whether the seed that shows a defect still does when this unrelated patch is applied too. "
@@ -84,7 +89,7 @@ internal sealed class MutantsArguments
         Option[] options =
         [
             _only, _time, _jobs, _keep, Markdown, List, _generic, _sample, _tests, _locks, _edit, _shrink, _campaigns, _noBuild,
-            _compileOnly,
+            _compileOnly, _states,
         ];
         Array.ForEach(options, command.Add);
     }
@@ -104,6 +109,12 @@ internal sealed class MutantsArguments
         if (parsed.GetValue(_compileOnly) && (parsed.GetValue(_generic) is not null || parsed.GetValue(List)))
         {
             throw new UsageException("--compile-only: cannot be combined with --generic or --list");
+        }
+
+        Option[] ofRuns = [_generic, _compileOnly, _edit, _shrink, _campaigns, _time];
+        if (parsed.GetValue(_states) && Array.Find(ofRuns, option => parsed.GetResult(option) is { Implicit: false }) is { } other)
+        {
+            throw new UsageException($"--states: cannot be combined with {other.Name}");
         }
 
         IEnumerable<string> names = (parsed.GetValue(_only) ?? [])
@@ -126,6 +137,7 @@ internal sealed class MutantsArguments
             Campaigns = parsed.GetValue(_campaigns),
             UsesExistingBuild = parsed.GetValue(_noBuild),
             OnlyCompiles = parsed.GetValue(_compileOnly),
+            SearchesStates = parsed.GetValue(_states),
         };
     }
 

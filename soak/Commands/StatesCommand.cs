@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Properties.Consensus.Search;
+using SimGraph.Properties.Consensus.Search.Closure;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
@@ -15,11 +16,15 @@ internal static class StatesCommand
         """
         Visits every state of a small cluster of consensus cores, with messages lost and in any order (docs/database/consensus.md).
         With --changes, it visits every order of whole rounds instead: elections, changes of the membership, and replication.
-        Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 7 there are more states than --limit, 130 interrupted.
+        With --terms and --entries, it covers any number of losses, copies, timeouts and crashes of three nodes within those bounds.
+        Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 7 there are more states than --limit or an alarm is unconfirmed,
+        130 interrupted.
         """;
 
     public static Example[] Examples { get; } =
     [
+        new("simgraph states --terms 3 --entries 2", "every execution with three terms and logs of two entries"),
+        new("simgraph states --terms 2 --entries 2 --reads 1 --snapshots", "two terms, with a read and snapshots"),
         new("simgraph states", "one election and one write"),
         new("simgraph states --nodes 2 --timeouts 2 --crashes 1", "two candidates and a crash"),
         new("simgraph states --nodes 4 --changes 2 --writes 0", "two leaders and two changes of the membership"),
@@ -34,8 +39,10 @@ internal static class StatesCommand
         Option<int> crashes = Parsing.Bound("--crashes", "Crashes, each with a restart, in a schedule.", 0, 0, 20);
         Option<int> changes = Parsing.Bound("--changes", "Changes of the membership in a schedule.", 0, 0, 20);
         Option<int> learners = Parsing.Bound("--learners", "With --changes, learners in addition to --nodes.", 0, 0, 3);
-        Option<int> limit = Parsing.Bound("--limit", "States at most.", 10_000_000, 1, 500_000_000);
+        Option<int> limit = Parsing.Bound("--limit", "States at most; with --terms, histories.", 10_000_000, 1, 500_000_000);
+        var closure = new ClosureArguments(nodes, reads, [timeouts, writes, crashes, changes, learners]);
         var command = new Command(Name, Description) { nodes, timeouts, writes, reads, crashes, changes, learners, limit };
+        closure.AddTo(command);
         command.Validators.Add(result =>
         {
             bool IsSet(Option<int> option) => result.GetResult(option)?.Tokens.Any(static token => token.Value != "0") ?? false;
@@ -47,6 +54,11 @@ internal static class StatesCommand
         command.SetAction(parsed =>
         {
             int Of(Option<int> option) => parsed.GetValue(option);
+            if (closure.BoundsOf(parsed) is { } closureBounds)
+            {
+                return Report(closureBounds, Search(closureBounds, Of(limit), terminal), terminal);
+            }
+
             var bounds = new SearchBounds(Of(nodes), Of(timeouts), Of(writes), Of(reads), Of(crashes))
             {
                 Changes = Of(changes),
@@ -68,6 +80,24 @@ internal static class StatesCommand
             : new StateSearch(bounds, limit).Run(Show, terminal.Interrupted);
     }
 
+    private static ClosureResult Search(ClosureBounds bounds, int limit, Terminal terminal)
+    {
+        // The standard output may be a script, which is saved as it is.
+        using var progress = new SearchProgress(terminal) { Output = terminal.Error };
+        return new ClosureSearch(bounds, limit).Run(result => progress.Show(ClosureText.SizeOf(result)), terminal.Interrupted);
+    }
+
+    private static int Report(ClosureBounds bounds, ClosureResult result, Terminal terminal)
+    {
+        if (result.Script is not null)
+        {
+            return ReportViolation(ClosureText.SizeOf(result), result.Alarm!, result.Script, terminal);
+        }
+
+        terminal.Out.WriteLine(string.Join('\n', ClosureText.Lines(bounds, result)));
+        return CommandExit.CodeOf([], !result.IsComplete && terminal.Interrupted.IsCancellationRequested, !result.IsComplete);
+    }
+
     private static int Report(SearchResult result, Terminal terminal)
     {
         if (result.Violation is null)
@@ -76,10 +106,14 @@ internal static class StatesCommand
             return CommandExit.CodeOf([], !result.IsComplete && terminal.Interrupted.IsCancellationRequested, !result.IsComplete);
         }
 
-        string violation = result.Violation.Replace("\n", "\n# ", StringComparison.Ordinal);
-        terminal.Out.WriteLine($"# Violation after {SizeOf(result)}: {violation}");
+        return ReportViolation(SizeOf(result), result.Violation, result.Script, terminal);
+    }
+
+    private static int ReportViolation(string size, string violation, IReadOnlyList<string> script, Terminal terminal)
+    {
+        terminal.Out.WriteLine($"# Violation after {size}: {violation.Replace("\n", "\n# ", StringComparison.Ordinal)}");
         terminal.Out.WriteLine("# Save this in tests/Database/Cluster/scenarios. UPDATE_GOLDEN=1 fills in the results.");
-        terminal.Out.Write(string.Join('\n', result.Script.Select(static command => $"{command}\n----\nok\n")));
+        terminal.Out.Write(string.Join('\n', script.Select(static command => $"{command}\n----\nok\n")));
         return CommandExit.CodeOf([ViolationClass.Safety]);
     }
 }

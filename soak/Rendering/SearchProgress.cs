@@ -9,6 +9,8 @@ internal sealed class SearchProgress(Terminal terminal, bool isVerbose = true) :
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private string? _last;
 
+    public TextWriter Output { get; init; } = terminal.Out;
+
     public void Show(string status)
     {
         _last = $"{Quantity.Time(_clock.Elapsed)}: {status}";
@@ -28,8 +30,8 @@ internal sealed class SearchProgress(Terminal terminal, bool isVerbose = true) :
 
     private void Write()
     {
-        terminal.Out.WriteLine(_last);
-        terminal.Out.Flush();
+        Output.WriteLine(_last);
+        Output.Flush();
         _last = null;
     }
 }

@@ -8,7 +8,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus;
 
-internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
+internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
 {
     private readonly Dictionary<ulong, NodeId> _leaders = [];
     private readonly Dictionary<(NodeId Voter, ulong Folder, ulong Term), NodeId> _votes = [];

@@ -19,7 +19,9 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
         if (Generated is not { } count)
         {
             var checkout = Checkout.Find(Environment.CurrentDirectory);
-            return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTester(checkout, workspace, options));
+            IReadOnlyList<PlantedDefect> defects = PlantedIndex.Load(checkout.PlantedFolder).Select(Names);
+            return (options.SearchesStates ? DefectStates.Select(defects, areNamed: Names.Length > 0) : defects,
+                new DefectTester(checkout, workspace, options));
         }
 
         if (OfLocks)

@@ -9,6 +9,7 @@ internal sealed class DefectTester(Checkout checkout, Workspace workspace, Mutan
     private readonly PatchBuild _build = new(workspace);
     private readonly DefectExploration _exploration = new(workspace, options);
     private readonly DefectTest _test = new(workspace, options);
+    private readonly DefectStates _states = new(workspace);
 
     public async Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
@@ -22,6 +23,11 @@ internal sealed class DefectTester(Checkout checkout, Workspace workspace, Mutan
         string folder = workspace.CreateDefectFolder(defect);
         try
         {
+            if (options.SearchesStates)
+            {
+                return await _states.TryAsync(defect, _build, folder, onStage, cancellation);
+            }
+
             return defect.Test is null
                 ? await ExploreAsync(defect, folder, onStage, cancellation)
                 : await _test.TryAsync(defect, _build, folder, onStage, cancellation);

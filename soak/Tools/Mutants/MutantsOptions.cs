@@ -16,4 +16,7 @@ internal sealed record MutantsOptions(TimeSpan Time, int Jobs, string? KeepFolde
     public bool UsesExistingBuild { get; init; }
 
     public bool OnlyCompiles { get; init; }
+
+    /// <summary>Whether <c>simgraph states</c> tries the defects, instead of their scenarios and tests.</summary>
+    public bool SearchesStates { get; init; }
 }

@@ -26,6 +26,9 @@ internal sealed record PlantedDefect
     /// <summary>If the test is a theory, the trait <c>case</c> of its row that must fail.</summary>
     public string? Case { get; init; }
 
+    /// <summary>The options with which <c>simgraph states</c> finds the defect too; null if it is not expected to.</summary>
+    public string? States { get; init; }
+
     /// <summary>Why no run reveals the defect.</summary>
     public string? Note { get; init; }
 

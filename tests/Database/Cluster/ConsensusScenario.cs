@@ -1,9 +1,10 @@
 // Interprets the scenario files. Each block holds one command, a line of dashes and the command's output, in the data-driven style of
 // etcd's raft tests.
 //
-// nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [jitter=J] [folders]
+// nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [jitter=J] [folders] [checked]
 // Creates N new members. Member i campaigns after T + i - 1 ticks, or after T + J ticks if jitter is given. With folders, member i has the
-// data folder i01, and the cluster gets a UID. The other commands are:
+// data folder i01, and the cluster gets a UID. With checked, the checks of the scenarios watch `work`, and fail the script.
+// The other commands are:
 // seed I term=T [vote=V] [log=T1,T2,...]: Restarts I with this state. The log lists the terms of the entries from index 1.
 // join I: Starts a new node with an empty membership.
 // wipe I: Restarts I with an empty disk and a new data folder.
@@ -14,6 +15,8 @@
 // persist I: Processes the next Ready of I up to the durable write.
 // deliver [I]: Delivers the messages in transit, to I or to all members.
 // receive MESSAGE: Delivers only the message that was printed as MESSAGE.
+// receive-copy MESSAGE: The same, but the message stays in transit.
+// report-snapshot I J delivered|failed: Tells I how the transfer of its snapshot to J has ended.
 // stabilize: Works and delivers until the cluster is idle.
 // drop [KIND]: Discards the messages in transit.
 // hold I, release: Holds back the messages in transit from I, and releases them.
@@ -42,6 +45,7 @@ internal sealed partial class ConsensusScenario
     private readonly SortedDictionary<int, ConsensusOptions> _options = [];
     private readonly SortedDictionary<int, CoreNode> _nodes = [];
     private readonly CountingProbes _probes = new(() => false);
+    private ProtocolChecker? _checker;
     private int _jitter;
 
     public string Run(string command)
@@ -109,7 +113,7 @@ internal sealed partial class ConsensusScenario
                 Members();
                 break;
             case "read":
-                Print($"requested: {Node(words[1]).Core!.TryRequestRead(ulong.Parse(words[2], CultureInfo.InvariantCulture))}");
+                Read(Node(words[1]), ulong.Parse(words[2], CultureInfo.InvariantCulture));
                 break;
             case "work":
                 Work(Node(words[1]));
@@ -121,8 +125,11 @@ internal sealed partial class ConsensusScenario
             case "deliver":
                 Deliver(words.Length > 1 ? Node(words[1]).Id : null);
                 break;
-            case "receive":
-                Receive(string.Join(' ', words[1..]));
+            case "receive" or "receive-copy":
+                Receive(string.Join(' ', words[1..]), staysInTransit: words[0] == "receive-copy");
+                break;
+            case "report-snapshot":
+                Node(words[1]).Core!.ReportSnapshot(Node(words[2]).Id, delivered: words[3] == "delivered");
                 break;
             case "stabilize":
                 Stabilize();
@@ -137,6 +144,7 @@ internal sealed partial class ConsensusScenario
                 Node(words[1]).Crash();
                 break;
             case "restart":
+                DamageDisk?.Invoke(Node(words[1]));
                 Start(Node(words[1]));
                 break;
             case "compact":
@@ -178,6 +186,8 @@ internal sealed partial class ConsensusScenario
             _nodes[id.Value] = new CoreNode(id);
             Start(_nodes[id.Value]);
         }
+
+        _checker = words.Contains("checked") ? new ProtocolChecker([.. _nodes.Values]) : null;
     }
 
     private void LeaseRead(CoreNode node)
@@ -220,6 +230,11 @@ internal sealed partial class ConsensusScenario
 
     private bool Work(CoreNode node)
     {
+        if (_checker is not null)
+        {
+            return WorkChecked(node, _checker);
+        }
+
         bool worked = false;
         for (int rounds = 0; node.Core is { } core && (node.Stage != 0 || core.HasReady); rounds++)
         {
@@ -297,37 +312,6 @@ internal sealed partial class ConsensusScenario
 
         node.Finish();
     }
-
-    private void Receive(string text)
-    {
-        (ConsensusMessage message, ulong incarnation) = _transit.First(sent => Show(sent.Message) == text);
-        _transit.Remove((message, incarnation));
-        _nodes[message.To.Value].Receive(message, incarnation);
-    }
-
-    private void Deliver(NodeId? to)
-    {
-        (ConsensusMessage Message, ulong Incarnation)[] due = [.. _transit.Where(sent => to is null || sent.Message.To == to)];
-        _transit.RemoveAll(due.Contains);
-        foreach ((ConsensusMessage message, ulong incarnation) in due)
-        {
-            if (!_nodes.TryGetValue(message.To.Value, out CoreNode? receiver) || IsRefused(message))
-            {
-                continue;
-            }
-
-            receiver.Receive(message, incarnation);
-            if (message.Kind == MessageKind.InstallSnapshot)
-            {
-                _nodes[message.From.Value].Core?.ReportSnapshot(message.To, receiver.Core is not null);
-            }
-        }
-    }
-
-    // Models the connection handshake, which refuses a peer whose data folder differs from the one in the membership.
-    private bool IsRefused(ConsensusMessage message) =>
-        _nodes[message.From.Value].Core?.Membership.Find(message.To) is { Incarnation: not 0 } member
-            && member.Incarnation != _options[message.To.Value].Incarnation;
 
     private void Stabilize()
     {

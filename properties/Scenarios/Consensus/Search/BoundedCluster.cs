@@ -38,6 +38,8 @@ internal sealed class BoundedCluster
         Array.ForEach(_nodes, Start);
     }
 
+    public IReadOnlyList<CoreNode> Nodes => _nodes;
+
     /// <summary>The possible next moves. Nodes that have not moved yet are interchangeable, so only the first of them may move.</summary>
     public IEnumerable<Move> Moves() =>
         Enumerable.Range(0, _transit.Count).Select(static message => new Move(MoveKind.Receive, message))

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using System.Reflection.Emit;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
@@ -14,59 +15,75 @@ internal sealed class StateCopy
 {
     private const BindingFlags Instance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    private readonly Func<object, object> _shallow =
-        typeof(object).GetMethod(nameof(MemberwiseClone), Instance)!.CreateDelegate<Func<object, object>>();
-
     private readonly Type[] _shared =
     [
         typeof(string), typeof(ReadOnlyMemory<byte>), typeof(LogEntry), typeof(Membership), typeof(ConsensusOptions),
         typeof(ConsensusMessage), typeof(Random), typeof(IProbes), typeof(IComparer), typeof(IEqualityComparer), typeof(CoreNode),
     ];
 
-    private readonly Dictionary<Type, Shape> _shapes = [];
+    private readonly Dictionary<Type, Copier> _copiers = [];
+    private Copier? _copyNode;
+
+    private delegate object Copier(StateCopy copy, object value);
 
     public T Of<T>(T root)
-        where T : class => (T)Copy(root, ShapeOf(root.GetType()));
+        where T : class => (T)(root is CoreNode ? _copyNode ??= Compile(typeof(CoreNode)) : CopierOf(root.GetType()))(this, root);
 
-    private object Copy(object value, Shape shape)
+    private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
+        type is null ? [] : type.GetFields(Instance | BindingFlags.DeclaredOnly).Concat(FieldsOf(type.BaseType));
+
+    private static Array CopyElements(StateCopy copy, object value)
     {
-        object copy = _shallow(value);
-        if (shape.HasMutableElements && copy is Array items)
+        var items = (Array)((Array)value).Clone();
+        for (int i = 0; i < items.Length; i++)
         {
-            for (int i = 0; i < items.Length; i++)
-            {
-                items.SetValue(CopyPart(items.GetValue(i)), i);
-            }
+            items.SetValue(copy.CopyPart(items.GetValue(i)), i);
         }
 
-        foreach (FieldInfo field in shape.MutableFields)
-        {
-            if (field.GetValue(value) is { } part and not Array { Length: 0 })
-            {
-                field.SetValue(copy, CopyPart(part));
-            }
-        }
-
-        return copy;
+        return items;
     }
 
-    private object? CopyPart(object? part) =>
-        part is not null && ShapeOf(part.GetType()) is { IsShared: false } shape ? Copy(part, shape) : part;
+    private object? CopyPart(object? part) => part is null or Array { Length: 0 } ? part : CopierOf(part.GetType())(this, part);
 
-    private Shape ShapeOf(Type type)
+    private Copier CopierOf(Type type)
     {
-        if (!_shapes.TryGetValue(type, out Shape? shape))
+        if (!_copiers.TryGetValue(type, out Copier? copier))
         {
-            _shapes[type] = shape = new Shape(
-                IsShared(type), type.IsArray && !IsShared(type.GetElementType()!),
-                [.. type.GetFields(Instance).Where(field => !IsShared(field.FieldType))]);
+            _copiers[type] = copier = IsShared(type) ? static (_, value) => value
+                : !type.IsArray ? Compile(type)
+                : IsShared(type.GetElementType()!) ? static (_, value) => ((Array)value).Clone()
+                : CopyElements;
         }
 
-        return shape;
+        return copier;
+    }
+
+    /// <summary>Emits a shallow copy whose mutable fields are then copied. Reflection would take most of the time of a search.</summary>
+    private Copier Compile(Type type)
+    {
+        var method = new DynamicMethod("Copy", typeof(object), [typeof(StateCopy), typeof(object)], typeof(StateCopy), true);
+        ILGenerator code = method.GetILGenerator();
+        code.Emit(OpCodes.Ldarg_1);
+        code.Emit(OpCodes.Call, typeof(object).GetMethod(nameof(MemberwiseClone), Instance)!);
+        foreach (FieldInfo field in FieldsOf(type).Where(field => !IsShared(field.FieldType)))
+        {
+            OpCode toOwner = type.IsValueType ? OpCodes.Unbox : OpCodes.Castclass;
+            code.Emit(OpCodes.Dup);
+            code.Emit(toOwner, type);
+            code.Emit(OpCodes.Ldarg_0);
+            code.Emit(OpCodes.Ldarg_1);
+            code.Emit(toOwner, type);
+            code.Emit(OpCodes.Ldfld, field);
+            code.Emit(OpCodes.Box, field.FieldType);
+            code.Emit(OpCodes.Call, typeof(StateCopy).GetMethod(nameof(CopyPart), Instance)!);
+            code.Emit(OpCodes.Unbox_Any, field.FieldType);
+            code.Emit(OpCodes.Stfld, field);
+        }
+
+        code.Emit(OpCodes.Ret);
+        return method.CreateDelegate<Copier>();
     }
 
     private bool IsShared(Type type) => type.IsPrimitive || Array.Exists(_shared, type.IsAssignableTo)
         || (type.IsValueType && Array.TrueForAll(type.GetFields(Instance), field => IsShared(field.FieldType)));
-
-    private sealed record Shape(bool IsShared, bool HasMutableElements, FieldInfo[] MutableFields);
 }

@@ -42,7 +42,7 @@ internal sealed class StateHash
         return hash;
     }
 
-    private static ulong Append(ulong hash, ulong value) => StableHash.Mix(StableHash.Mix(hash + 0x9E3779B97F4A7C15) ^ value);
+    public static ulong Append(ulong hash, ulong value) => StableHash.Mix(StableHash.Mix(hash + 0x9E3779B97F4A7C15) ^ value);
 
     private ulong OfSequence(IEnumerable items)
     {

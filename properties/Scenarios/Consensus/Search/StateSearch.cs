@@ -8,6 +8,9 @@ namespace SimGraph.Properties.Consensus.Search;
 /// </summary>
 internal sealed class StateSearch(SearchBounds bounds, int statesMax)
 {
+    /// <summary>Gets the nodes of each new state.</summary>
+    public Action<IReadOnlyList<CoreNode>>? OnState { get; init; }
+
     public SearchResult Run(Action<SearchResult> progress, CancellationToken cancellation)
     {
         var hash = new StateHash();
@@ -30,6 +33,7 @@ internal sealed class StateSearch(SearchBounds bounds, int statesMax)
 
                 if (seen.Add(cluster.HashBy(hash)))
                 {
+                    OnState?.Invoke(cluster.Nodes);
                     open.Enqueue(next);
                 }
             }

@@ -1,0 +1,18 @@
+namespace SimGraph.Properties.Consensus.Search.Closure;
+
+/// <summary>The bounds of a <see cref="ClosureSearch"/>. Losses, copies, timeouts and crashes have none.</summary>
+/// <param name="Terms">The highest term of any node.</param>
+/// <param name="Entries">The length of the longest log, including the entry with which each leader begins.</param>
+internal sealed record ClosureBounds(int Terms, int Entries)
+{
+    public const int Nodes = 3;
+
+    /// <summary>Whether an execution may have one read.</summary>
+    public bool HasRead { get; init; }
+
+    /// <summary>Whether nodes may compact their logs, so that leaders send snapshots.</summary>
+    public bool HasSnapshots { get; init; }
+
+    /// <summary>Changes the disk of a crashed node, to show that the search finds the consequences.</summary>
+    public Action<CoreNode>? DamageDisk { get; init; }
+}

@@ -1,0 +1,94 @@
+namespace SimGraph.Properties.Consensus.Search.Closure;
+
+/// <summary>The states that a node can be in, and the messages that it can have sent, after some of its steps.</summary>
+internal sealed record Reach(int States, PerNode Sent);
+
+/// <summary>All that a node can do in one history.</summary>
+/// <param name="Inside">The result of any number of steps that leave the history as it is.</param>
+/// <param name="Checks">What those steps show to the checker.</param>
+/// <param name="Exits">The steps that may change the history.</param>
+internal sealed record NodeClosure(Reach Inside, Sight[] Checks, (Sight Sight, Reach Reach)[] Exits);
+
+/// <summary>Computes closures. Most histories give a node the same states and messages as an earlier one, and share its closure.</summary>
+/// <param name="table">The steps.</param>
+/// <param name="late">Null if late messages stay in the inboxes.</param>
+internal sealed class NodeClosures(StepTable table, LateMessages? late)
+{
+    private readonly Dictionary<(int States, int Inbox, int? Read), NodeClosure> _known = [];
+    private readonly int[][] _standIns =
+        [.. Enumerable.Range(0, ClosureBounds.Nodes).Select(node => late?.StandInsFor(node).ToArray() ?? [])];
+
+    /// <exception cref="ProtocolViolationException">A check fails.</exception>
+    public NodeClosure Of(int node, int states, int inbox, in History history)
+    {
+        int? read = table.ReadIn(history);
+        if (!_known.TryGetValue((states, inbox, read), out NodeClosure? closure))
+        {
+            List<int> inputs = [.. Enumerable.Range(0, table.Events), .. table.Sets[inbox]];
+            inputs.AddRange(history.Terms[node] > 0 ? _standIns[node] : []);
+            inputs.AddRange(read is null ? [] : [read.Value]);
+            closure = Close(states, [.. inputs], history);
+            _known[(states, inbox, read)] = _known[(closure.Inside.States, inbox, read)] = closure;
+        }
+
+        return closure;
+    }
+
+    private NodeClosure Close(int states, int[] inputs, in History history)
+    {
+        int mark = table.NextMark();
+        var open = new Queue<int>(table.Sets[states]);
+        var inside = new Collector([.. open]);
+        HashSet<Sight> checks = [];
+        Dictionary<Sight, Collector> exits = [];
+        while (open.TryDequeue(out int state))
+        {
+            foreach (int input in inputs)
+            {
+                if (table.Of(state, input, history) is not { } step || step.Mark == mark)
+                {
+                    continue;
+                }
+
+                step.Mark = mark;
+                if (step.Sight is { MayChangeHistory: true })
+                {
+                    if (!exits.TryGetValue(step.Sight, out Collector? exit))
+                    {
+                        exits[step.Sight] = exit = new Collector([]);
+                    }
+
+                    exit.Add(step, table.Sets);
+                    continue;
+                }
+
+                if (step.Sight is not null)
+                {
+                    checks.Add(step.Sight);
+                }
+
+                if (inside.Add(step, table.Sets))
+                {
+                    open.Enqueue(step.Target);
+                }
+            }
+        }
+
+        return new NodeClosure(
+            inside.ToReach(table.Sets), [.. checks], [.. exits.Select(exit => (exit.Key, exit.Value.ToReach(table.Sets)))]);
+    }
+
+    private sealed class Collector(HashSet<int> states)
+    {
+        private PerNode _sent;
+
+        /// <summary>Returns whether the step leads to a new state.</summary>
+        public bool Add(Step step, NumberSets sets)
+        {
+            _sent = _sent.Union(step.Sent, sets);
+            return states.Add(step.Target);
+        }
+
+        public Reach ToReach(NumberSets sets) => new(sets.Of(states), _sent);
+    }
+}

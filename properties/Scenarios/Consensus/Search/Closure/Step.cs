@@ -1,0 +1,33 @@
+namespace SimGraph.Properties.Consensus.Search.Closure;
+
+/// <summary>What a node does with an input. Inputs with the same effect share one object.</summary>
+/// <param name="target">The node's next state.</param>
+/// <param name="sent">For each receiver, the set of the messages that it is sent.</param>
+/// <param name="sight">Null if the step shows the checker nothing that depends on the history.</param>
+internal sealed class Step(int target, PerNode sent, Sight? sight)
+{
+    public int Target => target;
+
+    public PerNode Sent => sent;
+
+    public Sight? Sight => sight;
+
+    /// <summary>The last closure that has taken this step.</summary>
+    public int Mark { get; set; }
+}
+
+/// <summary>The steps of a node that look alike to the checker. It judges one of them, for all, in each history.</summary>
+/// <param name="id">A number that no other sight has.</param>
+/// <param name="before">The node before that step.</param>
+/// <param name="input">The input of that step.</param>
+/// <param name="mayChangeHistory">Whether the step writes to the disk, wins an election, commits as a leader, or begins a read.</param>
+internal sealed class Sight(int id, CoreNode before, Input input, bool mayChangeHistory)
+{
+    public int Id => id;
+
+    public CoreNode Before => before;
+
+    public Input Input => input;
+
+    public bool MayChangeHistory => mayChangeHistory;
+}

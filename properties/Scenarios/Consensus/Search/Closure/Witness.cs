@@ -1,0 +1,64 @@
+using SimGraph.Cluster.Consensus;
+
+namespace SimGraph.Properties.Consensus.Search.Closure;
+
+/// <summary>An execution that fails a check. It is played on three new cores with one checker, so it owes nothing to the search.</summary>
+/// <param name="Violation">The message of the check.</param>
+/// <param name="Script">The execution, as commands of the data-driven tests.</param>
+internal sealed record Witness(string Violation, IReadOnlyList<string> Script)
+{
+    /// <summary>Plays the moves, and leaves out each that is not needed for a violation. Returns null if they cause none.</summary>
+    public static Witness? Shortest(List<(int Node, Input Input)> moves, NodeDriver driver)
+    {
+        Witness? witness = Play(moves, driver);
+        for (int i = moves.Count - 1; i >= 0 && witness is not null; i--)
+        {
+            List<(int, Input)> fewer = [.. moves[..i], .. moves[(i + 1)..]];
+            if (Play(fewer, driver) is { } shorter)
+            {
+                (moves, witness) = (fewer, shorter);
+            }
+        }
+
+        return witness;
+    }
+
+    private static Witness? Play(List<(int Node, Input Input)> moves, NodeDriver driver)
+    {
+        CoreNode[] nodes = [.. Enumerable.Range(1, ClosureBounds.Nodes).Select(id => driver.Started(new CoreNode(new NodeId(id))))];
+        var checker = new ProtocolChecker(nodes);
+        List<string> script = [NodeDriver.ScriptStart];
+        Dictionary<ulong, ConsensusMessage> sent = [];
+        try
+        {
+            foreach ((int index, Input planned) in moves)
+            {
+                CoreNode node = nodes[index];
+                Input? input = planned.Kind switch
+                {
+                    InputKind.Read => planned with { Number = (int)checker.CommittedIndex },
+                    InputKind.Receive => sent.TryGetValue(NodeHash.Of(planned.Message!), out ConsensusMessage? real)
+                        ? planned with { Message = real } : null,
+                    _ => planned,
+                };
+                if (input is null || !driver.IsEnabled(node, input))
+                {
+                    return null;
+                }
+
+                driver.Begin(node, input, script);
+                script.Add($"work {node.Id}");
+                if (!driver.Work(node, checker, message => sent.TryAdd(NodeHash.Of(message), message)))
+                {
+                    return null;
+                }
+            }
+
+            return null;
+        }
+        catch (Exception failure) when (NodeDriver.IsViolation(failure))
+        {
+            return new Witness(failure.Message, script);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using SimGraph.Properties.Consensus.Search.Closure;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Soak.Rendering;
+
+/// <summary>Says what a closure search has covered, and what it has not.</summary>
+internal static class ClosureText
+{
+    public static string SizeOf(ClosureResult result) =>
+        $"{Quantity.Count(result.Histories)} histories, {Quantity.Count(result.NodeStates)} states of nodes";
+
+    /// <summary>Describes a search that has no script to show.</summary>
+    public static IEnumerable<string> Lines(ClosureBounds bounds, ClosureResult result)
+    {
+        const string Subject = "consensus, 3 nodes";
+        string terms = bounds.Terms == 1 ? "1 term" : $"{bounds.Terms} terms";
+        string entries = bounds.Entries == 1 ? "1 entry" : $"{bounds.Entries} entries";
+        if (result.Alarm is not null)
+        {
+            return
+            [
+                $"{Subject}: unconfirmed alarm within {terms} and {entries}, after {SizeOf(result)}.",
+                $"  {result.Alarm.Split('\n')[0]}",
+                "  No execution was found that raises it. It may be a defect, or combine states that no single execution has.",
+            ];
+        }
+
+        if (!result.IsComplete)
+        {
+            return [$"{Subject}: no alarm in {SizeOf(result)}, but the search of {terms} and {entries} is unfinished."];
+        }
+
+        return
+        [
+            $"{Subject}: every execution with at most {terms} and {entries} is safe.",
+            $"  Searched: {SizeOf(result)}. The entry with which a leader begins its term counts as one.",
+            "  Covered: any losses, copies, reorderings, timeouts and crashes"
+                + $"{(bounds.HasRead ? "; one read" : string.Empty)}{(bounds.HasSnapshots ? "; snapshots" : string.Empty)}.",
+            "  Not covered: "
+                + (bounds.HasRead ? "a second read, " : "reads (add --reads 1), ")
+                + (bounds.HasSnapshots ? "snapshots that keep applied entries," : "snapshots (add --snapshots),"),
+            "    leases, changes of the membership, transfers of leadership, lost disks, torn writes, events while a node writes,",
+            "    reports of unreachable followers, appends of several entries, full logs, and liveness.",
+            "  Assumed: the nodes are interchangeable, and states with the same 64-bit hash behave alike. The hash leaves out counts of",
+            "    ticks, payloads, lists of members, the cache of the last append, and what a node has kept from its time as leader or",
+            "    candidate.",
+        ];
+    }
+}

@@ -1,0 +1,103 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Consensus;
+using SimGraph.Properties.Consensus.Search;
+using SimGraph.Properties.Consensus.Search.Closure;
+using Xunit;
+
+namespace SimGraph.Tests.Cluster;
+
+public sealed class ClosureSearchTests
+{
+    [Fact]
+    public void Three_terms_and_two_entries_raise_no_alarm()
+    {
+        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 3, Entries: 2), int.MaxValue));
+        Assert.Null(result.Alarm);
+        Assert.True(result.IsComplete);
+        Assert.InRange(result.Histories, 20_000, 200_000);
+    }
+
+    [Fact]
+    public void A_search_with_a_read_and_snapshots_reaches_both()
+    {
+        var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 2) { HasRead = true, HasSnapshots = true }, int.MaxValue);
+        Assert.True(Run(search).IsComplete);
+        CoreNode[] states = [.. search.StatesByHistory.SelectMany(static nodes => nodes.SelectMany(static node => node)).Distinct()];
+        Assert.Contains(states, static node => node.PendingReads.ContainsValue(2));
+        Assert.Contains(states, static node => node.Snapshot.Index == 2 && node.Core!.Role == ConsensusRole.Follower);
+    }
+
+    /// <summary>With a limit, the plain search stops after the states that have the shortest schedules.</summary>
+    [Theory]
+    [InlineData(1, 0, 0, int.MaxValue)]
+    [InlineData(1, 1, 0, 2_000)]
+    [InlineData(2, 0, 1, 3_000)]
+    public void The_closure_contains_every_state_of_the_plain_search(int timeouts, int writes, int crashes, int statesMax)
+    {
+        HashSet<string> plain = [];
+        var search = new StateSearch(new SearchBounds(Nodes: 3, timeouts, writes, Reads: 0, crashes), statesMax)
+        {
+            OnState = nodes => plain.Add(Cluster(nodes.Select(View))),
+        };
+        Assert.Null(search.Run(static _ => { }, TestContext.Current.CancellationToken).Violation);
+
+        var closure = new ClosureSearch(new ClosureBounds(Terms: timeouts, Entries: writes + 1), int.MaxValue);
+        Assert.True(Run(closure).IsComplete);
+        IEnumerable<string> covered =
+            from states in closure.StatesByHistory
+            let views = Array.ConvertAll(states, static node => node.Select(View).Distinct().ToArray())
+            from first in views[0]
+            from second in views[1]
+            from third in views[2]
+            select Cluster([first, second, third]);
+        Assert.InRange(plain.Count, 10, int.MaxValue);
+        Assert.Empty(plain.Except(covered));
+    }
+
+    [Fact]
+    public void A_disk_that_forgets_a_vote_is_found_and_the_script_fails_in_the_same_way()
+    {
+        static void Forget(CoreNode node) => node.Seed(node.DurableHard with { Vote = null }, []);
+        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 1) { DamageDisk = Forget }, int.MaxValue));
+        Assert.StartsWith("two votes in one term", result.Alarm);
+        Assert.False(result.IsComplete);
+
+        var damaged = new ConsensusScenario { DamageDisk = Forget };
+        Assert.Equal(result.Alarm, Assert.Throws<ProtocolViolationException>(() => result.Script!.Select(damaged.Run).ToList()).Message);
+        Assert.Contains("VoteResponse term 1 rejected", result.Script!.Select(new ConsensusScenario().Run).ToList()[^1]);
+    }
+
+    [Fact]
+    public void An_alarm_that_does_not_replay_has_no_script_and_no_complete_search()
+    {
+        // The damage strikes once. The search remembers that step, but a replay cannot repeat it.
+        bool hasStruck = false;
+        void ForgetOnce(CoreNode node)
+        {
+            if (!hasStruck && node.DurableHard.Vote is { } vote && vote != node.Id)
+            {
+                hasStruck = true;
+                node.Seed(node.DurableHard with { Vote = null }, []);
+            }
+        }
+
+        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 1) { DamageDisk = ForgetOnce }, int.MaxValue));
+        Assert.NotNull(result.Alarm);
+        Assert.Null(result.Script);
+        Assert.False(result.IsComplete);
+    }
+
+    private static ClosureResult Run(ClosureSearch search) => search.Run(static _ => { }, TestContext.Current.CancellationToken);
+
+    /// <summary>Has no ids, because the two searches break the symmetry of the nodes in different ways.</summary>
+    private static string View(CoreNode node)
+    {
+        ConsensusCore core = node.Core!;
+        string vote = node.DurableHard.Vote is null ? "nobody" : node.DurableHard.Vote == node.Id ? "itself" : "another";
+        IEnumerable<ulong?> matches = Enumerable.Range(1, 3).Select(id => core.MatchOf(new NodeId(id))).Order();
+        return $"{core.Role} of term {core.Term}, voted for {vote}, knows a leader: {core.Leader is not null}, commit {core.CommitIndex}, "
+            + $"log {string.Join(' ', node.Handed.Select(static entry => entry.Term))}, matches {string.Join(' ', matches)}";
+    }
+
+    private static string Cluster(IEnumerable<string> views) => string.Join(" | ", views.Order(StringComparer.Ordinal));
+}
