@@ -1,7 +1,6 @@
 // Content that will replace everything in a tree. It is written to unreferenced bottom-level tables, until a single manifest edit makes
 // them the tree's content. A crash before that leaves orphans, which the next open removes.
 
-using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Lsm.Compaction;
 using SimGraph.Storage.Lsm.Tree;
@@ -73,11 +72,13 @@ public sealed class LsmReplacement
         IsFinished = true;
     }
 
-    /// <summary>Discards the replacement. Idempotent. Not allowed after <see cref="LsmTree.ReplaceAsync"/>, even if that failed.</summary>
+    /// <summary>
+    /// Discards the replacement. Idempotent. It does nothing after <see cref="LsmTree.ReplaceAsync"/>, even if that has failed, because the
+    /// manifest may already name its tables.
+    /// </summary>
     public async Task AbandonAsync()
     {
-        Invariant.Check(!IsTaken, "a replacement is not abandoned once the manifest may name its tables");
-        if (!_abandoned)
+        if (!IsTaken && !_abandoned)
         {
             _abandoned = true;
             IsFinished = false;
