@@ -43,7 +43,8 @@ public sealed class StopScheduleTests
 
         ScheduleCoverage coverage = SimulationTest.RunSchedules(new StopScenario(subject, plan), Preemptions, time: RealTime.NoTimeout);
 
-        Assert.Equal(Preemptions, coverage.Bound);
+        // RunSchedules fails unless it finishes the bound. The replay of one schedule has none.
+        Assert.True(coverage.Bound is null or Preemptions);
         Assert.Contains(state, StopRun.Run(subject, plan).Counters.Keys);
     }
 }

@@ -34,14 +34,16 @@ internal static class ClosureText
         return
         [
             $"{Subject}: every execution with at most {terms} and {entries} is safe.",
-            $"  Searched: {SizeOf(result)}. The entry with which a leader begins its term counts as one.",
+            $"  Searched: {SizeOf(result)}. The entry with which a leader begins its term counts as one,",
+            "    so a leader that inherits a write needs --entries 3.",
             "  Covered: any losses, copies, reorderings, timeouts and crashes"
                 + $"{(bounds.HasRead ? "; one read" : string.Empty)}{(bounds.HasSnapshots ? "; snapshots" : string.Empty)}.",
             "  Not covered: "
                 + (bounds.HasRead ? "a second read, " : "reads (add --reads 1), ")
                 + (bounds.HasSnapshots ? "snapshots that keep applied entries," : "snapshots (add --snapshots),"),
             "    leases, changes of the membership, transfers of leadership, lost disks, torn writes, events while a node writes,",
-            "    reports of unreachable followers, appends of several entries, full logs, and liveness.",
+            "    reports of unreachable followers, appends of several entries, full logs, cluster UIDs and identities of data folders,",
+            "    and liveness.",
             "  Assumed: the nodes are interchangeable, and states with the same 64-bit hash behave alike. The hash leaves out counts of",
             "    ticks, payloads, lists of members, the cache of the last append, and what a node has kept from its time as leader or",
             "    candidate.",
