@@ -140,7 +140,7 @@ public sealed class DepthFirstSearch : IStrategy
 
     private void FinishBound()
     {
-        // After an obstacle the search goes on, because it may still find a violation, but it finishes no further bound.
+        // Once some schedules had to be skipped, no further bound counts as finished. The search continues, as it may still find a bug.
         if (Coverage.Obstacle is null)
         {
             Coverage = Coverage with

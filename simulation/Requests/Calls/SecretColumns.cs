@@ -20,7 +20,7 @@ internal static partial class SecretColumns
     [GeneratedRegex(@"authori[sz]ed|authenticated|log[_-]?in|sign[_-]?(?:in|up)", Options)]
     private static partial Regex Event { get; }
 
-    // A column such as authorized_by or last_login_at only says who has done it, or when.
+    // A column such as authorized_by or last_login_at records who acted or when, and holds no secret.
     [GeneratedRegex(@"(?:authori[sz]ed|authenticated|log[_-]?in|sign[_-]?(?:in|up))(?=_?(?:by|at|date|time)$)", Options)]
     private static partial Regex RecordOfEvent { get; }
 

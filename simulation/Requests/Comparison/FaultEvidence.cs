@@ -149,7 +149,7 @@ internal sealed class FaultEvidence
         return MayHaveFailed && call.Owner == CallOwners.Request && _evidence.Trial.First.Status != RequestOutcome.Cancelled;
     }
 
-    // A handler stores a state or a message. A multiple of a usual amount is a change of money or stock, whoever has written it.
+    // An error handler records a state or a message. A change of a balance or of stock never counts as such a record.
     private bool MayDescribeFailure(EffectPart part)
     {
         if (part is { IsInsertion: false, IsUpdate: false })

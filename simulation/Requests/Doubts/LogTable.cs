@@ -7,7 +7,7 @@ using SimGraph.Hosting.Requests.Rows;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A table may only be a log. For example, each sign-in inserts a row into a table of attempts, and a retry inserts a second one. A log
+/// A table may be just a log. For example, each sign-in inserts a row into a table of attempts, and a retry inserts a second one. A log
 /// accompanies the real effect, only grows, has no amounts, and is not used: no query of the request reads it, and no row refers to it.
 /// </summary>
 internal sealed class LogTable : DoubtAboutChanges

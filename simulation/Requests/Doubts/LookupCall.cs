@@ -6,7 +6,7 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A POST may only ask a question, so that it can be lost or repeated. Examples are a search, a geocoder, a GraphQL query, and the request
+/// A POST may just ask a question, and is then safe to lose or repeat. Examples are a search, a geocoder, a GraphQL query, and the request
 /// for an OAuth token. A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list, measurement or
 /// decision.
 /// </summary>

@@ -4,7 +4,8 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// The receiver of a duplicate call may recognize it. An outbox can only deliver at least once, because its worker may fail between the
-/// call and the mark "sent". And a second PUT to the same address usually replaces what the first has stored.
+/// call and the mark "sent". And a second PUT to the same address usually replaces what the first has stored,
+/// as does a POST that updates a search index.
 /// </summary>
 internal sealed class ReceiverDeduplicates : Doubt
 {

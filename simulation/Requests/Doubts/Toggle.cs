@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A second request undoes the first, as with a button for "follow". Two overlapping copies then switch it once, and not on and off again.
-/// That is what a user wants who has clicked twice. All parts must be switched alike: one row in "likes" with a count of two is an error.
+/// A user who double-clicks expects exactly that. All of its changes must agree: one row in "likes" with a count of two is an error.
 /// </summary>
 internal sealed class Toggle : DoubtAboutChanges
 {

@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Requests.Doubts.Experiments;
 
 /// <summary>
 /// A way to try the condition of a doubt. The run that confirms a finding carries it out. If it fails, the doubt is refuted: the finding
-/// is an error unless another doubt applies, and says what was tried.
+/// is then an error that says what was tried, unless another doubt applies.
 /// </summary>
 internal abstract class Experiment
 {

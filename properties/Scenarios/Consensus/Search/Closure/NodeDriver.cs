@@ -21,7 +21,9 @@ internal sealed class NodeDriver(ClosureBounds bounds)
 
     public static bool IsViolation(Exception failure) => failure is ProtocolViolationException or InvariantViolationException;
 
-    /// <summary>Whether the node refuses votes because it has heard of a leader. No other effect of a timer outlasts a step.</summary>
+    /// <summary>
+    /// Whether the node refuses votes because it has recently heard from a leader. This is the only state of a timer that the search keeps.
+    /// </summary>
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_HasLiveLeader")]
     public static extern bool HasLiveLeader(ConsensusCore core);
 
@@ -97,7 +99,7 @@ internal sealed class NodeDriver(ClosureBounds bounds)
         }
     }
 
-    /// <summary>Does all work of the node under the eyes of the checker. Returns false if the node leaves the bounds.</summary>
+    /// <summary>Does all work of the node while the checker observes it. Returns false if the node leaves the bounds.</summary>
     public bool Work(CoreNode node, ProtocolChecker checker, Action<ConsensusMessage> send, Action? afterStage = null)
     {
         void Send(CoreNode sender)

@@ -10,7 +10,8 @@ using SimGraph.Hosting.Model.Violations;
 namespace SimGraph.Hosting.Guest.Tests.Suites.Observations;
 
 /// <summary>
-/// Adds the exception behind a status 500 to the failure of a test, whose own message is only "Expected: OK, Actual: InternalServerError".
+/// Adds the server's exception to a test that has failed on status 500. The test itself says only "Expected: OK, Actual:
+/// InternalServerError".
 /// </summary>
 /// <remarks>
 /// The stack of an exception ends at the method that has caught it, which shows whether it has become an answer. Subscribing to the
