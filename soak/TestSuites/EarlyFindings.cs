@@ -1,6 +1,4 @@
-using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -38,8 +36,7 @@ internal sealed class EarlyFindings(FindingFiles files)
     {
         if (finding.Request is not { } request)
         {
-            string[] texts = [.. TestFailureText.StackOf(finding.Result), finding.Result.Message];
-            return SourceFiles.FirstPlaceIn(string.Join('\n', texts)) ?? finding.Test;
+            return finding.Result.Frames.Select(static frame => frame.Place).OfType<string>().FirstOrDefault(finding.Test);
         }
 
         CallPlaces places = request.Story().Places;

@@ -116,10 +116,16 @@ internal static class FindingText
                 .Concat(TestText.Lines(request.Verdict.Explanation, int.MaxValue).SelectMany(finding.Sources.In));
         }
 
-        return finding.Result.Explanation
-            .Concat(TestFailureText.StackOf(finding.Result))
-            .Concat(Story(finding, int.MaxValue))
-            .SelectMany(finding.Sources.In);
+        IEnumerable<SourceLocation> ofStacks = finding.Result.Frames.Select(finding.Sources.At).OfType<SourceLocation>();
+        if (finding.Run.IsSimultaneous || finding.Result.Race is not null)
+        {
+            return ofStacks;
+        }
+
+        // The failure of an ordinary test also has the user's own texts, its message and its logs, which may name any line.
+        return finding.Result.Explanation.SelectMany(finding.Sources.In)
+            .Concat(ofStacks)
+            .Concat(Story(finding, int.MaxValue).SelectMany(finding.Sources.In));
     }
 
     // Selecting the events is slow, and a baseline does not read them.
@@ -173,7 +179,8 @@ internal static class FindingText
     private static string[] MessageOf(TestRunResult result, int linesMax)
     {
         string[] lines = [.. TestText.Lines(result.Message, result.IsDeadlock ? int.MaxValue : linesMax)];
-        string innermost = TestFailureText.StackOf(result).FirstOrDefault(string.Empty);
+        string[] stack = result.Verdict == TestVerdict.Failed ? Array.FindAll(result.Message.Split('\n'), TestFailureText.IsOfStack) : [];
+        string innermost = stack.FirstOrDefault(string.Empty);
         return [.. lines, .. TestText.Lines(innermost, 1).Except(lines)];
     }
 

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>One of the two accesses of a <see cref="RaceWarning"/>.</summary>
@@ -8,6 +10,9 @@ namespace SimGraph.Simulation.Kernel;
 internal sealed record RaceSide(string Place, string Thread, IReadOnlyList<string> Locks, string Stack)
 {
     private const int FramesMax = 6;
+
+    /// <summary>The line of the access itself, and then the frames of <see cref="Stack"/>, whose lines may be imprecise.</summary>
+    public IReadOnlyList<SourceFrame> Frames { get; init; } = [];
 
     public static string Holding(IReadOnlyList<string> locks) => $"holding {(locks.Count == 0 ? "no lock" : string.Join(" and ", locks))}";
 

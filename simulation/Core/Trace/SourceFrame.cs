@@ -11,5 +11,21 @@ internal sealed record SourceFrame(string Method, string? File, int Line)
     /// <summary>Such as <c>File.cs:12</c>.</summary>
     public string? Place { get; } = File is null ? null : string.Create(CultureInfo.InvariantCulture, $"{File}:{Line}");
 
+    /// <summary>The whole path of the file, if a printed stack has named it. It tells files of the same name apart.</summary>
+    public string? Path { get; init; }
+
+    /// <summary>Reads a frame as .NET prints it, such as <c>at Shop.Cart.Add(Item item) in /src/Cart.cs:line 12</c>.</summary>
+    public static SourceFrame Parse(string printed)
+    {
+        string method = printed.Trim()["at ".Length..].Split('(')[0];
+        string[] source = printed.TrimEnd().Split(") in ", 2)[^1].Split(":line ");
+        if (source is not [var path, var number] || !int.TryParse(number, CultureInfo.InvariantCulture, out int line))
+        {
+            return new SourceFrame(method, File: null, Line: 0);
+        }
+
+        return new SourceFrame(method, path[(path.LastIndexOfAny(['/', '\\']) + 1)..], line) { Path = path };
+    }
+
     public override string ToString() => Place is null ? Method : $"{Method} ({Place})";
 }

@@ -78,6 +78,7 @@ internal abstract class Conversation
         {
             Protocol = Protocol,
             Statements = [.. names],
+            NullParameters = positions.Sum(position => messages[position].NullParameters),
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,
             HasNoRows = results.Select(static answer => answer.HasNoRows).Distinct().ToArray() is [true],

@@ -50,6 +50,10 @@ internal static partial class SqlText
 
     public static string HideLiterals(string sql) => Literal.Replace(sql, $"'{Secrets.Mask}'");
 
+    /// <summary>Counts the keyword NULL, but not the same word in a literal, a quoted name or a comment.</summary>
+    public static int CountNulls(string sql) =>
+        sql.Contains("NULL", StringComparison.OrdinalIgnoreCase) ? SqlToken.Split(sql).Count(static token => token.Is("NULL")) : 0;
+
     public static bool Changes(string shape) => Change.IsMatch(shape);
 
     public static bool Deletes(string shape) => shape.Split(' ')[0].ToUpperInvariant() is "DELETE" or "TRUNCATE" or "DROP";

@@ -65,16 +65,19 @@ internal static class FindingPage
     private static IEnumerable<SequenceStep> StepsOfCopies(TestFinding finding)
     {
         const int EventsMax = 8;
-        string[] places = [.. finding.Sources.In(finding.Result.Message).Select(static one => $"{Path.GetFileName(one.Path)}:{one.Line}")];
+        string[] places = [.. finding.Result.Frames.Select(static frame => frame.Place).OfType<string>()];
         IEnumerable<SequenceStep> steps = finding.Result.Timeline
             .Where(one => places.Contains(one.Place)).TakeLast(EventsMax)
-            .Select(static one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread)));
+            .Select(one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread))
+            {
+                Frames = [finding.Result.Frames.First(frame => frame.Place == one.Place)],
+            });
         var start = new SequenceStep($"copies of {finding.Run.Requests!.Route} arrive at the same time") { IsFault = true };
         return [start, .. steps, new(FindingText.TitleOf(finding)) { IsError = true }];
     }
 
     private static SequenceStep StepOf(RaceSide side) =>
-        new($"{side.Place}, {RaceSide.Holding(side.Locks)}", new(side.Thread, LaneRole.Thread));
+        new($"{side.Place}, {RaceSide.Holding(side.Locks)}", new(side.Thread, LaneRole.Thread)) { Frames = [.. side.Frames.Take(1)] };
 
     private static SequenceStep StepOf(StopStep step) =>
         new(step.Text, new(step.IsOfWork ? "its work" : "the owner", LaneRole.Thread)) { Place = step.Place };

@@ -29,6 +29,8 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
         Assert.Contains(Route.Parse("GET /sound/guests"), routes.Search!.SimultaneousRoutes);
         TestFinding deadlock = routes.Findings.Single(static found => found.Result.IsDeadlock);
         Assert.Matches(@"(?s)Lobby\.Close.*Lobby\.Open", deadlock.Result.Message);
+        Assert.Matches(@"Lobby\.Close \(\w+\.cs:\d+\).*Lobby\.Open", string.Join(' ', deadlock.Result.Frames));
+        Assert.All(routes.Findings, static found => Assert.Equal("Lobby.cs", found.Result.Frames[0].File));
         Assert.Equal(deadlock.Result.Hash, assembly.Run(deadlock.Run, cancellation).Hash);
 
         Assert.Collection(

@@ -22,17 +22,13 @@ internal sealed partial class SourceFiles(IReadOnlyList<string> programs)
         .SelectMany(OwnAssemblies.Of, static (program, name) => Path.GetFullPath(Path.Join(Path.GetDirectoryName(program), $"{name}.dll")))
         .Distinct().SelectMany(FilesOf).ToLookup(static file => NameOf(file.Url));
 
-    /// <summary>Returns the first file name and line in a text, without reading symbols; null if there is none.</summary>
-    public static string? FirstPlaceIn(string text) =>
-        Place.Match(text) is { Success: true } place ? $"{place.Groups["name"]}:{place.Groups["line"]}" : null;
-
     /// <summary>Returns the lines that a text names, as <c>Cart.cs:12</c> or in stack frames. An ambiguous name has no result.</summary>
     public IEnumerable<SourceLocation> In(string text) =>
         text.Split('\n').SelectMany(static line => Place.Matches(line), Find).OfType<SourceLocation>().Distinct();
 
     /// <summary>Returns the line of a frame; null if its file is unknown or ambiguous.</summary>
     public SourceLocation? At(SourceFrame frame) =>
-        NameOf(frame.File ?? string.Empty) is [_, ..] name ? Find(name, frame.Line, context: frame.Method) : null;
+        NameOf(frame.File ?? string.Empty) is [_, ..] name ? Find(name, frame.Line, context: $"{frame.Method} {frame.Path}") : null;
 
     private static string NameOf(string url) => Place.Match($"{url}:1").Groups["name"].Value;
 

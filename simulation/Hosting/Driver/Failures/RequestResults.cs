@@ -49,6 +49,7 @@ internal static class RequestResults
             Test = run.Tests[^1].Name,
             Signature = verdict.Cause,
             Message = string.Empty,
+            Frames = [],
             Step = trial.First.Step,
             ExceptionType = null,
             IsHarmless = false,

@@ -16,16 +16,7 @@ internal static class SimultaneousResults
 
         if (races.FirstOrDefault(race => IsAimedAt(run.Steering, race)) is { } aimed)
         {
-            return result with
-            {
-                Verdict = TestVerdict.DataRace,
-                Test = run.Tests[^1].Name,
-                Signature = aimed.Subject,
-                Race = aimed,
-                Message = string.Join('\n', aimed.Lines()),
-                ExceptionType = null,
-                Explanation = [],
-            };
+            return result.WithRace(aimed, run.Tests[^1].Name);
         }
 
         return result.IsFailure ? result with { Verdict = TestVerdict.Excused } : result;
@@ -36,5 +27,5 @@ internal static class SimultaneousResults
 
     // One method stands for the cause, whichever route has shown it.
     private static string SignatureOf(TestRunResult result) =>
-        TestFailureText.Of(result.IsDeadlock ? "deadlock" : "collection-race", message: null, stack: result.Message).Signature;
+        TestFailureText.SignatureOf(result.IsDeadlock ? "deadlock" : "collection-race", result.Frames);
 }

@@ -85,6 +85,7 @@ internal static class TestResults
             Test = world.Workload as string ?? (run.Tests is [var first, ..] ? first.Name : null),
             Signature = violation.Name,
             Message = ViolationText.Of(violation),
+            Frames = ViolationText.FramesOf(violation),
             Step = violation.Step,
         };
     }

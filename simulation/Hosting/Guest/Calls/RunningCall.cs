@@ -83,6 +83,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     {
         Text = whole.Text,
         Statements = whole.Statements,
+        NullParameters = whole.NullParameters,
         Writes = whole.Writes,
         Answer = whole.Answer,
         IsError = whole.IsError,

@@ -48,7 +48,7 @@ internal sealed class SqliteCalls(CallWatch watch)
         return execution is null ? result : Record(execution, result);
     }
 
-    private static ObservedCall? Describe(string sql, SqlSecrets secrets)
+    private static ObservedCall? Describe(string sql, string withValues, SqlSecrets secrets)
     {
         string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
         string text = SqlText.Shorten(secrets.Text);
@@ -60,6 +60,7 @@ internal sealed class SqliteCalls(CallWatch watch)
             Protocol = CallProtocol.Sqlite,
             Server = "sqlite",
             Statements = statements,
+            NullParameters = SqlText.CountNulls(withValues) - SqlText.CountNulls(sql),
             Writes = Array.Exists(statements, static one => SqlText.Changes(one) || SqlText.Commits(one)),
         };
     }
@@ -112,8 +113,9 @@ internal sealed class SqliteCalls(CallWatch watch)
             return retried;
         }
 
-        SqlSecrets? secrets = watch.Origins.MayOwn && Expand(statement) is { } text ? Caller.Unsimulated(() => new SqlSecrets(text)) : null;
-        ObservedCall? call = secrets is null ? null : Caller.Unsimulated(() => Describe(sql, secrets));
+        string? withValues = watch.Origins.MayOwn ? Expand(statement) : null;
+        SqlSecrets? secrets = withValues is null ? null : Caller.Unsimulated(() => new SqlSecrets(withValues));
+        ObservedCall? call = secrets is null ? null : Caller.Unsimulated(() => Describe(sql, withValues!, secrets));
         call = call is null ? null : call with { IsInTransaction = !Is("sqlite3_get_autocommit", connection) };
         if (call is null || watch.Add(call with { Faults = FaultsOf(call, statement, connection) }) is not { } entry)
         {

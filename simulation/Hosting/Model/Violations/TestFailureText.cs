@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Model.Violations;
 
@@ -27,7 +28,7 @@ internal static class TestFailureText
         Array.Exists(TestLibraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
 
     /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
-    public static (string Signature, string Message) Of(Exception exception, bool omitsPackages = false)
+    public static TestFailure Of(Exception exception, bool omitsPackages = false)
     {
         Exception cause = exception.GetBaseException();
         (string message, string? stack) = cause == exception ? (exception.Message, exception.StackTrace)
@@ -36,15 +37,22 @@ internal static class TestFailureText
         return Of(exception.GetType().FullName, message, own is [] ? stack : string.Join('\n', own));
     }
 
-    /// <summary>The signature consists of the exception's type and the user's innermost method.</summary>
-    public static (string Signature, string Message) Of(string? type, string? message, string? stack)
+    /// <summary>Describes an exception that a test framework has reported as text.</summary>
+    public static TestFailure Of(string? type, string? message, string? stack)
     {
-        string[] frames = UserFrames(stack);
+        SourceFrame[] frames = FramesIn(stack);
         string text = (message ?? string.Empty).Trim();
         text = text.Length > MessageLengthMax ? $"{text[..MessageLengthMax]}..." : text;
-        string place = frames is [var first, ..] ? $" {WithoutOrdinals(first.Trim().Split('(')[0])}" : string.Empty;
-        return ($"{type ?? "failure"}{place}", string.Join('\n', frames.Prepend(type is null ? text : $"{type}: {text}")));
+        IEnumerable<string> lines = UserFrames(stack).Prepend(type is null ? text : $"{type}: {text}");
+        return new TestFailure(SignatureOf(type ?? "failure", frames), string.Join('\n', lines)) { Frames = frames, ExceptionType = type };
     }
+
+    /// <summary>A signature consists of the kind of the failure, such as the exception's type, and the user's innermost method.</summary>
+    public static string SignatureOf(string kind, IReadOnlyList<SourceFrame> frames) =>
+        frames is [var innermost, ..] ? $"{kind} at {WithoutOrdinals(innermost.Method)}" : kind;
+
+    /// <summary>Returns the user's frames of a stack that .NET has printed.</summary>
+    public static SourceFrame[] FramesIn(string? stack) => [.. UserFrames(stack).Select(SourceFrame.Parse)];
 
     /// <summary>Reduces the stacks in the message of a violation to the user's frames, and omits the waits of the framework.</summary>
     public static string WithUserFrames(string message)
@@ -72,9 +80,8 @@ internal static class TestFailureText
             .Select(static frame => FrameIndent + frame),
     ];
 
-    /// <summary>The frames of a test's exception. They locate it better than its message, which may name any file.</summary>
-    public static string[] StackOf(TestRunResult result) => result.Verdict != TestVerdict.Failed ? []
-        : Array.FindAll(result.Message.Split('\n'), static line => line.StartsWith($"{FrameIndent}at ", StringComparison.Ordinal));
+    /// <summary>Whether a line of a test's message is a frame of its stack. The user's own text is not indented in this way.</summary>
+    public static bool IsOfStack(string line) => line.StartsWith($"{FrameIndent}at ", StringComparison.Ordinal);
 
     public static TestVerdict VerdictOf(Violation violation) => violation switch
     {

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Model.Violations;
 
@@ -11,7 +12,19 @@ internal static class ViolationText
     public const string AvoidChildProcess = "Host an application with WebApplicationFactory, start a server with Testcontainers or "
         + "--compose, or leave the test out with --filter";
 
-    public static string Of(Violation violation)
+    public static string Of(Violation violation) =>
+        TestFailureText.WithUserFrames(string.Concat(SectionsOf(violation).Select(section => section switch
+        {
+            { Kind: SectionKind.Subject } when violation.Machine is null or TestPlan.MachineName => "The test ",
+            { Kind: SectionKind.Wait, Machine: TestPlan.MachineName } => $"\n- {section.Text}",
+            _ => section.ToString(),
+        })));
+
+    /// <summary>Returns the user's frames in the stacks that the text shows, such as those of the threads of a deadlock.</summary>
+    public static SourceFrame[] FramesOf(Violation violation) =>
+        [.. SectionsOf(violation).SelectMany(static section => TestFailureText.FramesIn(section.Text))];
+
+    private static IEnumerable<ViolationSection> SectionsOf(Violation violation)
     {
         IEnumerable<ViolationSection> sections = violation.Without(SectionKind.Hint, SectionKind.Tasks).Sections;
         if (StatementFor(violation) is { } statement)
@@ -20,17 +33,7 @@ internal static class ViolationText
         }
 
         // The waits of a stress test's many threads explain nothing.
-        if (violation.Name == UnfinishedRun.EndlessRun)
-        {
-            sections = sections.TakeWhile(IsOfStatement);
-        }
-
-        return TestFailureText.WithUserFrames(string.Concat(sections.Select(section => section switch
-        {
-            { Kind: SectionKind.Subject } when violation.Machine is null or TestPlan.MachineName => "The test ",
-            { Kind: SectionKind.Wait, Machine: TestPlan.MachineName } => $"\n- {section.Text}",
-            _ => section.ToString(),
-        })));
+        return violation.Name == UnfinishedRun.EndlessRun ? sections.TakeWhile(IsOfStatement) : sections;
     }
 
     private static bool IsOfStatement(ViolationSection section) => section.Kind is SectionKind.Subject or SectionKind.Statement;

@@ -175,6 +175,33 @@ public sealed class ConversationTests
         byte[] Count(string rows) => [.. bound, .. Create('D', rows), .. Create('C', "SELECT 1\0"), .. Create('3', ""), .. Create('3', "")];
     }
 
+    [Fact]
+    public void After_a_savepoint_only_the_same_values_meet_a_conflict_again_even_if_reports_hide_them()
+    {
+        const string Change = "UPDATE users SET password = $1";
+        var conversation = new PostgresConversation();
+        conversation.OnAnswered(Execute(Serializable), Answer("BEGIN", 'T'));
+        byte[] refusal = conversation.Refuse(Execute(Change, "first"), [.. Create('E', "SERROR\0C34000\0\0"), .. Create('Z', "E")]);
+        conversation.OnAnswered(Execute(Change, "first"), refusal);
+        conversation.OnAnswered(Execute("ROLLBACK TO SAVEPOINT a"), Answer("ROLLBACK", 'T'));
+
+        Assert.Equal(conversation.Describe(Execute(Change, "first"), [])!.Text, conversation.Describe(Execute(Change, "other"), [])!.Text);
+        Assert.True(conversation.DependsOnRefusal(Execute(Change, "first")));
+        Assert.False(conversation.DependsOnRefusal(Execute(Change, "other")));
+    }
+
+    [Fact]
+    public void A_null_parameter_is_counted_but_not_a_text_that_says_NULL()
+    {
+        byte[] bound = Create('B', "\0\0\0\0\0\u0001....\0\0");
+        bound.AsSpan(^6..^2).Fill(0xFF);
+        byte[] withNull = [.. Create('P', $"\0{Update}\0\0\0"), .. bound, .. Create('E', "\0\0\0\0\0"), .. Create('S', string.Empty)];
+
+        Assert.Equal(1, new PostgresConversation().Describe(withNull, [])!.NullParameters);
+        Assert.Equal(0, new PostgresConversation().Describe(Execute(Update, "NULL"), [])!.NullParameters);
+        Assert.Equal(2, SqlText.CountNulls("INSERT INTO \"NULL\" VALUES (NULL, 'NULL', null, nullable) -- NULL"));
+    }
+
     private static void AssertEndsOnlyWhenComplete(Conversation conversation, byte[] request, byte[] answer)
     {
         Assert.True(conversation.IsComplete(request));
@@ -183,10 +210,14 @@ public sealed class ConversationTests
         Assert.Equal(answer.Length, conversation.EndOfAnswer(request, answer));
     }
 
-    private static byte[] Execute(string sql) => [.. Create('P', $"\0{sql}\0\0\0"), .. Bind(string.Empty)];
+    private static byte[] Execute(string sql, string value = "30") => [.. Create('P', $"\0{sql}\0\0\0"), .. Bind(string.Empty, value)];
 
-    private static byte[] Bind(string statement) =>
-        [.. Create('B', $"\0{statement}\0\0\0\0\u0001\0\0\0\u000230\0\0"), .. Create('E', "\0\0\0\0\0"), .. Create('S', string.Empty)];
+    private static byte[] Bind(string statement, string value = "30") =>
+    [
+        .. Create('B', $"\0{statement}\0\0\0\0\u0001\0\0\0{(char)value.Length}{value}\0\0"),
+        .. Create('E', "\0\0\0\0\0"),
+        .. Create('S', string.Empty),
+    ];
 
     private static byte[] Answer(string tag, char state) => [.. Create('C', $"{tag}\0"), .. Create('Z', $"{state}")];
 }

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.TestSuites;
@@ -38,6 +39,7 @@ public sealed class SourceLineTests
         {
             Verdict = TestVerdict.Failed,
             Message = $"Expected\nat most SourceLineTests.cs:{mentioned}\n   at Cart.Adds() in SourceLineTests.cs:line {thrown}",
+            Frames = [new("Cart.Adds", "SourceLineTests.cs", thrown)],
         };
         var finding = new TestFinding(FindingRank.Error, "Shop", new TestRun([], 1), result)
         {
@@ -46,6 +48,26 @@ public sealed class SourceLineTests
 
         Assert.Equal([thrown, mentioned], FindingText.Describe(finding).Locations.Select(static location => location.Line));
         Assert.Contains($"   at Cart.Adds() in SourceLineTests.cs:line {thrown}", FindingText.Abridge(finding, linesMax: 2).Story);
+    }
+
+    [Fact]
+    public void A_race_is_located_by_its_accesses_whatever_its_message_says()
+    {
+        int written = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        int read = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        int mentioned = new StackFrame(0, needFileInfo: true).GetFileLineNumber();
+        var race = new RaceWarning("Cart.count", SideAt(written), SideAt(read));
+        var finding = new TestFinding(FindingRank.Warning, "Shop", new TestRun([], 1), new TestRunResult().WithRace(race, "Adds"))
+        {
+            Sources = new([typeof(SourceLineTests).Assembly.Location]),
+        };
+
+        Assert.Equal([written, read], FindingText.Describe(finding).Locations.Select(static location => location.Line));
+
+        RaceSide SideAt(int line) => new("used `count`", $"the thread SourceLineTests.cs:{mentioned}", [], string.Empty)
+        {
+            Frames = [new("Cart.Add", "SourceLineTests.cs", line)],
+        };
     }
 
     [Fact]

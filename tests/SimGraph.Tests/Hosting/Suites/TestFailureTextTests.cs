@@ -26,6 +26,19 @@ public sealed class TestFailureTextTests
             message);
     }
 
+    [Theory]
+    [InlineData("at Shop.Cart.Add(Item item) in /src/Cart.cs:line 31", "Shop.Cart.Add", "Cart.cs:31")]
+    [InlineData(@"at Shop.Cart.Add() in C:\Program Files (x86)\Cart.cs:line 31", "Shop.Cart.Add", "Cart.cs:31")]
+    [InlineData("at Tests.adds an item() in /src/Tests.fs:line 7", "Tests.adds an item", "Tests.fs:7")]
+    [InlineData("at Shop.Cart.Add", "Shop.Cart.Add", null)]
+    public void A_failure_keeps_its_frames_as_data(string printed, string method, string? place)
+    {
+        TestFailure failure = TestFailureText.Of("Error", "wrong", printed);
+
+        Assert.Equal([(method, place)], failure.Frames.Select(static frame => (frame.Method, frame.Place)));
+        Assert.Equal($"Error at {method}", failure.Signature);
+    }
+
     [Fact]
     public void A_signature_survives_other_values_and_edits_but_not_another_place()
     {

@@ -52,8 +52,10 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
         calls.SelectMany(TableNames.WrittenBy).GroupBy(static table => table)
             .SelectMany(static same => same.Select(static (table, index) => $"{index} {table}"));
 
-    private static int NullsIn(IEnumerable<ObservedCall> calls) =>
-        calls.Where(static call => TableNames.WrittenBy(call).Any()).Sum(static call => call.Text.AsSpan().Count("NULL"));
+    // A copy that lacks the current user, for example, writes NULL where the original has written a name.
+    private static int NullsIn(IEnumerable<ObservedCall> calls) => calls
+        .Where(static call => TableNames.WrittenBy(call).Any())
+        .Sum(static call => call.NullParameters + call.Statements.Sum(SqlText.CountNulls));
 
     // A new scope lacks what the test has put into its own: tracked entities, the user, or a transaction.
     private bool HasSameWrites(IEnumerable<ObservedCall> calls)

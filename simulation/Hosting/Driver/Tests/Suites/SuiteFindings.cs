@@ -26,15 +26,11 @@ internal static class SuiteFindings
         ];
     }
 
-    private static TestFinding OfRace(string assembly, TestRun run, RaceWarning race) => new(FindingRank.Warning, assembly, run, new()
+    private static TestFinding OfRace(string assembly, TestRun run, RaceWarning race)
     {
-        Verdict = TestVerdict.DataRace,
-        Test = run.Tests[^1].Name,
-        Signature = race.Subject,
-        Race = race,
-        IsHarmless = race.Kind == RaceKind.LazyInitialization,
-        Message = string.Join('\n', race.Lines()),
-    });
+        var result = new TestRunResult { IsHarmless = race.Kind == RaceKind.LazyInitialization };
+        return new TestFinding(FindingRank.Warning, assembly, run, result.WithRace(race, run.Tests[^1].Name));
+    }
 
     // One field is one warning, whichever tests use it. A test that fails has a more useful finding already.
     private static IEnumerable<TestFinding> Races(string assembly, SoloSeries[] tests, RunSeries[] combined)

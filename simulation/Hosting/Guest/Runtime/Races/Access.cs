@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Patching;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 
@@ -16,6 +17,7 @@ internal readonly record struct Access(int Slot, int Time, MemoryEvent Kind, str
     {
         string[] parts = Site!.Split('\n');
         string line = parts[0].Split(" at ", 2)[1].Replace(":", ":line ", StringComparison.Ordinal);
-        return new RacingAccess(parts[0], parts[1], Writes, Actor.Name, Locks, Stack ?? $"   at {parts[1]}() in {line}");
+        string frame = $"   at {parts[1]}() in {line}";
+        return new RacingAccess(parts[0], parts[1], Writes, Actor.Name, Locks, Stack ?? frame) { Site = SourceFrame.Parse(frame) };
     }
 }

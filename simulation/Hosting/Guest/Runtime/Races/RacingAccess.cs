@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 
 /// <summary>One side of a <see cref="DetectedRace"/>.</summary>
@@ -7,4 +9,8 @@ namespace SimGraph.Hosting.Guest.Runtime.Races;
 /// <param name="Thread">The name of the thread or work item.</param>
 /// <param name="Locks">The locks that it holds, such as "Object #2".</param>
 /// <param name="Stack">An earlier access has only its innermost frame, unless it is <see cref="RaceDetector.Watched"/>.</param>
-internal sealed record RacingAccess(string Label, string Method, bool Writes, string Thread, IReadOnlyList<string> Locks, string Stack);
+internal sealed record RacingAccess(string Label, string Method, bool Writes, string Thread, IReadOnlyList<string> Locks, string Stack)
+{
+    /// <summary>The method and the line of the access.</summary>
+    public SourceFrame Site { get; init; } = new(Method, File: null, Line: 0);
+}

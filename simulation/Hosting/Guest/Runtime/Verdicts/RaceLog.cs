@@ -65,7 +65,10 @@ internal sealed class RaceLog(HostedPlan plan)
     }
 
     private static RaceSide SideOf(RacingAccess access) =>
-        new(access.Label, access.Thread, [.. access.Locks], string.Join('\n', TestFailureText.UserFrames(access.Stack)));
+        new(access.Label, access.Thread, [.. access.Locks], string.Join('\n', TestFailureText.UserFrames(access.Stack)))
+        {
+            Frames = [access.Site, .. TestFailureText.FramesIn(access.Stack)],
+        };
 
     // A field has a qualified name. An array or a collection has only a type, so a method that changes it distinguishes it from others.
     private static string SubjectOf(DetectedRace race)

@@ -72,13 +72,15 @@ internal sealed class TestSession
     /// <summary>The running test that began last; between tests, the previous one; before them, the first. Null in a listing run.</summary>
     public TestMethod? Current => _running.Count > 0 ? _running[^1] : _latest ?? (Run.Tests.Count > 0 ? Run.Tests[0] : null);
 
+    /// <summary>Records a verdict that has no stack.</summary>
+    public void Report(TestVerdict verdict, string signature, string message, string? test = null) =>
+        Report(verdict, new TestFailure(signature, message), test);
+
     /// <summary>Records a verdict. The result has the first of the most serious ones.</summary>
     /// <param name="verdict">The verdict.</param>
-    /// <param name="signature">See <see cref="TestRunResult.Signature"/>.</param>
-    /// <param name="message">See <see cref="TestRunResult.Message"/>.</param>
+    /// <param name="failure">What the result says about it.</param>
     /// <param name="test">The name of the test; null for <see cref="Current"/>.</param>
-    /// <param name="exceptionType">See <see cref="TestRunResult.ExceptionType"/>.</param>
-    public void Report(TestVerdict verdict, string signature, string message, string? test = null, string? exceptionType = null)
+    public void Report(TestVerdict verdict, TestFailure failure, string? test = null)
     {
         (verdict == TestVerdict.Passed ? _passed : _failed).Add(test ?? Current?.Name);
         if (_worst is null || Array.IndexOf(BySeriousness, verdict) < Array.IndexOf(BySeriousness, _worst.Verdict))
@@ -87,9 +89,10 @@ internal sealed class TestSession
             {
                 Verdict = verdict,
                 Test = verdict == TestVerdict.Passed ? null : test ?? Current?.Name,
-                Signature = signature,
-                Message = message,
-                ExceptionType = exceptionType,
+                Signature = failure.Signature,
+                Message = failure.Message,
+                Frames = failure.Frames,
+                ExceptionType = failure.ExceptionType,
                 Step = Process.Machine.World.Scheduler.Steps,
             };
         }
@@ -138,20 +141,16 @@ internal sealed class TestSession
     }
 
     /// <summary>Records a call of <see cref="Environment.FailFast(string)"/>, such as that of a failed <c>Debug.Assert</c>.</summary>
-    public void OnFailFast(string? reason, string stack)
-    {
-        (string signature, string message) = TestFailureText.Of("Process terminated", reason, stack);
-        Report(TestVerdict.Failed, signature, message);
-    }
+    public void OnFailFast(string? reason, string stack) =>
+        Report(TestVerdict.Failed, TestFailureText.Of("Process terminated", reason, stack) with { ExceptionType = null });
 
     /// <summary>Judges the end of the process. Like a real test host, it does not wait for the threads that tests have left.</summary>
     public void OnExit(HostedExit exit)
     {
         if (exit.Failure is { } failure)
         {
-            (string signature, string message) = Caller.Unsimulated(() => TestFailureText.Of(failure));
-            message = $"An unhandled exception ended the process: {message}";
-            Report(TestVerdict.Failed, signature, message, exceptionType: failure.GetType().FullName);
+            TestFailure unhandled = Caller.Unsimulated(() => TestFailureText.Of(failure));
+            Report(TestVerdict.Failed, unhandled with { Message = $"An unhandled exception ended the process: {unhandled.Message}" });
         }
         else if (!_hasFinished || exit.Code != 0)
         {
@@ -163,7 +162,8 @@ internal sealed class TestSession
     {
         if (world.Violation is { } violation)
         {
-            Report(TestFailureText.VerdictOf(violation), violation.Name, ViolationText.Of(violation));
+            var failure = new TestFailure(violation.Name, ViolationText.Of(violation)) { Frames = ViolationText.FramesOf(violation) };
+            Report(TestFailureText.VerdictOf(violation), failure);
         }
         else if (_worst is null && Run.Tests.Count > 0)
         {
@@ -214,8 +214,7 @@ internal sealed class TestSession
                     _rows++;
                 }
 
-                (string signature, string message) = TestFailureText.Of(type, text, stack);
-                Report(TestVerdict.Failed, signature, message, name, type);
+                Report(TestVerdict.Failed, TestFailureText.Of(type, text, stack), name);
                 break;
             case ("Print", [{ } text]):
                 Process.Descriptors.Console(ProcessDescriptors.StandardError)?.WriteLine(text.TrimEnd('\n'));

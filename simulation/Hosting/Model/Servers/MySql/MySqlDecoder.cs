@@ -53,6 +53,7 @@ internal sealed class MySqlDecoder
             messages.Add(new ProtocolMessage(true, client.Position, line + (client.IsCut ? " (incomplete)" : null))
             {
                 IsRoutine = isRoutine, IsCut = client.IsCut, Detail = detail == line ? string.Empty : detail,
+                NullParameters = command == Execute ? statement!.NullParameters : 0,
             });
             if (command is not (Quit or LongData or CloseStatement))
             {

@@ -36,6 +36,9 @@ internal sealed partial class MySqlStatement
     /// <summary>The secrets of the statement with its latest parameters.</summary>
     public SqlSecrets Hidden { get; private set; }
 
+    /// <summary>How many of its latest parameters are null.</summary>
+    public int NullParameters { get; private set; }
+
     public bool IsRoutine => Housekeeping.IsMatch(Sql);
 
     /// <summary>MariaDB describes the columns of a prepared statement only once.</summary>
@@ -60,8 +63,10 @@ internal sealed partial class MySqlStatement
         }
 
         Queue<string> values = [];
+        NullParameters = 0;
         foreach ((int index, int type) in _types.Index())
         {
+            NullParameters += MySqlValue.IsNull(nulls, index) ? 1 : 0;
             values.Enqueue(MySqlValue.IsNull(nulls, index) ? "NULL"
                 : LongParameters.Contains(index) ? "..." : MySqlValue.ReadBinary(ref body, type, _ofText.HidesParameter(index)));
         }

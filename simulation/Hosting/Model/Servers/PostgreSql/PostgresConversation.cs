@@ -21,7 +21,7 @@ internal sealed class PostgresConversation : Conversation
     private bool _isInTransaction;
 
     // The statement that has got an injected serialization failure in this transaction.
-    private string? _conflicting;
+    private PostgresRequests.Request? _conflicting;
 
     // The COPY whose data the server awaits.
     private Statement? _copy;
@@ -142,7 +142,7 @@ internal sealed class PostgresConversation : Conversation
             return [.. answer];
         }
 
-        _conflicting = error == Deadlock ? _conflicting : TextOfVictim(request);
+        _conflicting = error == Deadlock ? _conflicting : ExecutionOfVictim(request);
         char replaced = request[victim] == 'Q' ? 'C' : 'E';
         (_, int start, int end) = PostgresFrames.In(answer).FindLast(frame => frame.Type == replaced);
         return end == 0 ? [.. answer]
@@ -150,7 +150,8 @@ internal sealed class PostgresConversation : Conversation
     }
 
     // ROLLBACK TO SAVEPOINT keeps the snapshot of the transaction, so the same statement meets the same conflict again.
-    public override bool DependsOnRefusal(ReadOnlySpan<byte> request) => _conflicting is not null && TextOfVictim(request) == _conflicting;
+    public override bool DependsOnRefusal(ReadOnlySpan<byte> request) =>
+        _conflicting is not null && ExecutionOfVictim(request) is { } next && _conflicting.IsRepeatedBy(next);
 
     public override IWriteProbe? ProbeWrites(ReadOnlySpan<byte> request)
     {
@@ -197,7 +198,7 @@ internal sealed class PostgresConversation : Conversation
         foreach (PostgresRequests.Request next in batches.SelectMany(static batch => batch.Requests))
         {
             int end = messages[next.Position].End;
-            statements.Add(new(next.Position, executions.Find(frame => frame.Start >= start && frame.End <= end), next.Statement.Sql));
+            statements.Add(new(next, executions.Find(frame => frame.Start >= start && frame.End <= end)));
             start = end;
         }
 
@@ -215,16 +216,15 @@ internal sealed class PostgresConversation : Conversation
         return FunctionCallsIn(statements) is [var first, ..] ? (first.Execution.Start, first.Execution.End, Deadlock) : null;
     }
 
-    private string? TextOfVictim(ReadOnlySpan<byte> request)
+    private PostgresRequests.Request? ExecutionOfVictim(ReadOnlySpan<byte> request)
     {
-        Statement[] statements = Decode(request, [], out List<ProtocolMessage> messages);
+        Statement[] statements = Decode(request, [], out _);
         if (FindVictim(statements) is not var (start, end, _))
         {
             return null;
         }
 
-        Statement victim = statements.First(one => (one.Execution.Start, one.Execution.End) == (start, end));
-        return TextOf(messages[victim.Position]);
+        return statements.First(one => (one.Execution.Start, one.Execution.End) == (start, end)).Request;
     }
 
     private List<Statement> FunctionCallsIn(Statement[] statements) =>
@@ -248,8 +248,12 @@ internal sealed class PostgresConversation : Conversation
         return null;
     }
 
-    private sealed record Statement(int Position, (char Type, int Start, int End) Execution, PostgresSql Sql)
+    private sealed record Statement(PostgresRequests.Request Request, (char Type, int Start, int End) Execution)
     {
+        public int Position => Request.Position;
+
+        public PostgresSql Sql => Request.Statement.Sql;
+
         public string Name => Sql.Name;
 
         public string[] Parts => Sql.Parts;

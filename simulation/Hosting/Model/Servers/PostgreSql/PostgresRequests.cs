@@ -23,6 +23,9 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
 
     public PostgresTexts Texts { get => field ??= new(static sql => sql); init; }
 
+    // A parameter whose length is -1 is null.
+    private static ReadOnlySpan<byte> NullLength => [0xFF, 0xFF, 0xFF, 0xFF];
+
     public void Read(ref ByteReader reader)
     {
         while (reader.HasMore)
@@ -100,19 +103,25 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         string portal = Text(ref body);
         Statement statement = Statements.GetValueOrDefault(Text(ref body), Unknown);
         List<bool> formats = PostgresValue.ReadFormats(ref body);
+        ReadOnlySpan<byte> parameters = body.Rest;
         var values = new List<string>();
+        int nulls = 0;
         for (long count = body.Number(2); values.Count < count && !body.IsCut;)
         {
             bool isBinary = PostgresValue.IsBinary(formats, values.Count);
             long type = statement.Types.ElementAtOrDefault(values.Count);
             bool isSecret = values.Count >= ParametersMax || statement.Sql.Hidden.HidesParameter(values.Count);
+            nulls += body.Rest.StartsWith(NullLength) ? 1 : 0;
             values.Add(PostgresValue.Read(ref body, type, isBinary, isSecret));
         }
 
         string text = ParameterOrQuoted().Replace(statement.Sql.Text, match => match.Groups["number"] is { Success: true } number
             ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
         SqlSecrets hidden = statement.Sql.Hidden.With(text);
-        _unexecuted = _portals[portal] = (hidden.Text, new Request(-1, statement, PostgresValue.ReadFormats(ref body)) { Hidden = hidden });
+        byte[] sent = [.. parameters[..^body.Rest.Length]];
+        List<bool> binaryColumns = PostgresValue.ReadFormats(ref body);
+        var request = new Request(-1, statement, binaryColumns) { Hidden = hidden, Parameters = sent, NullParameters = nulls };
+        _unexecuted = _portals[portal] = (hidden.Text, request);
     }
 
     private Statement Execute(int end, (string Text, Request Request) portal)
@@ -142,7 +151,12 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
         _unexecuted = null;
         Batches[^1].Requests.Add(request with { Position = messages.Count });
         (string line, string detail) = Texts.Lines.Get(text);
-        messages.Add(new ProtocolMessage(true, end, line) { IsRoutine = isRoutine, Detail = detail == line ? string.Empty : detail });
+        messages.Add(new ProtocolMessage(true, end, line)
+        {
+            IsRoutine = isRoutine,
+            NullParameters = request.NullParameters,
+            Detail = detail == line ? string.Empty : detail,
+        });
     }
 
     // Literals, quoted names and comments are matched too, because a "$1" within them is no parameter.
@@ -169,6 +183,15 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     {
         /// <summary>The secrets of the statement with its parameters.</summary>
         public SqlSecrets Hidden { get; init; } = Statement.Sql.Hidden;
+
+        /// <summary>The bytes of its parameters, with their secrets. Not for output.</summary>
+        public byte[] Parameters { get; init; } = [];
+
+        public int NullParameters { get; init; }
+
+        /// <summary>Whether another request executes the same statement with the same values.</summary>
+        public bool IsRepeatedBy(Request other) =>
+            Statement.Sql.IsSameAs(other.Statement.Sql) && Parameters.SequenceEqual(other.Parameters);
     }
 
     /// <summary>The requests up to a Sync message, and the statements that the server was asked to describe.</summary>

@@ -38,6 +38,8 @@ internal sealed partial class PostgresSql
 
     public bool MayWrite => _mayWrite ??= Array.Exists(Parts, SqlText.MayWrite);
 
+    public bool IsSameAs(PostgresSql other) => _whole == other._whole;
+
     private static string StartOf(string sql) => sql[..Math.Min(sql.Length, MessageText.ExaminedMax)];
 
     [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]

@@ -50,14 +50,15 @@ internal sealed class FailedTasks(OwnCode own)
                 && Array.FindAll(failed, other => other.Exception == exception) is var carriers && carriers[^1].Task == task
                 && !Array.Exists(carriers, carrier => _excused.Contains(carrier.Task)))
             {
-                (string signature, string message) = Caller.Unsimulated(() => TestFailureText.Of(exception));
+                TestFailure failure = Caller.Unsimulated(() => TestFailureText.Of(exception));
                 return result with
                 {
                     Verdict = TestVerdict.UnobservedException,
                     Test = test,
-                    Signature = $"unobserved {signature}",
-                    ExceptionType = exception.GetType().FullName,
-                    Message = $"A task has failed, and nothing has observed its exception: {message}",
+                    Signature = $"unobserved {failure.Signature}",
+                    ExceptionType = failure.ExceptionType,
+                    Message = $"A task has failed, and nothing has observed its exception: {failure.Message}",
+                    Frames = failure.Frames,
                 };
             }
         }
