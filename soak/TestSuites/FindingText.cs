@@ -109,11 +109,9 @@ internal static class FindingText
 
     private static IEnumerable<SourceLocation> LocationsOf(TestFinding finding)
     {
-        // Only the stacks of exceptions, which .NET prints, have to be searched for the lines of a request.
         if (finding.Request is { } request)
         {
-            return request.Story().Frames.Select(finding.Sources.At).OfType<SourceLocation>()
-                .Concat(TestText.Lines(request.Verdict.Explanation, int.MaxValue).SelectMany(finding.Sources.In));
+            return request.Story().Frames.Concat(request.Verdict.ExceptionFrames).Select(finding.Sources.At).OfType<SourceLocation>();
         }
 
         IEnumerable<SourceLocation> ofStacks = finding.Result.Frames.Select(finding.Sources.At).OfType<SourceLocation>();
@@ -163,7 +161,8 @@ internal static class FindingText
         .. request.Verdict.Advice,
         .. request.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
         .. request.Doubts.Except(request.Verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
-        .. request.Verdict.IsError ? [] : TestText.Lines($"Or accept it in the --baseline file: {AcceptanceOf(request)}", 1),
+        .. request.Verdict.IsError ? [] : AcceptanceOf(request).SelectMany(static (line, index) =>
+            TestText.Lines($"{(index == 0 ? "Or accept it in the --baseline file" : "It also needs the line")}: {line}", 1)),
         .. TestText.Lines($"Test: {test}", 1),
     ];
 
@@ -184,23 +183,22 @@ internal static class FindingText
         return [.. lines, .. TestText.Lines(innermost, 1).Except(lines)];
     }
 
-    private static string AcceptanceOf(RequestFinding request)
+    private static string[] AcceptanceOf(RequestFinding request)
     {
         RequestVerdict verdict = request.Verdict;
         if (verdict.AcceptableTable is { } table)
         {
-            return $"table {table}";
+            return [$"table {table}"];
         }
 
         if (verdict.Rule.IsOfDesign)
         {
-            return $"rule {verdict.Rule.Name}";
+            return [$"rule {verdict.Rule.Name}"];
         }
 
-        // Unlike a line for the rule, one for the doubt leaves the errors of the route in force. But it accepts only that doubt.
-        string reason = request.Doubts is [var only] ? $"doubt {only}" : $"rule {verdict.Rule.Name}";
-        bool needsMore = request is { Routes.Count: > 1 } or { Doubts.Count: > 1, OtherRules: not [] };
-        return $"{reason} {request.Plan.Route}{(needsMore ? " # and such a line for each further route or rule" : null)}";
+        // Unlike a line for the rule, the lines for its doubts leave the errors of the route in force.
+        string? remark = request.Routes.Count > 1 ? " # and such a line for each further route" : null;
+        return [.. request.Doubts.Select(doubt => $"doubt {doubt} {request.Plan.Route}{remark}")];
     }
 
     private static IEnumerable<string> Conditions(TestFinding finding)

@@ -14,12 +14,17 @@ internal sealed record SourceFrame(string Method, string? File, int Line)
     /// <summary>The whole path of the file, if a printed stack has named it. It tells files of the same name apart.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Reads a frame as .NET prints it, such as <c>at Shop.Cart.Add(Item item) in /src/Cart.cs:line 12</c>.</summary>
+    /// <summary>
+    /// Reads a frame as .NET prints it, such as <c>at Shop.Cart.Add(Item item) in /src/Cart.cs:line 12</c>. The parameters and the source
+    /// may be missing.
+    /// </summary>
     public static SourceFrame Parse(string printed)
     {
-        string method = printed.Trim()["at ".Length..].Split('(')[0];
-        string[] source = printed.TrimEnd().Split(") in ", 2)[^1].Split(":line ");
-        if (source is not [var path, var number] || !int.TryParse(number, CultureInfo.InvariantCulture, out int line))
+        // The name of a test in F# may contain " in ".
+        string frame = printed.Trim()["at ".Length..];
+        string[] parts = frame.Split(frame.Contains(") in ", StringComparison.Ordinal) || frame.EndsWith(')') ? ") in " : " in ", 2);
+        string method = parts[0].Split('(')[0];
+        if (parts[^1].Split(":line ") is not [var path, var number] || !int.TryParse(number, CultureInfo.InvariantCulture, out int line))
         {
             return new SourceFrame(method, File: null, Line: 0);
         }

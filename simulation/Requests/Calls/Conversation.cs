@@ -82,6 +82,7 @@ internal abstract class Conversation
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,
             HasNoRows = results.Select(static answer => answer.HasNoRows).Distinct().ToArray() is [true],
+            AnswersNo = results.LastOrDefault() is { AnswersNo: true },
             IsSerializationFailure = error?.SqlState == SerializationFailure,
         };
     }

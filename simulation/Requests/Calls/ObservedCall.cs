@@ -31,6 +31,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>Whether its statements have neither returned nor changed a row, as a poll that finds no work.</summary>
     public bool HasNoRows { get; init; }
 
+    /// <summary>Whether its last result is a single value that is false, zero or null, as when a lock is refused.</summary>
+    public bool AnswersNo { get; init; }
+
     /// <summary>Whether the database has aborted the transaction because it conflicts with another (SQLSTATE 40001).</summary>
     public bool IsSerializationFailure { get; init; }
 

@@ -44,10 +44,21 @@ internal static partial class SecretColumns
         Secrets.AreMentionedIn(value) && Secrets.AreMentionedIn(Event.Replace(value!, " "));
 
     /// <summary>
-    /// Whether a value says that another one of its row is a secret, as "smtp_password" does, but not "Chocolate cookie".
+    /// Whether a value says that another one of its row is a secret, as "smtp_password" and "Password of the mail server" do, but not
+    /// "Chocolate cookie".
     /// </summary>
-    public static bool IsKeyOfSecret(string? value) =>
-        NamesSecret(value) && (!value!.Contains(' ', StringComparison.Ordinal) || Secrets.IsNameOfSecret(value));
+    public static bool IsKeyOfSecret(string? value)
+    {
+        // The name of a secret may have two words, as in "Stripe API key".
+        if (value is null || !NamesSecret(value.Replace(' ', '_')))
+        {
+            return false;
+        }
+
+        string[] words = value.Split(' ');
+        IEnumerable<string> pairs = words.Zip(words.Skip(1), static (first, second) => $"{first}_{second}");
+        return words is [_] || words.Concat(pairs).Any(Secrets.IsNameOfSecret);
+    }
 
     /// <summary>
     /// Whether a value mentions a secret. The name of a member of JSON does not count, because it concerns only that member.

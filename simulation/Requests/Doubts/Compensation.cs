@@ -35,7 +35,7 @@ internal sealed class Compensation : Doubt
         {
             Effect ofFailedAttempt = evidence.Committed.Where(part => sentAgain.At(part).Any());
             bool hasOwnRow = fault.MarksFailure || fault.LeavesUnfinishedRow();
-            return hasOwnRow && ofFailedAttempt.HasOnly(part => HasStoredKey(part.Call!, evidence.Committed))
+            return hasOwnRow && ofFailedAttempt.HasOnly(part => HasStoredKey(part.Call!, evidence))
                 ? "a reconciliation undoes the call of the failed attempt, which its row and its key identify"
                 : null;
         }
@@ -45,19 +45,34 @@ internal sealed class Compensation : Doubt
         return fault.MarksFailure && !refundsArrivedCall ? "what the error handler has written cancels the other changes" : null;
     }
 
-    // The key is a value of a row, or is made from one, as "payment-17" is.
-    private static bool HasStoredKey(ObservedCall call, Effect committed)
+    // A stored value must tell the attempt from its retry, as 17 does in "payment-17". The 1 in "user-1-<random>" is in both keys.
+    private static bool HasStoredKey(ObservedCall call, Evidence evidence)
     {
-        const int UniqueLengthMin = 8;
+        // The key of a PUT is only its address.
         if (call is not { IsIdempotent: false, IdempotencyKey: { } key })
         {
             return false;
         }
 
-        string[] words = key.Split('-', '_', ':', '/');
-        IEnumerable<string?> stored =
-            committed.Rows.Parts.SelectMany(static row => row.Cells.Select(static cell => cell.New).Append(row.Row!.Key));
-        return stored.OfType<string>().Any(value =>
-            value.Length < UniqueLengthMin ? words.Contains(value) : key.Contains(value, StringComparison.OrdinalIgnoreCase));
+        string[] otherKeys =
+            [.. evidence.Trial.Second!.Effects.Select(static other => other.IdempotencyKey).OfType<string>().Except([key])];
+        return evidence.Committed.Rows.Parts
+            .SelectMany(static row => row.Cells.Select(static cell => cell.New).Append(row.Row!.Key)).OfType<string>()
+            .Where(value => IsMadeFrom(key, value))
+            .Any(value => !otherKeys.Any(other => IsMadeFrom(other, value)));
     }
+
+    // A GUID may be stored with dashes, and sent without them.
+    private static bool IsMadeFrom(string key, string value)
+    {
+        const int UniqueLengthMin = 8;
+        if (WithoutDashes(value).Length < UniqueLengthMin)
+        {
+            return key.Split('-', '_', ':', '/').Contains(value);
+        }
+
+        return WithoutDashes(key).Contains(WithoutDashes(value), StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string WithoutDashes(string text) => text.Replace("-", string.Empty, StringComparison.Ordinal);
 }

@@ -90,6 +90,13 @@ internal sealed class CellText(Cell cell, IReadOnlyList<Cell> others, SecretScop
 
     private string SecretUpdate()
     {
+        // Even the growth of a PIN would reveal the new one to whoever knows the old one.
+        bool isNamedAfterSecret = !SecretColumns.IsSecret(cell.Name) || Secrets.IsNameOfSecret(cell.Name);
+        if (isNamedAfterSecret && !Values.IsFlag(cell.New))
+        {
+            return cell.New is null ? "cleared" : "set";
+        }
+
         // Columns such as failed_logins and password_expired only mention a secret.
         if (IsFlagOrCounter(cell.Old) && IsFlagOrCounter(cell.New))
         {

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Hosting.Requests.Judging;
@@ -52,6 +53,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 
     /// <summary>The answers and the committed rows, with and without the fault, and the condition of a warning.</summary>
     public string Explanation { get; init; } = string.Empty;
+
+    /// <summary>The frames of the exception that the explanation shows.</summary>
+    public IReadOnlyList<SourceFrame> ExceptionFrames { get; init; } = [];
 
     public string Repair { get; init; } = Rule.Repair;
 

@@ -41,6 +41,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             NeedsRetry = ruling.Pending == Experiment.Retry && !evidence.IsDirect,
             MayRise = MayRise(),
             Title = Title(),
+            ExceptionFrames = Breach.Exception?.Frames ?? [],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
             Repair = Breach.Repair ?? ruling.Rule.Repair,
             Rows = Breach.Difference.IsEmpty ? null : outcome.CompareRows(ruling.Rule.ShowsRetry),

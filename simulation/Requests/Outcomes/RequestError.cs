@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Hosting.Requests.Outcomes;
 
 /// <summary>An exception of the application.</summary>
@@ -9,8 +11,8 @@ internal sealed record RequestError(IReadOnlyList<string> Types, string Signatur
     /// <summary>Whether it is a programming error, such as a null reference, and no report of the failed call.</summary>
     public bool IsUnrelated { get; init; }
 
-    /// <summary>The outermost of the user's methods that it has left; null if there is none.</summary>
-    public string? OutermostMethod { get; init; }
+    /// <summary>The user's methods that it has left, innermost first.</summary>
+    public IReadOnlyList<SourceFrame> Frames { get; init; } = [];
 
     /// <summary>Whether a library reports that one of its objects is in use or disposed.</summary>
     public bool IsInvalidUse { get; init; }

@@ -119,7 +119,7 @@ internal sealed class DoubleUse : RequestRule
     // An address, a slug or a small number identifies a row too, but others know it.
     private static bool MayBeCode(string value, bool isBesideKey)
     {
-        const int LengthMin = 6;
+        const int LengthMin = 6, RandomLengthMin = 16, CapitalsMin = 3;
         if (value.Length < LengthMin || value.AsSpan().ContainsAny('@', ' '))
         {
             return false;
@@ -130,7 +130,14 @@ internal sealed class DoubleUse : RequestRule
             return true;
         }
 
-        // Beside a key, a plain word is only a filter, as in WHERE id = 7 AND kind = 'INVITATION'.
-        return !isBesideKey && value.Skip(1).Any(char.IsUpper);
+        // Half of all random letters are capitals, but few of those in a name such as NewYork or PasswordResetRequested.
+        int capitals = value.Count(char.IsUpper);
+        if (value.Any(char.IsLower))
+        {
+            return capitals >= Math.Max(CapitalsMin, value.Length / 4);
+        }
+
+        // Beside a key, a word in capitals is only a filter, as in WHERE id = 7 AND kind = 'INVITATION'.
+        return isBesideKey ? capitals == value.Length && capitals >= RandomLengthMin : capitals > 0;
     }
 }

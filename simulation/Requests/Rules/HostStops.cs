@@ -25,7 +25,7 @@ internal sealed class HostStops : RequestRule
 
         // One missing catch in a worker lets the exceptions of all its calls escape.
         RequestError? exception = evidence.Errors.LastOrDefault();
-        string? place = exception?.OutermostMethod is { } method ? $"at {method}" : exception?.Signature;
+        string? place = exception?.Frames is [.., var outermost] ? $"at {outermost.Method}" : exception?.Signature;
         return new Breach
         {
             Subject = evidence.IsBackground ? "Background work" : null,

@@ -68,12 +68,16 @@ internal static class FindingPage
         string[] places = [.. finding.Result.Frames.Select(static frame => frame.Place).OfType<string>()];
         IEnumerable<SequenceStep> steps = finding.Result.Timeline
             .Where(one => places.Contains(one.Place)).TakeLast(EventsMax)
-            .Select(one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread))
-            {
-                Frames = [finding.Result.Frames.First(frame => frame.Place == one.Place)],
-            });
+            .Select(one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread)) { Frames = OnlyFrameAt(one.Place) });
         var start = new SequenceStep($"copies of {finding.Run.Requests!.Route} arrive at the same time") { IsFault = true };
         return [start, .. steps, new(FindingText.TitleOf(finding)) { IsError = true }];
+
+        // An event names no folder, so it gets no line if two files of the finding have its name.
+        SourceFrame[] OnlyFrameAt(string? place)
+        {
+            SourceFrame[] frames = [.. finding.Result.Frames.Where(frame => frame.Place == place)];
+            return frames.Select(finding.Sources.At).OfType<SourceLocation>().Distinct().Count() == 1 ? frames[..1] : [];
+        }
     }
 
     private static SequenceStep StepOf(RaceSide side) =>

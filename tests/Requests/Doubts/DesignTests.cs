@@ -84,15 +84,18 @@ public sealed class DesignTests
     }
 
     [Theory]
-    [InlineData("partial-write? compensation", "payment-17")]
-    [InlineData("partial-write", "3f2c9a17")]
-    [InlineData("partial-write", null)]
-    public void An_attempt_with_its_own_row_and_key_can_be_reconciled(string verdict, string? key)
+    [InlineData("partial-write? compensation", "payment-17", "payment-18")]
+    [InlineData("partial-write", "user-17-3f2c9a17", "user-17-8b01d4e2")]
+    [InlineData("partial-write", "3f2c9a17", "8b01d4e2")]
+    [InlineData("partial-write", null, null)]
+    public void An_attempt_with_its_own_row_and_key_can_be_reconciled(string verdict, string? key, string? keyOfRetry)
     {
         TrialResult trial = Trial("500 +pays#17:state=open /bank", "200 +pays#17:state=open +pays#18:state=ok /bank /bank");
         RequestOutcome first = trial.First with { Effects = [trial.First.Effects[0] with { IdempotencyKey = key }] };
+        RequestOutcome retry =
+            trial.Second! with { Effects = [first.Effects[0], trial.Second.Effects[1] with { IdempotencyKey = keyOfRetry }] };
 
-        Assert.Equal(verdict, new JudgedRequest("200 +pays:state=ok /bank").VerdictOf(trial with { First = first }));
+        Assert.Equal(verdict, new JudgedRequest("200 +pays:state=ok /bank").VerdictOf(trial with { First = first, Second = retry }));
     }
 
     [Fact]

@@ -34,6 +34,8 @@ public sealed class EffectTextTests
 
     [Theory]
     [InlineData("name", "smtp_password", "wert", "set")]
+    [InlineData("name", "Password of the mail server", "wert", "set")]
+    [InlineData("name", "Stripe API key (live)", "wert", "set")]
     [InlineData("name", "Chocolate cookie", "shelf", "hunter1 → hunter2")]
     [InlineData("name", "greeting", "wert", "hunter1 → hunter2")]
     [InlineData("PasswordHash", "x", "SecurityStamp", "set")]
@@ -43,7 +45,7 @@ public sealed class EffectTextTests
 
     [Fact]
     public void A_short_secret_beside_a_password_is_hidden() =>
-        Assert.Equal("t 1 pin +5165", EffectText.Of(Update("t", ["password", "pin"], ["x", "4711"], ["x", "9876"]), Effect.None));
+        Assert.Equal("t 1 pin set", EffectText.Of(Update("t", ["password", "pin"], ["x", "4711"], ["x", "9876"]), Effect.None));
 
     [Fact]
     public void The_name_of_an_enum_is_shown_but_not_compared()

@@ -241,6 +241,8 @@ public sealed class EvidenceTests
     [InlineData("double-use", true, "c = ? AND state = ?", "t#1:state=open>used,c==q7x2k9 u#1:role=a>b")]
     [InlineData("unhandled-conflict? tolerated-answer", true, "c = ?", "t#1:used=f>t,c==hello-world u#1:role=a>b")]
     [InlineData("double-use", true, "c = ?", "t#1:used=f>t,c==qXwRtZpK u#1:role=a>b")]
+    [InlineData("double-use", true, "id = ? AND c = ?", "t#1:used=f>t,id==1,c==qXwRtZpKmNbVcLkJhGfD u#1:role=a>b")]
+    [InlineData("unhandled-conflict? tolerated-answer", true, "c = ?", "t#1:used=f>t,c==NewYork u#1:role=a>b")]
     [InlineData("double-use", true, "c = ?", "-t#1:c=SUMMER> u#1:role=a>b")]
     [InlineData("double-use", true, "id = ? AND t.\"c\" = ?", "t#1:used=f>t,id==1,c==q7x2k9 u#1:role=a>b")]
     [InlineData("unhandled-conflict? tolerated-answer", true, "id = ? AND c = ?", "t#1:used=f>t,id==1,c==INVITATION u#1:role=a>b")]

@@ -30,6 +30,9 @@ internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
     /// <summary>Whether a database answers that a statement has neither returned nor changed a row.</summary>
     public bool HasNoRows { get; init; }
 
+    /// <summary>Whether the result of a query is a single value that is false, zero or null.</summary>
+    public bool AnswersNo { get; init; }
+
     /// <summary>How many parameters of a statement of SQL are null.</summary>
     public int NullParameters { get; init; }
 

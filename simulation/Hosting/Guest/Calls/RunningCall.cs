@@ -88,6 +88,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Answer = whole.Answer,
         IsError = whole.IsError,
         HasNoRows = whole.HasNoRows,
+        AnswersNo = whole.AnswersNo,
         IsSerializationFailure = whole.IsSerializationFailure,
         Effect = whole.Effect,
         Address = whole.Address,

@@ -190,6 +190,19 @@ public sealed class ConversationTests
         Assert.False(conversation.DependsOnRefusal(Execute(Change, "other")));
     }
 
+    [Theory]
+    [InlineData("f", true)]
+    [InlineData("\0", true)]
+    [InlineData("t", false)]
+    [InlineData("\u0001", false)]
+    [InlineData("", false)]
+    public void An_attempt_to_take_a_lock_is_refused_with_false(string value, bool isRefused)
+    {
+        byte[] answer = [.. Create('D', $"\0\u0001\0\0\0{(char)value.Length}{value}"), .. Answer("SELECT 1", 'I')];
+
+        Assert.Equal(isRefused, new PostgresConversation().Describe(Execute("SELECT pg_try_advisory_lock($1)"), answer)!.AnswersNo);
+    }
+
     [Fact]
     public void A_null_parameter_is_counted_but_not_a_text_that_says_NULL()
     {

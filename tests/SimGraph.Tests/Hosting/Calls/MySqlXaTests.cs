@@ -54,6 +54,20 @@ public sealed class MySqlXaTests
         Assert.DoesNotContain(MachineFaultKind.TransientError, _conversation.Describe(Query(sql), [])!.Faults);
     }
 
+    [Theory]
+    [InlineData(false, 1, (int)'1')]
+    [InlineData(true, 1, (int)'0')]
+    [InlineData(true, (int)MySqlPackets.Null)]
+    public void A_lock_is_refused_with_zero_or_null(bool isRefused, params int[] row)
+    {
+        byte[] column = [3, .. "def"u8, 0, 0, 0, 1, (byte)'n', 0, 12, 63, 0, 1, 0, 0, 0, 3, 0, 0, 0, 0, 0];
+        byte[] end = [MySqlPackets.Eof, 0, 0, 2, 0];
+        byte[][] packets = [[1], column, end, [.. row.Select(static value => (byte)value)], end];
+        byte[] answer = [.. packets.SelectMany(static (packet, index) => MySqlPackets.Create((byte)(index + 1), packet))];
+
+        Assert.Equal(isRefused, _conversation.Describe(Query("SELECT GET_LOCK('a', 0)"), answer)!.AnswersNo);
+    }
+
     private static byte[] Query(string sql) => MySqlPackets.Create(0, [MySqlPackets.Query, .. Encoding.UTF8.GetBytes(sql)]);
 
     private void InjectDeadlock(bool isMariaDb)

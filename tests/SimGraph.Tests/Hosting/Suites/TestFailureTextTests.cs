@@ -30,6 +30,8 @@ public sealed class TestFailureTextTests
     [InlineData("at Shop.Cart.Add(Item item) in /src/Cart.cs:line 31", "Shop.Cart.Add", "Cart.cs:31")]
     [InlineData(@"at Shop.Cart.Add() in C:\Program Files (x86)\Cart.cs:line 31", "Shop.Cart.Add", "Cart.cs:31")]
     [InlineData("at Tests.adds an item() in /src/Tests.fs:line 7", "Tests.adds an item", "Tests.fs:7")]
+    [InlineData("at Tests.puts it in a cart()", "Tests.puts it in a cart", null)]
+    [InlineData("at Shop.Cart.AddAsync in /src/Cart.cs:line 3", "Shop.Cart.AddAsync", "Cart.cs:3")]
     [InlineData("at Shop.Cart.Add", "Shop.Cart.Add", null)]
     public void A_failure_keeps_its_frames_as_data(string printed, string method, string? place)
     {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Trace;
 
@@ -16,8 +17,13 @@ internal readonly record struct Access(int Slot, int Time, MemoryEvent Kind, str
     public RacingAccess Describe()
     {
         string[] parts = Site!.Split('\n');
-        string line = parts[0].Split(" at ", 2)[1].Replace(":", ":line ", StringComparison.Ordinal);
-        string frame = $"   at {parts[1]}() in {line}";
-        return new RacingAccess(parts[0], parts[1], Writes, Actor.Name, Locks, Stack ?? frame) { Site = SourceFrame.Parse(frame) };
+        (string label, string method) = (parts[0], parts[1]);
+
+        // Without symbols, a label ends with a method instead of a file and a line.
+        string place = label.Split(" at ", 2)[1];
+        SourceFrame site = place.Split(':') is [var file, var line]
+            ? new(method, file, int.Parse(line, CultureInfo.InvariantCulture)) : new(method, File: null, Line: 0);
+        string stack = Stack ?? $"   at {method}() in {place.Replace(":", ":line ", StringComparison.Ordinal)}";
+        return new RacingAccess(label, method, Writes, Actor.Name, Locks, stack) { Site = site };
     }
 }

@@ -7,7 +7,6 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -34,9 +33,6 @@ internal sealed class RequestErrors
         };
     }
 
-    public static RequestError Of(string[] types, string signature, string text) =>
-        new(types, signature, text) { OutermostMethod = ExceptionText.FramesIn(text) is [.., var outermost] ? outermost.Method : null };
-
     public void Clear() => _thrown.Clear();
 
     public RequestError? Of(int owner) => Last(one => one.Owner == owner && MethodsIn(one.Exception).Any(_process.OwnCode.Contains));
@@ -54,9 +50,11 @@ internal sealed class RequestErrors
 
     private RequestError Describe(Exception exception)
     {
-        (string signature, string text) = TestFailureText.Of(exception, omitsPackages: true);
-        return Of([.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())], signature, text) with
+        TestFailure failure = TestFailureText.Of(exception, omitsPackages: true);
+        string[] types = [.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())];
+        return new RequestError(types, failure.Signature, failure.Message)
         {
+            Frames = failure.Frames,
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
             IsInvalidUse = exception.GetBaseException() is InvalidOperationException cause && !_process.OwnCode.Contains(cause.TargetSite),
         };

@@ -209,7 +209,7 @@ internal sealed class RequestRun
         {
             RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)
                 : new(RequestOutcome.Threw)
-                    { HasHostStopped = true, Errors = [RequestErrors.Of([type], result.Signature, result.Message)] };
+                    { HasHostStopped = true, Errors = [new([type], result.Signature, result.Message) { Frames = result.Frames }] };
             Trials.Add(new TrialResult(trial, outcome with { Calls = Calls.Calls, Step = _armed.Step }) { IsInjected = true });
         }
 

@@ -95,8 +95,13 @@ internal sealed class MySqlResult
         {
             Detail = MessageText.Lines(string.Join('\n', named)),
             HasNoRows = Rows.Count == 0,
+            AnswersNo = Columns is [_] && Rows is [var only] && IsZeroOrNull(only, isBinary),
         };
     }
+
+    // In a binary row, the value follows a zero byte and the bits that mark nulls. A null has no value.
+    private static bool IsZeroOrNull(byte[] row, bool isBinary) =>
+        isBinary ? row is [_, _, .. var value] && !value.ContainsAnyExcept((byte)0) : row is [1, (byte)'0'] or [Null];
 
     /// <summary>Returns whether rows follow.</summary>
     private bool ReadHead(ref ByteReader reader, List<(string Name, int Type)> known)

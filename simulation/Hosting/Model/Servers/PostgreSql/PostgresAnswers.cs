@@ -13,6 +13,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
     private int _batch;
     private int _answers;
     private long _rowCount;
+    private bool _isNo;
 
     /// <summary>The request that is being answered. The statements of a simple query all belong to one request.</summary>
     private PostgresRequests.Request? Request => batches.ElementAtOrDefault(_batch)?.Requests is { Count: > 0 } requests
@@ -81,6 +82,14 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         (wasAsked ? batches[_batch].Described.Dequeue() : Request?.Statement)?.Columns = columns;
     }
 
+    // One column, whose length of -1 means null, or whose value is false or zero, as text or binary.
+    private static bool IsSingleNo(ReadOnlySpan<byte> row) => row switch
+    {
+        [0, 1, 0xFF, 0xFF, 0xFF, 0xFF] or [0, 1, 0, 0, 0, 1, (byte)'f' or (byte)'0'] => true,
+        [0, 1, _, _, _, _, _, ..] => !row[6..].ContainsAnyExcept((byte)0),
+        _ => false,
+    };
+
     private void ReadRow(ref ByteReader body)
     {
         if (++_rowCount > RowsMax || Request is not { } request)
@@ -88,6 +97,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
             return;
         }
 
+        _isNo = IsSingleNo(body.Rest);
         List<string> names = request.Statement.Columns.ConvertAll(static column => column.Name);
         var values = new List<string>();
         for (long count = Math.Min(body.Number(2), ColumnsMax); values.Count < count && !body.IsCut;)
@@ -115,6 +125,7 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
         {
             IsRoutine = tag == "BEGIN" || (Request is { } request && messages[request.Position].IsRoutine),
             Detail = MessageText.Lines(string.Join('\n', _namedRows)),
+            AnswersNo = _rowCount == 1 && _isNo,
             HasNoRows = isQuery ? _rowCount == 0 : tag.EndsWith(" 0", StringComparison.Ordinal),
         });
     }

@@ -98,7 +98,8 @@ internal sealed partial class ServerExceptions(TestSession session, OwnCode own)
         // A middleware of the user, or a handler with a catch block of its own. Such a handler may also have answered with success.
         if (own.Contains(catcher))
         {
-            bool isMiddleware = ReceivesContext(catcher) && (quotesStatus || Array.Exists(methods, IsOfFramework));
+            bool hasCrossedPipeline = methods.SkipWhile(method => !own.Contains(method)).Any(IsOfFramework);
+            bool isMiddleware = ReceivesContext(catcher) && (quotesStatus || hasCrossedPipeline);
             return isMiddleware || (quotesStatus && catcher.Module.Assembly != session.Assembly);
         }
 
