@@ -28,7 +28,8 @@ part_planted() {
 }
 
 part_states() {
-    step "three entries" "${simgraph[@]}" states --terms 2 --entries 3
+    step "three entries" "${simgraph[@]}" states --terms 3 --entries 3
+    step "a read with snapshots" "${simgraph[@]}" states --terms 2 --entries 2 --reads 1 --snapshots
     step "three terms with snapshots" "${simgraph[@]}" states --terms 3 --entries 2 --snapshots
     step "the search finds planted defects" "${mutants[@]}" --states
 }

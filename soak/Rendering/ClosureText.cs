@@ -45,8 +45,8 @@ internal static class ClosureText
             "    reports of unreachable followers, appends of several entries, full logs, cluster UIDs and identities of data folders,",
             "    and liveness.",
             "  Assumed: the nodes are interchangeable, and states with the same 64-bit hash behave alike. The hash leaves out counts of",
-            "    ticks, payloads, lists of members, the cache of the last append, and what a node has kept from its time as leader or",
-            "    candidate.",
+            "    ticks, payloads, lists of members, the cache of the last append, and what a former candidate or leader has kept,",
+            "    if its next election would reset that.",
         ];
     }
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Consensus;
 using SimGraph.Properties.Consensus.Search;
@@ -85,6 +86,27 @@ public sealed class ClosureSearchTests
         Assert.NotNull(result.Alarm);
         Assert.Null(result.Script);
         Assert.False(result.IsComplete);
+    }
+
+    [Fact]
+    public void Former_leaders_differ_only_in_what_their_next_election_would_keep()
+    {
+        var hashes = new FormerLeaders();
+        ulong plain = HashWith("Match", 0);
+
+        Assert.Equal(plain, HashWith("Match", 1));
+        Assert.NotEqual(plain, HashWith("SeenIncarnation", 7));
+
+        ulong HashWith(string propertyOfFollower, ulong value)
+        {
+            var node = new CoreNode(new NodeId(1));
+            node.Seed(default(HardState) with { Term = 1 }, []);
+            new NodeDriver(new ClosureBounds(Terms: 2, Entries: 1)).Started(node);
+            FieldInfo progress = typeof(ConsensusCore).GetField("_progress", BindingFlags.Instance | BindingFlags.NonPublic)!;
+            object follower = ((object[])progress.GetValue(node.Core)!)[1];
+            follower.GetType().GetProperty(propertyOfFollower)!.SetValue(follower, value);
+            return hashes.HashOf(node);
+        }
     }
 
     private static ClosureResult Run(ClosureSearch search) => search.Run(static _ => { }, TestContext.Current.CancellationToken);

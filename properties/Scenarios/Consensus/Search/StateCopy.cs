@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
@@ -21,62 +22,89 @@ internal sealed class StateCopy
         typeof(ConsensusMessage), typeof(Random), typeof(IProbes), typeof(IComparer), typeof(IEqualityComparer), typeof(CoreNode),
     ];
 
-    private readonly Dictionary<Type, Copier> _copiers = [];
+    private readonly Dictionary<nint, Copier> _copiers = [];
     private Copier? _copyNode;
 
     private delegate object Copier(StateCopy copy, object value);
 
     public T Of<T>(T root)
-        where T : class => (T)(root is CoreNode ? _copyNode ??= Compile(typeof(CoreNode)) : CopierOf(root.GetType()))(this, root);
+        where T : class => (T)(root is CoreNode ? _copyNode ??= Compile(typeof(CoreNode)) : CopierOf(root))(this, root);
 
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
         type is null ? [] : type.GetFields(Instance | BindingFlags.DeclaredOnly).Concat(FieldsOf(type.BaseType));
 
-    private static Array CopyElements(StateCopy copy, object value)
+    private static T[] CopyArray<T>(StateCopy _, object value) => [.. (T[])value];
+
+    private static T[] CopyElements<T>(StateCopy copy, object value)
     {
-        var items = (Array)((Array)value).Clone();
+        T[] items = [.. (T[])value];
         for (int i = 0; i < items.Length; i++)
         {
-            items.SetValue(copy.CopyPart(items.GetValue(i)), i);
+            items[i] = (T)copy.CopyPart(items[i])!;
         }
 
         return items;
     }
 
-    private object? CopyPart(object? part) => part is null or Array { Length: 0 } ? part : CopierOf(part.GetType())(this, part);
+    private object? CopyPart(object? part) => part is null or Array { Length: 0 } ? part : CopierOf(part)(this, part);
 
-    private Copier CopierOf(Type type)
+    private Copier CopierOf(object value)
     {
+        nint type = Type.GetTypeHandle(value).Value;
         if (!_copiers.TryGetValue(type, out Copier? copier))
         {
-            _copiers[type] = copier = IsShared(type) ? static (_, value) => value
-                : !type.IsArray ? Compile(type)
-                : IsShared(type.GetElementType()!) ? static (_, value) => ((Array)value).Clone()
-                : CopyElements;
+            _copiers[type] = copier = CreateCopier(value.GetType());
         }
 
         return copier;
     }
 
-    /// <summary>Emits a shallow copy whose mutable fields are then copied. Reflection would take most of the time of a search.</summary>
+    private Copier CreateCopier(Type type)
+    {
+        if (IsShared(type))
+        {
+            return static (_, value) => value;
+        }
+
+        if (type.GetElementType() is not { } element)
+        {
+            return Compile(type);
+        }
+
+        string name = IsShared(element) ? nameof(CopyArray) : nameof(CopyElements);
+        MethodInfo method = typeof(StateCopy).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
+        return method.MakeGenericMethod(element).CreateDelegate<Copier>();
+    }
+
+    /// <summary>Emits a copy field by field. Reflection, and even MemberwiseClone, would take most of the time of a search.</summary>
     private Copier Compile(Type type)
     {
         var method = new DynamicMethod("Copy", typeof(object), [typeof(StateCopy), typeof(object)], typeof(StateCopy), true);
         ILGenerator code = method.GetILGenerator();
-        code.Emit(OpCodes.Ldarg_1);
-        code.Emit(OpCodes.Call, typeof(object).GetMethod(nameof(MemberwiseClone), Instance)!);
-        foreach (FieldInfo field in FieldsOf(type).Where(field => !IsShared(field.FieldType)))
+        code.Emit(OpCodes.Ldtoken, type);
+        code.Emit(OpCodes.Call, typeof(Type).GetMethod(nameof(Type.GetTypeFromHandle))!);
+        code.Emit(OpCodes.Call, typeof(RuntimeHelpers).GetMethod(nameof(RuntimeHelpers.GetUninitializedObject))!);
+        OpCode toOwner = type.IsValueType ? OpCodes.Unbox : OpCodes.Castclass;
+        foreach (FieldInfo field in FieldsOf(type))
         {
-            OpCode toOwner = type.IsValueType ? OpCodes.Unbox : OpCodes.Castclass;
+            bool isShared = IsShared(field.FieldType);
             code.Emit(OpCodes.Dup);
             code.Emit(toOwner, type);
-            code.Emit(OpCodes.Ldarg_0);
+            if (!isShared)
+            {
+                code.Emit(OpCodes.Ldarg_0);
+            }
+
             code.Emit(OpCodes.Ldarg_1);
             code.Emit(toOwner, type);
             code.Emit(OpCodes.Ldfld, field);
-            code.Emit(OpCodes.Box, field.FieldType);
-            code.Emit(OpCodes.Call, typeof(StateCopy).GetMethod(nameof(CopyPart), Instance)!);
-            code.Emit(OpCodes.Unbox_Any, field.FieldType);
+            if (!isShared)
+            {
+                code.Emit(OpCodes.Box, field.FieldType);
+                code.Emit(OpCodes.Call, typeof(StateCopy).GetMethod(nameof(CopyPart), Instance)!);
+                code.Emit(OpCodes.Unbox_Any, field.FieldType);
+            }
+
             code.Emit(OpCodes.Stfld, field);
         }
 

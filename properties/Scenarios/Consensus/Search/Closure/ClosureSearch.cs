@@ -2,6 +2,10 @@
 // the messages that can be on their way, and lets these sets grow until no step adds to them. It never forms their product. A message
 // stays for ever, which stands for any loss, delay, repetition and order.
 //
+// A history is what the nodes share: their disks, and what the checker remembers. An example is "node 1 has voted for itself in term 1,
+// and the other disks are empty". In it, node 1 may be a candidate or, after a crash, a follower. Resending its request for votes is an
+// internal step, which stays in that history. The vote of node 2 writes to a disk, so it is an exit to the next history.
+//
 // The sets contain every state of every execution within the bounds, so a search without an alarm holds for all of them. The reverse is
 // not true: an alarm may combine states that no single execution has. So WitnessSearch looks for an execution that raises it.
 
@@ -14,13 +18,13 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
     private const int VisitsPerReport = 1024;
 
     private readonly StepTable _table = new(bounds);
-    private readonly Dictionary<History, Place> _places = [];
-    private readonly PriorityQueue<Place, long> _open = new();
+    private readonly Dictionary<History, HistorySets> _byHistory = [];
+    private readonly PriorityQueue<HistorySets, long> _open = new();
     private LateMessages? _late;
 
     /// <summary>For each history, the states that each of the three nodes can be in.</summary>
-    public IEnumerable<CoreNode[][]> StatesByHistory => _places.Values.Select(place => Enumerable.Range(0, ClosureBounds.Nodes)
-        .Select(node => Array.ConvertAll(_table.Sets[place.States[node]], state => _table.States[state])).ToArray());
+    public IEnumerable<CoreNode[][]> StatesByHistory => _byHistory.Values.Select(reached => Enumerable.Range(0, ClosureBounds.Nodes)
+        .Select(node => Array.ConvertAll(_table.Sets[reached.States[node]], state => _table.States[state])).ToArray());
 
     public ClosureResult Run(Action<ClosureResult> progress, CancellationToken cancellation)
     {
@@ -31,7 +35,7 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
         }
 
         _late = null;
-        _places.Clear();
+        _byHistory.Clear();
         _open.Clear();
         return Search(new NodeClosures(_table, late: null), progress, cancellation)!;
     }
@@ -44,27 +48,27 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
         Enter(default, null, new PerNode(sets.Of([first[0]]), sets.Of([first[1]]), sets.Of([first[2]])), default);
         var witnesses = new WitnessSearch(_table);
         string? unconfirmed = null;
-        for (long visits = 1; _open.TryDequeue(out Place? place, out _); visits++)
+        for (long visits = 1; _open.TryDequeue(out HistorySets? reached, out _); visits++)
         {
-            if (_places.Count > historiesMax || witnesses.IsExhausted || cancellation.IsCancellationRequested)
+            if (_byHistory.Count > historiesMax || witnesses.IsExhausted || cancellation.IsCancellationRequested)
             {
                 return Result(isComplete: false) with { Alarm = unconfirmed };
             }
 
             try
             {
-                Visit(place, closures);
+                Visit(reached, closures);
             }
             catch (Exception failure) when (NodeDriver.IsViolation(failure))
             {
-                if (witnesses.Find(place, cancellation) is { } witness)
+                if (witnesses.Find(reached, cancellation) is { } witness)
                 {
                     return Result(isComplete: false) with { Alarm = witness.Violation, Script = witness.Script };
                 }
 
                 // The search can no longer be complete, but a defect often raises a false alarm before a true one.
                 unconfirmed ??= failure.Message;
-                place.IsOpen = false;
+                reached.IsOpen = false;
             }
 
             if (visits % VisitsPerReport == 0)
@@ -81,28 +85,28 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
         return Result(isComplete: unconfirmed is null) with { Alarm = unconfirmed };
     }
 
-    private ClosureResult Result(bool isComplete) => new(_places.Count, _table.States.Count, isComplete);
+    private ClosureResult Result(bool isComplete) => new(_byHistory.Count, _table.States.Count, isComplete);
 
-    private void Visit(Place place, NodeClosures known)
+    private void Visit(HistorySets reached, NodeClosures known)
     {
-        History history = place.History;
+        History history = reached.History;
         var closures = new NodeClosure[ClosureBounds.Nodes];
         for (int node = 0, stable = 0; stable < ClosureBounds.Nodes; node = (node + 1) % ClosureBounds.Nodes)
         {
-            closures[node] = known.Of(node, place.States[node], place.Inboxes[node], history);
-            PerNode inboxes = place.Inboxes.Union(Current(closures[node].Inside.Sent, history), _table.Sets);
-            stable = inboxes == place.Inboxes ? stable + 1 : 1;
-            place.States = place.States.With(node, closures[node].Inside.States);
-            place.Inboxes = inboxes;
+            closures[node] = known.Of(node, reached.States[node], reached.Inboxes[node], history);
+            PerNode inboxes = reached.Inboxes.Union(Current(closures[node].Internal.Sent, history), _table.Sets);
+            stable = inboxes == reached.Inboxes ? stable + 1 : 1;
+            reached.States = reached.States.With(node, closures[node].Internal.States);
+            reached.Inboxes = inboxes;
         }
 
-        place.IsOpen = false;
-        (PerNode states, PerNode messages) = (place.States, place.Inboxes);
+        reached.IsOpen = false;
+        (PerNode states, PerNode messages) = (reached.States, reached.Inboxes);
         for (int node = 0; node < ClosureBounds.Nodes; node++)
         {
-            foreach (Sight sight in closures[node].Checks)
+            foreach (Observation observation in closures[node].Checks)
             {
-                _table.Histories.After(history, sight);
+                _table.Histories.After(history, observation);
             }
 
             // The nodes are interchangeable, so it is enough that they begin to write to their disks in the order of their ids.
@@ -111,37 +115,37 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
                 continue;
             }
 
-            foreach ((Sight sight, Reach exit) in closures[node].Exits)
+            foreach ((Observation observation, StepResults exit) in closures[node].Exits)
             {
-                History after = _table.Histories.After(history, sight);
+                History after = _table.Histories.After(history, observation);
                 PerNode kept = after.Terms == history.Terms ? messages : Current(messages, after);
-                Enter(after, place, states.With(node, exit.States), kept.Union(Current(exit.Sent, after), _table.Sets));
+                Enter(after, reached, states.With(node, exit.States), kept.Union(Current(exit.Sent, after), _table.Sets));
             }
         }
     }
 
     private PerNode Current(PerNode inboxes, in History history) => _late?.Without(inboxes, history.Terms) ?? inboxes;
 
-    private void Enter(in History history, Place? from, PerNode states, PerNode inboxes)
+    private void Enter(in History history, HistorySets? from, PerNode states, PerNode inboxes)
     {
-        if (!_places.TryGetValue(history, out Place? place))
+        if (!_byHistory.TryGetValue(history, out HistorySets? reached))
         {
-            _places[history] = place = new Place(history);
+            _byHistory[history] = reached = new HistorySets(history);
         }
 
-        if (from is not null && (place.Before.Count == 0 || place.Before[^1] != from))
+        if (from is not null && (reached.Before.Count == 0 || reached.Before[^1] != from))
         {
-            place.Before.Add(from);
+            reached.Before.Add(from);
         }
 
-        states = place.States.Union(states, _table.Sets);
-        inboxes = place.Inboxes.Union(inboxes, _table.Sets);
-        if (!place.IsOpen && (states, inboxes) != (place.States, place.Inboxes))
+        states = reached.States.Union(states, _table.Sets);
+        inboxes = reached.Inboxes.Union(inboxes, _table.Sets);
+        if (!reached.IsOpen && (states, inboxes) != (reached.States, reached.Inboxes))
         {
-            place.IsOpen = true;
-            _open.Enqueue(place, _table.Histories.Rank(history));
+            reached.IsOpen = true;
+            _open.Enqueue(reached, _table.Histories.Rank(history));
         }
 
-        (place.States, place.Inboxes) = (states, inboxes);
+        (reached.States, reached.Inboxes) = (states, inboxes);
     }
 }

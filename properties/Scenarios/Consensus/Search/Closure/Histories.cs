@@ -24,7 +24,7 @@ internal sealed class Histories
     private readonly Dictionary<ulong, int> _pastIds = [];
     private readonly List<CoreNode[]> _standIns = [];
     private readonly Dictionary<ulong, int> _logIds = [];
-    private readonly Dictionary<(int Past, int Sight, PerNode Logs), Outcome> _outcomes = [];
+    private readonly Dictionary<(int Past, int Observation, PerNode Logs), Outcome> _outcomes = [];
     private readonly Dictionary<(int Past, PerNode Terms), int> _shortenedPasts = [];
 
     /// <summary>Numbers the empty past and the empty log 0, so that the default history is the first.</summary>
@@ -65,27 +65,27 @@ internal sealed class Histories
     }
 
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
-    public History After(in History history, Sight sight)
+    public History After(in History history, Observation observation)
     {
-        int node = sight.Before.Id.Value - 1;
-        if (!_outcomes.TryGetValue((history.Past, sight.Id, history.Logs), out Outcome outcome))
+        int node = observation.Before.Id.Value - 1;
+        if (!_outcomes.TryGetValue((history.Past, observation.Id, history.Logs), out Outcome outcome))
         {
-            _outcomes[(history.Past, sight.Id, history.Logs)] = outcome = Judge(history, sight);
+            _outcomes[(history.Past, observation.Id, history.Logs)] = outcome = Judge(history, observation);
         }
 
         PerNode terms = history.Terms.With(node, outcome.Term);
         var after = new History(
             terms == history.Terms ? outcome.Past : Shortened(outcome.Past, terms), terms, history.Votes.With(node, outcome.Vote),
-            history.Logs.With(node, outcome.Log), sight.Input.Kind == InputKind.Read ? sight.Input.Number : history.ReadIndex);
-        Invariant.Check(sight.MayChangeHistory || after == history, "the search knows which steps change a history");
+            history.Logs.With(node, outcome.Log), observation.Input.Kind == InputKind.Read ? observation.Input.Number : history.ReadIndex);
+        Invariant.Check(observation.MayChangeHistory || after == history, "the search knows which steps change a history");
         return after;
     }
 
-    private Outcome Judge(in History history, Sight sight)
+    private Outcome Judge(in History history, Observation observation)
     {
-        CoreNode node = _copy.Of(sight.Before);
+        CoreNode node = _copy.Of(observation.Before);
         ProtocolChecker checker = CheckerFor(history, node);
-        _driver.Begin(node, sight.Input, script: null);
+        _driver.Begin(node, observation.Input, script: null);
         _driver.Work(node, checker, static _ => { });
         List<LogEntry> log = [];
         for (ulong index = 1; index <= node.DurableLastIndex; index++)

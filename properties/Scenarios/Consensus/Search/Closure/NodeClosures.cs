@@ -1,13 +1,13 @@
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
 /// <summary>The states that a node can be in, and the messages that it can have sent, after some of its steps.</summary>
-internal sealed record Reach(int States, PerNode Sent);
+internal sealed record StepResults(int States, PerNode Sent);
 
 /// <summary>All that a node can do in one history.</summary>
-/// <param name="Inside">The result of any number of steps that leave the history as it is.</param>
+/// <param name="Internal">The result of any number of steps that leave the history as it is.</param>
 /// <param name="Checks">What those steps show to the checker.</param>
 /// <param name="Exits">The steps that may change the history.</param>
-internal sealed record NodeClosure(Reach Inside, Sight[] Checks, (Sight Sight, Reach Reach)[] Exits);
+internal sealed record NodeClosure(StepResults Internal, Observation[] Checks, (Observation Observation, StepResults Results)[] Exits);
 
 /// <summary>Computes closures. Most histories give a node the same states and messages as an earlier one, and share its closure.</summary>
 /// <param name="table">The steps.</param>
@@ -28,7 +28,7 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
             inputs.AddRange(history.Terms[node] > 0 ? _standIns[node] : []);
             inputs.AddRange(read is null ? [] : [read.Value]);
             closure = Close(states, [.. inputs], history);
-            _known[(states, inbox, read)] = _known[(closure.Inside.States, inbox, read)] = closure;
+            _known[(states, inbox, read)] = _known[(closure.Internal.States, inbox, read)] = closure;
         }
 
         return closure;
@@ -38,9 +38,9 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
     {
         int mark = table.NextMark();
         var open = new Queue<int>(table.Sets[states]);
-        var inside = new Collector([.. open]);
-        HashSet<Sight> checks = [];
-        Dictionary<Sight, Collector> exits = [];
+        var results = new Collector([.. open]);
+        HashSet<Observation> checks = [];
+        Dictionary<Observation, Collector> exits = [];
         while (open.TryDequeue(out int state))
         {
             foreach (int input in inputs)
@@ -51,23 +51,23 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
                 }
 
                 step.Mark = mark;
-                if (step.Sight is { MayChangeHistory: true })
+                if (step.Observation is { MayChangeHistory: true })
                 {
-                    if (!exits.TryGetValue(step.Sight, out Collector? exit))
+                    if (!exits.TryGetValue(step.Observation, out Collector? exit))
                     {
-                        exits[step.Sight] = exit = new Collector([]);
+                        exits[step.Observation] = exit = new Collector([]);
                     }
 
                     exit.Add(step, table.Sets);
                     continue;
                 }
 
-                if (step.Sight is not null)
+                if (step.Observation is not null)
                 {
-                    checks.Add(step.Sight);
+                    checks.Add(step.Observation);
                 }
 
-                if (inside.Add(step, table.Sets))
+                if (results.Add(step, table.Sets))
                 {
                     open.Enqueue(step.Target);
                 }
@@ -75,7 +75,7 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
         }
 
         return new NodeClosure(
-            inside.ToReach(table.Sets), [.. checks], [.. exits.Select(exit => (exit.Key, exit.Value.ToReach(table.Sets)))]);
+            results.Results(table.Sets), [.. checks], [.. exits.Select(exit => (exit.Key, exit.Value.Results(table.Sets)))]);
     }
 
     private sealed class Collector(HashSet<int> states)
@@ -89,6 +89,6 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
             return states.Add(step.Target);
         }
 
-        public Reach ToReach(NumberSets sets) => new(sets.Of(states), _sent);
+        public StepResults Results(NumberSets sets) => new(sets.Of(states), _sent);
     }
 }

@@ -30,9 +30,11 @@ internal static class NodeHash
         "_inflightHead",
     ];
 
-    // A node resets these when it takes the role that reads them.
+    // A node resets these when it takes the role that reads them. FormerLeaders checks that for the fields of leaders.
     private static readonly string[] OfLeaders = ["_progress", "_termStartIndex", "_uncommittedBytes", "_reads"];
     private static readonly string[] OfCandidates = ["_votes"];
+
+    private static readonly Func<ConsensusCore, ulong> LeaderFields = CompileLeaderFields();
 
     public static ulong Of(CoreNode node)
     {
@@ -44,6 +46,9 @@ internal static class NodeHash
 
         return hash;
     }
+
+    /// <summary>Hashes the fields that only a leader reads, whatever the role of the core is.</summary>
+    public static ulong OfLeaderFields(ConsensusCore core) => LeaderFields(core);
 
     public static ulong Of(ConsensusMessage message) => Compiled<ConsensusMessage>.Hash(message);
 
@@ -119,6 +124,18 @@ internal static class NodeHash
         }
 
         return hash;
+    }
+
+    private static Func<ConsensusCore, ulong> CompileLeaderFields()
+    {
+        ParameterExpression core = Parameter(typeof(ConsensusCore));
+        Expression hash = Constant(1UL);
+        foreach (string name in OfLeaders)
+        {
+            hash = Call(typeof(StateHash), nameof(Append), null, hash, OfValue(Field(core, name)));
+        }
+
+        return Lambda<Func<ConsensusCore, ulong>>(hash, core).Compile();
     }
 
     private static Expression Matters(Expression owner, FieldInfo field)

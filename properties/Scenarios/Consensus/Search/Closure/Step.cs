@@ -3,25 +3,28 @@ namespace SimGraph.Properties.Consensus.Search.Closure;
 /// <summary>What a node does with an input. Inputs with the same effect share one object.</summary>
 /// <param name="target">The node's next state.</param>
 /// <param name="sent">For each receiver, the set of the messages that it is sent.</param>
-/// <param name="sight">Null if the step shows the checker nothing that depends on the history.</param>
-internal sealed class Step(int target, PerNode sent, Sight? sight)
+/// <param name="observation">Null if the step shows the checker nothing that depends on the history.</param>
+internal sealed class Step(int target, PerNode sent, Observation? observation)
 {
     public int Target => target;
 
     public PerNode Sent => sent;
 
-    public Sight? Sight => sight;
+    public Observation? Observation => observation;
 
     /// <summary>The last closure that has taken this step.</summary>
     public int Mark { get; set; }
 }
 
-/// <summary>The steps of a node that look alike to the checker. It judges one of them, for all, in each history.</summary>
-/// <param name="id">A number that no other sight has.</param>
+/// <summary>
+/// What the checker observes of a step, such as "node 2 votes in term 1". Many steps look alike to it, so in each history it judges one of
+/// them for all.
+/// </summary>
+/// <param name="id">A number that no other observation has.</param>
 /// <param name="before">The node before that step.</param>
 /// <param name="input">The input of that step.</param>
 /// <param name="mayChangeHistory">Whether the step writes to the disk, wins an election, commits as a leader, or begins a read.</param>
-internal sealed class Sight(int id, CoreNode before, Input input, bool mayChangeHistory)
+internal sealed class Observation(int id, CoreNode before, Input input, bool mayChangeHistory)
 {
     public int Id => id;
 

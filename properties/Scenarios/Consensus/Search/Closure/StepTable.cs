@@ -6,19 +6,20 @@ namespace SimGraph.Properties.Consensus.Search.Closure;
 
 /// <summary>
 /// Numbers the states and the inputs of the nodes. The real core runs once for each pair of them, with the checker of the history in
-/// which the pair first occurs. That settles all checks that concern the node alone; a <see cref="Sight"/> stands for the others.
+/// which the pair first occurs. That settles all checks that concern the node alone; a <see cref="Observation"/> stands for the others.
 /// </summary>
 internal sealed class StepTable
 {
     private readonly ClosureBounds _bounds;
     private readonly StateCopy _copy = new();
+    private readonly FormerLeaders _formerLeaders = new();
     private readonly List<CoreNode> _states = [];
     private readonly Dictionary<ulong, int> _stateIds = [];
     private readonly List<Input>[] _inputs = [[], [], []];
     private readonly Dictionary<ulong, int> _messageIds = [];
     private readonly List<Step?[]> _rows = [];
-    private readonly Dictionary<(int Target, PerNode Sent, Sight? Sight), Step> _steps = [];
-    private readonly Dictionary<ulong, Sight> _sights = [];
+    private readonly Dictionary<(int Target, PerNode Sent, Observation? Observation), Step> _steps = [];
+    private readonly Dictionary<ulong, Observation> _observations = [];
     private readonly Step _none = new(-1, default, null);
     private int _mark;
 
@@ -110,7 +111,7 @@ internal sealed class StepTable
 
     private int Intern(CoreNode node)
     {
-        ulong hash = NodeHash.Of(node);
+        ulong hash = _formerLeaders.HashOf(node);
         if (!_stateIds.TryGetValue(hash, out int id))
         {
             _stateIds[hash] = id = _states.Count;
@@ -161,26 +162,26 @@ internal sealed class StepTable
 
         bool mayChangeHistory = MayChangeHistory(before, node, input);
         bool learnsOfCommit = node.Core!.CommitIndex > before.Core!.CommitIndex || node.AppliedIndex > before.AppliedIndex;
-        Sight? sight = null;
+        Observation? observation = null;
         ulong key = Append(views, votes ? 1UL : 0);
-        if ((mayChangeHistory || learnsOfCommit || votes) && !_sights.TryGetValue(key, out sight))
+        if ((mayChangeHistory || learnsOfCommit || votes) && !_observations.TryGetValue(key, out observation))
         {
-            _sights[key] = sight = new Sight(_sights.Count, before, input, mayChangeHistory);
+            _observations[key] = observation = new Observation(_observations.Count, before, input, mayChangeHistory);
         }
 
-        return StepTo(Intern(node), sent, sight, state);
+        return StepTo(Intern(node), sent, observation, state);
     }
 
-    private Step? StepTo(int target, PerNode sent, Sight? sight, int source)
+    private Step? StepTo(int target, PerNode sent, Observation? observation, int source)
     {
-        if (target == source && sent == default && sight is null)
+        if (target == source && sent == default && observation is null)
         {
             return null;
         }
 
-        if (!_steps.TryGetValue((target, sent, sight), out Step? step))
+        if (!_steps.TryGetValue((target, sent, observation), out Step? step))
         {
-            _steps[(target, sent, sight)] = step = new Step(target, sent, sight);
+            _steps[(target, sent, observation)] = step = new Step(target, sent, observation);
         }
 
         return step;

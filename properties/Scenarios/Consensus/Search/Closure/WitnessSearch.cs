@@ -20,7 +20,7 @@ internal sealed class WitnessSearch(StepTable table)
     public bool IsExhausted => _states >= StatesMax || _replays >= ReplaysMax;
 
     /// <summary>Returns null if it finds none.</summary>
-    public Witness? Find(Place alarm, CancellationToken cancellation)
+    public Witness? Find(HistorySets alarm, CancellationToken cancellation)
     {
         _distances = DistancesTo(alarm);
         _seen.Clear();
@@ -45,15 +45,15 @@ internal sealed class WitnessSearch(StepTable table)
         return null;
     }
 
-    private static Dictionary<History, int> DistancesTo(Place goal)
+    private static Dictionary<History, int> DistancesTo(HistorySets goal)
     {
         Dictionary<History, int> distances = new() { [goal.History] = 0 };
-        var open = new Queue<Place>([goal]);
-        while (open.TryDequeue(out Place? place))
+        var open = new Queue<HistorySets>([goal]);
+        while (open.TryDequeue(out HistorySets? reached))
         {
-            foreach (Place before in place.Before)
+            foreach (HistorySets before in reached.Before)
             {
-                if (distances.TryAdd(before.History, distances[place.History] + 1))
+                if (distances.TryAdd(before.History, distances[reached.History] + 1))
                 {
                     open.Enqueue(before);
                 }
@@ -69,7 +69,7 @@ internal sealed class WitnessSearch(StepTable table)
         {
             if (table.Of(state.Nodes[node], input, state.History) is { } step)
             {
-                History history = step.Sight is null ? state.History : table.Histories.After(state.History, step.Sight);
+                History history = step.Observation is null ? state.History : table.Histories.After(state.History, step.Observation);
                 PerNode inboxes = state.Inboxes.Union(step.Sent, table.Sets);
                 Add(new State(history, state.Nodes.With(node, step.Target), inboxes, state, node, input));
             }

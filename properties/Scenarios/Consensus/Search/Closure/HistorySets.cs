@@ -1,7 +1,7 @@
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
 /// <summary>What the search knows of one history.</summary>
-internal sealed class Place(History history)
+internal sealed class HistorySets(History history)
 {
     public History History { get; } = history;
 
@@ -14,6 +14,6 @@ internal sealed class Place(History history)
     /// <summary>Whether the sets have grown since the last visit.</summary>
     public bool IsOpen { get; set; }
 
-    /// <summary>The places from which a step leads here. One may be listed more than once.</summary>
-    public List<Place> Before { get; } = [];
+    /// <summary>The histories from which a step leads here. One may be listed more than once.</summary>
+    public List<HistorySets> Before { get; } = [];
 }
