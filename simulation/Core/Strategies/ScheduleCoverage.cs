@@ -37,6 +37,9 @@ public sealed record ScheduleCoverage
 
     internal long FailedRuns { get; init; }
 
+    /// <summary>The required probes of the scenario that no run has hit. One seed is not expected to hit them all.</summary>
+    internal IReadOnlyList<string> ProbesMissed { get; init; } = [];
+
     /// <summary>The number of schedules with one more preemption than <see cref="Bound"/>; null if it is unknown.</summary>
     internal long? SchedulesOfNextBound { get; init; }
 
@@ -74,6 +77,10 @@ public sealed record ScheduleCoverage
 
         yield return "A preemption is a step out of turn. It is the turn of the running task, or else of the one that waits longest.";
         yield return Invariant($"Not varied: latencies, faults, random numbers and the order of timers. Seed {Seed} fixes them{Drawn()}.");
+        if (ProbesMissed.Count > 0)
+        {
+            yield return $"Not tested, because no schedule reached these required probes: {string.Join(", ", ProbesMissed)}.";
+        }
     }
 
     private static string Count(long number, string noun) => Invariant($"{number:N0} {noun}{(number == 1 ? string.Empty : "s")}");

@@ -25,7 +25,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         var explorer = new Explorer(scenario, LimitsOf(time) with { Jobs = 1 }, source);
         CampaignReport report = source.WithCoverage(explorer.Run(CancellationToken.None));
         Judge(report, time);
-        return report.Schedules!;
+        return report.Schedules! with { ProbesMissed = report.RequiredProbesMissed };
     }
 
     private ExplorerOptions LimitsOf(TimeSpan time)

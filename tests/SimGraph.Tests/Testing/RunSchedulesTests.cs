@@ -47,6 +47,25 @@ public sealed class RunSchedulesTests
     }
 
     [Fact]
+    public void A_finished_bound_passes_and_names_the_required_probes_that_its_seed_has_missed()
+    {
+        ScheduleCoverage coverage = SimulationTest.RunSchedules(new NeedsACrash(), preemptions: 3, time: Time);
+        Assert.InRange(coverage.Schedules, CampaignReport.DefaultRunsForProbes, long.MaxValue);
+        Assert.EndsWith("no schedule reached these required probes: crash.", coverage.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(StrategyCatalog.DepthFirst, 300, false)]
+    [InlineData(StrategyCatalog.Portfolio, 210, false)]
+    [InlineData(StrategyCatalog.Portfolio, 300, true)]
+    public void The_schedules_of_dfs_count_as_one_run_for_required_probes(string strategy, long runs, bool isInconclusive)
+    {
+        var options = new StrategyCampaignOptions { Strategy = strategy, Seeds = runs, Profile = Profiles.Swarm };
+        StrategyCampaignReport report = new StrategyCampaign(new NeedsACrash(), options).Run(TestContext.Current.CancellationToken);
+        Assert.Equal(isInconclusive, report.Shortcoming is not null);
+    }
+
+    [Fact]
     public void A_task_that_polls_does_not_starve_the_one_that_it_waits_for()
     {
         ScheduleCoverage coverage = SimulationTest.RunSchedules(
@@ -67,5 +86,16 @@ public sealed class RunSchedulesTests
             preemptions: 1,
             time: Time);
         Assert.Equal(1, coverage.Bound);
+    }
+
+    private sealed class NeedsACrash : IScenario
+    {
+        public string Name => "needs-a-crash";
+
+        public string Description => "for tests";
+
+        public IReadOnlyList<string> RequiredProbes => ["crash"];
+
+        public ScenarioOutcome Run(ScenarioRequest request) => new TinyProgram(tasks: 3, yields: 3).Run(request);
     }
 }
