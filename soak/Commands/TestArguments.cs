@@ -62,6 +62,14 @@ internal sealed class TestArguments
         HelpName = "ROUTE",
     };
 
+    private readonly Option<int?> _preemptions = new("--preemptions")
+    {
+        Description = "Run each test in every schedule with at most N preemptions; 2 suits small tests. This replaces the seeds, unless "
+            + "you pass --seeds. The exit code is 7 if a test does not finish the bound.",
+        HelpName = "N",
+        CustomParser = static result => Parsing.Number(result, "--preemptions", 0, 1_000_000),
+    };
+
     private readonly Option<TimeSpan?> _cpuTime = CampaignArguments.CpuTime();
     private readonly Option<long?> _seeds = CampaignArguments.Seeds("At most this many seeds for each test.");
     private readonly Option<ulong> _from = CampaignArguments.From();
@@ -96,7 +104,10 @@ internal sealed class TestArguments
     {
         command.Arguments.Add(_paths);
         Option[] all =
-            [_filters, _compose, _faults, _routes, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace];
+        [
+            _filters, _compose, _faults, _routes, _preemptions, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture,
+            _trace,
+        ];
         foreach (Option option in all.Concat(SetupOptions).Append(_list))
         {
             command.Options.Add(option);
@@ -167,6 +178,11 @@ internal sealed class TestArguments
             throw new UsageException("--route needs --faults");
         }
 
+        if (parsed.GetValue(_preemptions) is not null && parsed.GetValue(_faults))
+        {
+            throw new UsageException("--preemptions searches schedules without faults, and cannot be combined with --faults");
+        }
+
         bool hasLimit = parsed.GetValue(_seeds) is not null || (parsed.GetValue(_time) ?? parsed.GetValue(_cpuTime)) is not null;
         return new SuiteOptions
         {
@@ -177,6 +193,7 @@ internal sealed class TestArguments
             InjectsFaults = parsed.GetValue(_faults),
             OnlyTrials = parsed.GetValue(_faults) && !hasLimit,
             Routes = routes,
+            Preemptions = parsed.GetValue(_preemptions),
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,

@@ -32,6 +32,7 @@ internal static class TestCommand
         new("simgraph test --compose compose.yaml --faults", "the same for tests that expect servers on localhost"),
         new("simgraph test", "flaky tests of the project or solution in this folder, for about a minute"),
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
+        new("simgraph test --filter Cart.Adds_twice --preemptions 2", "every schedule of a small test within a bound"),
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "reproduce a failure in a debugger"),
         new("simgraph test -c Debug --no-build --filter Category!=Slow --logger trx", "with the options of dotnet test"),
         new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
@@ -148,6 +149,7 @@ internal static class TestCommand
             IsShard = shard.Count > 1,
             IsFiltered = setup.Filters is not [],
             IsInterrupted = terminal.Interrupted.IsCancellationRequested,
+            Preemptions = options.Preemptions,
             MustBeComplete = options.FailOn.Incomplete,
         };
         report = report with { Mistake = RouteText.Unmatched(options.Routes, report) };

@@ -75,6 +75,7 @@ internal static class ReproduceCommand
     {
         { Requests.Target: not null } => "--faults",
         { Faults: not [] } => $"--faults --from {Math.Max(1, run.Seed)} --seeds 1",
+        { Preemptions: { } bound } => $"--preemptions {bound}",
         { NeedsRecording: true } => $"--from {Math.Max(1, run.Seed)} --seeds {SeedsForInterruptions}",
         { IsParallel: true } => $"--parallel --seed {run.Seed}",
         _ => $"--seed {run.Seed}",

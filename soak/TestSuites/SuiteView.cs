@@ -117,6 +117,7 @@ internal static class SuiteView
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
         Array.ForEach([.. exercised, .. RouteText.Lines(report), .. GapText.Lines(report.Counters)], output.WriteLine);
         WriteFaults(report.Tests, output);
+        PreemptionText.Lines(report).ToList().ForEach(output.WriteLine);
         WriteNotes(report, output);
         if (MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
         {

@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
+using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
@@ -14,6 +16,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class FlakyTestsTests(PatchingFixture fixture)
 {
     private const string Prefix = "SimGraph.FlakyTests.";
+    private const string ShowsOrder = "RunConfiguration.EnvironmentVariables.FLAKY_SHOWS_ORDER=1";
     private const int Seeds = 300;
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -58,6 +61,38 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
 
         IEnumerable<string> NamesOf(Func<FindingRank, bool> selects) => report.Findings.Where(finding => selects(finding.Rank))
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task Each_bound_on_preemptions_gives_exactly_its_orders()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+
+        // To begin with b costs a preemption too, and a preempted task continues after the others.
+        Assert.Equal(["aabb", "abba bbaa", "abab baab", "baba"], NewOrdersByBound(assembly, "Two_tasks_take_two_steps", 3));
+        Assert.Equal(["abc", "acb bca cba", "bac cab"], NewOrdersByBound(assembly, "Three_tasks_take_one_step", 2));
+    }
+
+    [Fact, Slow]
+    public async Task Preempted_threads_can_continue_in_another_order()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3)[3], StringComparison.Ordinal);
+    }
+
+    [Fact, Slow]
+    public async Task A_failed_schedule_is_explained_and_replays()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2");
+        using var tool = new HostedTool(fixture);
+
+        string output = await tool.RunAsync(
+            2, "test", assembly.Path, "--filter", "Flaky.Lost_update", "--filter", "Tiny.Two_tasks", "--preemptions", "2", "--time", "9h");
+
+        Assert.Matches(@"Tiny\.Two_tasks_take_two_steps finished the bound 2: all \d+ schedules pass", output);
+        Assert.Matches(@"Why: thread . read `\w+` at Flaky\.cs:\d+, then thread . wrote it", output);
+        string replay = await tool.RunAsync(2, "repro", Regex.Match(output, @"repro (\S+\.simgraph)").Groups[1].Value);
+        Assert.Contains("SWITCH", replay, StringComparison.Ordinal);
     }
 
     [Fact, Slow]
@@ -112,8 +147,29 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     private static TestRunResult? FirstFailure(TestAssembly assembly, TestMethod test) => Enumerable.Range(0, Seeds + 1)
         .Select(seed => assembly.Run(new TestRun([test], (ulong)seed), Cancellation)).FirstOrDefault(static result => result.IsFailure);
 
+    // The search would end at the failure that shows an order, so it is told that the run has passed.
+    private static string[] NewOrdersByBound(TestAssembly assembly, string method, int bound)
+    {
+        TestMethod test = SuiteCampaign.List(assembly, Cancellation).Single(one => one.Name == $"{Prefix}Tiny.{method}");
+        var solo = new SoloSeries(test, new SuiteOptions(), new TestMemory());
+        solo.PassAfter([], new TestRunResult());
+        var search = new PreemptionSeries(solo, bound);
+        var bounds = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        while (search.HasMore)
+        {
+            (long number, TestRun run) = search.Start();
+            TestRunResult result = assembly.Run(run, Cancellation);
+            Assert.Equal(run.Interruptions, result.Interruptions);
+            bounds.TryAdd(Regex.Match(result.Message, "<([a-c]+)>").Groups[1].Value, run.Interruptions!.Count);
+            search.Complete(number, run, result with { Verdict = TestVerdict.Passed }, TimeSpan.Zero);
+        }
+
+        Assert.Equal(bound, search.Coverage.Bound);
+        return [.. bounds.GroupBy(one => one.Value, one => one.Key).OrderBy(same => same.Key).Select(same => string.Join(' ', same))];
+    }
+
     // A project reference cannot restore other packages for each framework, so the tests build the project.
-    private async Task<TestAssembly> BuildAsync(string framework)
+    private async Task<TestAssembly> BuildAsync(string framework, params string[] further)
     {
         PrivateRuntime runtime = fixture.Runtime;
         string project = RepositoryFiles.Find("tests", "Programs", "FlakyTests");
@@ -122,7 +178,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         ChildResult built = await ChildProcess.RunAsync(command, Cancellation);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
         string path = Path.Join(project, "bin", framework, "Release", "net10.0", "SimGraph.FlakyTests.dll");
-        string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b"];
+        string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b", .. further];
         return new TestAssembly(path, runtime, Cancellation, new RunSettings(null, settings));
     }
 }

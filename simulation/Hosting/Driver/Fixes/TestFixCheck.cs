@@ -22,6 +22,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
     // An older recording has no rate, and gets about a thousand seeds.
     private const int AssumedRunsPerFailure = 50;
 
+    private static readonly TimeSpan TimeForSchedules = TimeSpan.FromMinutes(1);
+
     private readonly FindingContext _before = known.Context;
 
     /// <exception cref="UsageException">The tests cannot be listed.</exception>
@@ -34,7 +36,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         }
 
         TestMethod[] tests = [.. known.Tests.Select(name => listed[name].First())];
-        return known.IsSwept ? SweepRequest(listed, cancellation) : RepeatRun(tests, cancellation) ?? ExploreTests(cancellation);
+        return known.IsSwept ? SweepRequest(listed, cancellation)
+            : RepeatRun(tests, cancellation) ?? SearchSchedules(cancellation) ?? ExploreTests(cancellation);
     }
 
     private static FixAnswer StillFails(string reason, TestFinding found) =>
@@ -91,6 +94,25 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         }
 
         return StillFails("the recorded run fails as before.", FindingReview.Shrink(assembly, found, options, cancellation));
+    }
+
+    // Seeds may never hit the schedule that the search of a bound has found. They follow, because an edit can move it to a higher bound.
+    private FixAnswer? SearchSchedules(CancellationToken cancellation)
+    {
+        if (known.Run?.Preemptions is not { } bound)
+        {
+            return null;
+        }
+
+        SuiteOptions search = options with { Preemptions = bound, Seeds = null, Time = TimeForSchedules };
+        SuiteReport report = Explore(search, known.Tests, cancellation);
+        FixAnswer? answer = JudgeFindings([.. report.Findings]) ?? JudgeTests(report, known.Tests);
+        if (answer is null && report.Tests.Any(test => test.Schedules?.Covers(bound) != true))
+        {
+            return FixAnswer.CannotTell($"the test has not finished the bound {bound}, within which it failed.");
+        }
+
+        return answer;
     }
 
     private FixAnswer ExploreTests(CancellationToken cancellation)

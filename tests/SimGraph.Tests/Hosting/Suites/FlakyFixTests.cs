@@ -53,6 +53,19 @@ public sealed class FlakyFixTests
         Assert.Equal(exitCode, answer.ExitCode);
     }
 
+    [Theory]
+    [InlineData(true, false, "Still fails: a new search")]
+    [InlineData(false, true, "has not finished the bound 1")]
+    [InlineData(false, false, "Fixed")]
+    public void A_failure_of_a_bound_is_searched_within_that_bound_again(bool fails, bool isTooLarge, string text)
+    {
+        KnownFailure known = Known with { Run = new([Adds], 0) { Interruptions = [new(1, TimeSpan.Zero) { Rival = 0 }] } };
+        var moved = new PreemptionPoints([5], isTooLarge, Rivals: 1);
+        FixAnswer answer = Check(
+            known, run => fails && run.Interruptions is [{ Point: 5 }] ? Failed(Adds) : Passed with { Preemptible = moved }, Adds);
+        Assert.Contains(text, answer.ToString(), StringComparison.Ordinal);
+    }
+
     private static FixAnswer Check(KnownFailure known, Func<TestRun, TestRunResult> script, params TestMethod[] tests) =>
         new TestFixCheck(known, new ScriptedSuite(tests, script), new SuiteOptions { ShrinkTime = TimeSpan.MaxValue })
             .Run(CancellationToken.None);

@@ -109,10 +109,12 @@ internal sealed class SuiteCampaign(
     private TestTotals[] TotalsOf(SeriesSource source)
     {
         var faults = source.Further.OfType<FaultSeries>().ToDictionary(static series => series.Test, static series => series.Totals);
+        var bounded = source.Bounded.ToDictionary(static series => series.Origin);
         TestTotals Of(SoloSeries one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
         {
             Faults = faults.GetValueOrDefault(one.Test),
-            IsSetAside = one.IsSlow,
+            Schedules = bounded.GetValueOrDefault(one)?.Coverage,
+            IsSetAside = one.IsSlow || bounded.GetValueOrDefault(one) is { IsSlow: true },
             LacksSeeds = !source.OmitsSeeds && one is { Runs: <= 1, HasMore: true },
         };
         return [.. source.OwnTests.Where(static test => test.Quiet is not null).Select(Of)];

@@ -41,7 +41,8 @@ internal static class SuiteFindings
         IEnumerable<TestFinding> warnings =
             from series in all
             from seen in series.Races.Groups
-            where !seen.First.NeedsRecording && !seen.First.Tests.Any(test => failing.Contains(test.Name))
+            where !seen.First.NeedsRecording || seen.First.Preemptions is not null
+            where !seen.First.Tests.Any(test => failing.Contains(test.Name))
             orderby seen.Race.Kind, seen.First.Tests.Count, !seen.Race.HasBothStacks
             select OfRace(assembly, seen.First, seen.Race) with { Failures = seen.Runs, Runs = series.Runs };
         return warnings.GroupBy(static warning => warning.Result.Signature).Select(static same => same.First() with

@@ -41,6 +41,12 @@ internal sealed record SuiteOptions
     /// <summary>Whether the first runs and the search ignore time limits, and the search replaces the seeds of passing tests.</summary>
     public bool OnlyTrials { get; init; }
 
+    /// <summary>Each test runs in every schedule with at most this many preemptions; null for no such search.</summary>
+    public int? Preemptions { get; init; }
+
+    /// <summary>Whether that search replaces the seeds of passing tests.</summary>
+    public bool OnlyPreemptions => Preemptions is not null && Seeds is null;
+
     /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, the campaign only searches the routes that match.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 

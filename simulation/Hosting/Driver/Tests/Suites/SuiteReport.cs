@@ -45,6 +45,9 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>Whether a <see cref="Remainder"/> or one of the <see cref="RunGaps"/> makes it inconclusive.</summary>
     public bool MustBeComplete { get; init; }
 
+    /// <summary>The bound on preemptions that each test had to finish; null for none.</summary>
+    public int? Preemptions { get; init; }
+
     /// <summary>Sentences about the lines of the baseline that have matched nothing.</summary>
     public IReadOnlyList<string> BaselineNotes { get; init; } = [];
 
@@ -105,12 +108,21 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     private int RoutesWith(GapKind kind) => Search?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
 
+    private int TestsBelow(int bound) =>
+        Unfinished.Count + Tests.Count(test => test.Quiet != TestVerdict.Skipped && test.Schedules?.Covers(bound) != true);
+
     // No other shard or campaign makes up for these.
     private IEnumerable<string> Omissions()
     {
         if (RoutesWith(GapKind.Unreadable) is > 0 and int routes)
         {
             yield return $"the rows of {Counted(routes, "route")} were not compared, because a database could not be read";
+        }
+
+        if (Preemptions is { } bound && TestsBelow(bound) is > 0 and int tests)
+        {
+            yield return $"{Counted(tests, "test")} did not finish the bound {bound}. Select fewer or smaller tests, "
+                + "lower --preemptions, or allow more with --time";
         }
 
         if (MustBeComplete && Remainder is not null)

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
@@ -12,6 +13,9 @@ internal sealed record TestTotals(string Assembly, TestMethod Test, TestVerdict 
 {
     /// <summary>Its runs under faults, which <see cref="Runs"/> does not count.</summary>
     public FaultTotals Faults { get; init; }
+
+    /// <summary>The bounds on preemptions that it has finished; null if no search of its schedules has begun.</summary>
+    public ScheduleCoverage? Schedules { get; init; }
 
     /// <summary>Whether it got no more seeds after one of its runs was stopped as slow.</summary>
     public bool IsSetAside { get; init; }

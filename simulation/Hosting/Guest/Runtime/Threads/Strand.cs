@@ -25,5 +25,8 @@ internal sealed class Strand(ulong id)
     /// <summary>Reaches a point before a use of the clock. Seeds never choose these, and they do not renumber the other points.</summary>
     public void AdvanceToClock() => _readings++;
 
+    /// <summary>The number of the point at which it continues after its nth interruption in a row. Seeds never choose these.</summary>
+    public long PointOfResumption(int count) => (long)(StableHash.Combine((ulong)Point, (ulong)count) >> 1);
+
     public ulong NextChildId() => StableHash.Combine(id, ++_children);
 }

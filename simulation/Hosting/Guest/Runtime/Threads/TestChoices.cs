@@ -26,6 +26,7 @@ internal sealed class TestChoices : IChoiceSource
     private ScheduleStrategy? _strategy;
     private ReadyList? _ready;
     private int _overtaken;
+    private int? _rival;
 
     /// <param name="run">The run.</param>
     /// <param name="values">Answers the choices that are neither quiet nor picks of ready work; null for the seed.</param>
@@ -47,6 +48,15 @@ internal sealed class TestChoices : IChoiceSource
 
     /// <summary>Whether other work could run instead of the current step.</summary>
     public bool HasReadyWork => _ready?.Count > 0;
+
+    /// <summary>Whether a preemption has chosen the current step.</summary>
+    public bool IsStepChosen { get; private set; }
+
+    /// <summary>The amount of other work that was ready at the latest preemption.</summary>
+    public int Rivals { get; private set; }
+
+    /// <summary>Lets an <see cref="Interruption.Rival"/> run after the current step, whose thread is about to be switched out.</summary>
+    public void SwitchTo(int? rival) => _rival = rival;
 
     /// <summary>Starts the strategy of the seed, unless it has started.</summary>
     public void Explore(ulong seed)
@@ -78,6 +88,13 @@ internal sealed class TestChoices : IChoiceSource
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
     {
         _ready = ready;
+        int? chosen = TakeRival(ready);
+        IsStepChosen = chosen is not null;
+        if (chosen is not null)
+        {
+            return (uint)chosen;
+        }
+
         if (ready.Count > ReadyMax)
         {
             return ordinal % PicksPerOldest == 0 ? 0 : (uint)ready.Count - 1;
@@ -85,6 +102,30 @@ internal sealed class TestChoices : IChoiceSource
 
         int position = _strategy is null ? 0 : (_strategy.Steps < UnfairStepsMax ? _strategy : _fair!).PickNext(ready);
         return (uint)(SwitchedOut is { } task ? RunLast(task.Number, ready, position) : position);
+    }
+
+    // Returns null if the rival does not exist, as after a change of the code. The preemption is then an ordinary switch.
+    private int? TakeRival(ReadyList ready)
+    {
+        if (_rival is not { } rival)
+        {
+            return null;
+        }
+
+        (_rival, Rivals) = (null, ready.Count - 1);
+        if (rival < 0 || rival >= Rivals)
+        {
+            return null;
+        }
+
+        // A timer may have added work behind the preempted thread.
+        int preempted = ready.Count - 1;
+        while (preempted > 0 && ready.TaskAt(preempted) != SwitchedOut!.Number)
+        {
+            preempted--;
+        }
+
+        return rival < preempted ? rival : rival + 1;
     }
 
     private int RunLast(int task, ReadyList ready, int picked)

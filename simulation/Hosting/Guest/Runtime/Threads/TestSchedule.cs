@@ -20,7 +20,8 @@ internal sealed class TestSchedule
     private readonly TestRun _run;
     private readonly TestSession _session;
     private readonly TestChoices _choices;
-    private readonly Dictionary<long, TimeSpan>? _given;
+    private readonly Dictionary<long, Interruption>? _given;
+    private readonly List<long>? _preemptible;
     private readonly InterruptionLog? _log;
     private readonly List<Interruption> _occurred = [];
     private readonly List<(string Test, long Step)> _beginnings = [];
@@ -38,7 +39,8 @@ internal sealed class TestSchedule
         TestRun run = session.Run;
         (_process, _threads, _run, _session) = (process, threads, run, session);
         _choices = (TestChoices)World.Options.Choices!;
-        _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
+        _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point);
+        _preemptible = run.ListsPoints ? [] : null;
         _steered = _given is null && run.Steering is { } steering ? new(steering.Stalls ? SteeredStallsMax : SteeredSwitchesMax) : null;
         _timed = run is { Seed: TestRun.QuietSeed, Tests: [_], NeedsRecording: false } ? new TimedPoints() : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
@@ -72,9 +74,11 @@ internal sealed class TestSchedule
         if (_session.IsInTest && self is { Initializers: 0, Strand: { } strand })
         {
             _usesThreads |= strand.IsCreatedInTest;
-            if (Decide(strand, call: null) is { } stall)
+            TimeSpan? stall = Decide(strand, call: null);
+            ListBeginningOfStep(strand.Point);
+            if (stall is not null)
             {
-                Interrupt(self, stall, call: null, subject: null);
+                Interrupt(self, stall.Value, call: null, subject: null);
             }
 
             _timed?.OnContinue(strand);
@@ -91,9 +95,9 @@ internal sealed class TestSchedule
 
         strand.AdvanceToClock();
         _timed?.OnAccess(strand, label: null);
-        if (_given is { Count: > 0 } && _given.TryGetValue(strand.Point, out TimeSpan stall))
+        if (GivenAt(strand.Point) is { } given)
         {
-            Interrupt(self, stall, call: null, subject: null);
+            Interrupt(self, given.Stall, call: null, subject: null);
         }
     }
 
@@ -116,6 +120,11 @@ internal sealed class TestSchedule
 
         TimeSpan? stall = Decide(strand, call);
         _timed?.OnAccess(strand, label);
+        if (_preemptible is not null && call != ThreadCall.SwitchInPackage && HasRivals())
+        {
+            List(strand.Point);
+        }
+
         if (_steered is not null && _delayed is null && label == _run.Steering!.Place && _steered.TryTake())
         {
             (_delayed, stall) = (strand, _run.Steering.Stalls ? InterruptionDraw.StallMax : TimeSpan.Zero);
@@ -151,13 +160,24 @@ internal sealed class TestSchedule
     public void Interrupt(HostedThread self, TimeSpan stall, ThreadCall? call, object? subject)
     {
         Strand strand = self.Strand!;
-        _occurred.Add(new Interruption(strand.Point, stall));
         _behavior = stall > TimeSpan.Zero ? StableHash.Combine(_behavior, ~(ulong)strand.Point) : _behavior;
         _log?.OnInterrupt(strand, stall, call, subject);
 
         SimulatedTask? own = self.Task;
         self.Task = _choices.SwitchedOut;
-        _threads.Suspend(stall);
+
+        // Preempted threads continue in the order of their preemptions. One that is preempted again at once lets a later one go first.
+        Interruption? next = GivenAt(strand.Point) ?? new Interruption(strand.Point, stall);
+        for (int count = 1; next is not null; count++)
+        {
+            _occurred.Add(next);
+            _choices.SwitchTo(next.Rival);
+            _threads.Suspend(next.Stall);
+            long resumption = strand.PointOfResumption(count);
+            ListBeginningOfStep(resumption);
+            next = GivenAt(resumption);
+        }
+
         self.Task = own;
         _delayed = _delayed == strand ? null : _delayed;
 
@@ -175,6 +195,8 @@ internal sealed class TestSchedule
         IsDeadlock = result.Verdict == TestVerdict.Hung && _process.Races.Deadlocked is not [],
         TimedPoints = _timed?.Choose() ?? [],
         Accesses = _timed?.Accesses ?? 0,
+        Preemptible = _preemptible is null ? null
+            : new([.. _preemptible.Take(PreemptionPoints.PointsMax)], _preemptible.Count > PreemptionPoints.PointsMax, _choices.Rivals),
 
         // Any interruption or order in the failing test may be the deciding one, so a debugger stops before that test.
         Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step
@@ -216,9 +238,26 @@ internal sealed class TestSchedule
     private TimeSpan? Decide(Strand strand, ThreadCall? call)
     {
         strand.Advance();
-        return _draw is not null ? _draw.Next(call, HasRivals())
-            : _given is { Count: > 0 } && _given.TryGetValue(strand.Point, out TimeSpan stall) ? stall
-            : null;
+        return _draw is not null ? _draw.Next(call, HasRivals()) : GivenAt(strand.Point)?.Stall;
+    }
+
+    private Interruption? GivenAt(long point) => _given is { Count: > 0 } ? _given.GetValueOrDefault(point) : null;
+
+    // A preemption that has chosen this step could have chosen each other thread itself.
+    private void ListBeginningOfStep(long point)
+    {
+        if (_session.IsInTest && _choices is { HasReadyWork: true, IsStepChosen: false })
+        {
+            List(point);
+        }
+    }
+
+    private void List(long point)
+    {
+        if (_preemptible is { Count: <= PreemptionPoints.PointsMax })
+        {
+            _preemptible.Add(point);
+        }
     }
 
     // This step may have ended the wait of a blocked thread, which the simulator notices only after the step.

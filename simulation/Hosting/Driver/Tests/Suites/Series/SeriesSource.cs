@@ -21,6 +21,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private const double FaultShare = 3;
     private const double SuspectShare = 0.1;
     private const double MarginShare = 0.5;
+    private const double PreemptionShare = 3;
     private const double RetryPart = 0.3;
 
     private readonly StageClock _time = new(options, clock);
@@ -70,8 +71,11 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
     public RequestSearches Searches { get; private set; } = new(assembly.Path, [], options);
 
-    /// <summary>Whether the search has replaced the seeds of the passing tests.</summary>
-    public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [];
+    /// <summary>One for each test that has had its first run, if the campaign has a bound on preemptions.</summary>
+    public PreemptionSeries[] Bounded { get; private set; } = [];
+
+    /// <summary>Whether a search has replaced the seeds of the passing tests.</summary>
+    public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions;
 
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
@@ -98,7 +102,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         Progressed?.Invoke(Progress);
     }
 
-    /// <summary>After the campaign: adds the runs for margins, stops and reversed races to the series that they have varied.</summary>
+    /// <summary>After the campaign: adds the runs that have varied those of a series, such as for its margin, to that series.</summary>
     public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
 
     public RunCase? Next()
@@ -168,6 +172,11 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         else if (run.Violation is { Class: ViolationClass.Nondeterminism })
         {
             Unrepeated = tried.Tests;
+        }
+
+        if (run.Violation is { Class: ViolationClass.Nondeterminism })
+        {
+            Array.ForEach(Array.FindAll(Bounded, one => tried.Tests.Tests.Contains(one.Origin.Test)), static one => one.Retract());
         }
 
         _runs++;
@@ -304,11 +313,18 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         ];
         (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
 
+        if (options.Preemptions is { } bound)
+        {
+            Bounded = [.. OwnTests.Where(static test => test.Quiet is not null).Select(test => new PreemptionSeries(test, bound))];
+            _variants.AddRange(Bounded.Select(static series => ((RunSeries)series.Origin, (RunSeries)series)));
+        }
+
         // Only further runs show whether a test that has failed is flaky.
         IEnumerable<RunSeries> failing =
             orders.OfType<PrerequisiteSeries>().SelectMany(series => _solos[series.Test].Prepend<RunSeries>(series));
-        return OmitsSeeds ? [new(FaultShare, faults), new(SoloShare, failing)]
-            : [new(FaultShare, faults), _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
+        SeriesShare[] searches = [new(FaultShare, faults), new(PreemptionShare, Bounded)];
+        return OmitsSeeds ? [.. searches, new(SoloShare, failing)]
+            : [.. searches, _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
     }
 
     // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.

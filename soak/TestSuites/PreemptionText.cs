@@ -1,0 +1,48 @@
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Simulation.Strategies;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>Says which bound on preemptions each test has finished, and what such a bound leaves out.</summary>
+internal static class PreemptionText
+{
+    private static readonly string[] Limits =
+    [
+        "A preemption lets another ready thread run: where a thread starts or continues, or before your code uses a field, an array",
+        "element, a collection or a lock. Not covered: preemptions inside .NET, packages, static constructors and shared fixtures;",
+        "a timer that overtakes a slow thread; reordered memory accesses. Seed 0 fixes the pool, the date and random values.",
+    ];
+
+    /// <summary>Returns no lines unless the campaign had a bound.</summary>
+    public static IEnumerable<string> Lines(SuiteReport report)
+    {
+        if (report.Preemptions is not { } bound)
+        {
+            return [];
+        }
+
+        IEnumerable<string> tests = report.Tests.Where(static test => test.Quiet != TestVerdict.Skipped)
+            .Select(test => $"  {TestText.Line(test.Test.Name)} {Describe(test.Schedules, bound)}");
+        return [$"Schedules with at most {Quantity.Count(bound, "preemption")}:", .. tests, .. Limits];
+    }
+
+    /// <summary>A sentence without its subject, the test.</summary>
+    public static string Describe(ScheduleCoverage? coverage, int bound)
+    {
+        string obstacle = coverage?.Obstacle ?? "the search was stopped early";
+        if (coverage?.Bound is not { } finished)
+        {
+            return $"finished no bound: {obstacle}.";
+        }
+
+        string schedules = coverage.Schedules == 1 ? "its one schedule passes" : $"all {Quantity.Count(coverage.Schedules)} schedules pass";
+        if (!coverage.Covers(bound))
+        {
+            return $"finished only the bound {finished}: {schedules}, but {obstacle}.";
+        }
+
+        return $"finished the bound {bound}: {schedules}.{(coverage.IsComplete ? " No schedule has more preemptions." : string.Empty)}";
+    }
+}
