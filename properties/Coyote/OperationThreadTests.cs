@@ -1,0 +1,59 @@
+using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Tests.Engine.Threads;
+using Xunit;
+
+namespace SimGraph.Coyote.Tests;
+
+/// <summary>Operations share threads, which neither Coyote nor a scenario can tell from its schedule.</summary>
+public sealed class OperationThreadTests
+{
+    private const int Tasks = 3;
+    private const int Rounds = 20;
+    private const int Schedules = 12;
+
+    [Fact]
+    public void Shared_threads_run_the_same_schedules_as_a_thread_for_each_operation()
+    {
+        (string shared, int fewThreads) = Run(reusesThreads: true);
+        (string separate, int manyThreads) = Run(reusesThreads: false);
+        Assert.Equal(separate, shared);
+        Assert.Equal(separate.Length, manyThreads);
+
+        Assert.InRange(fewThreads, 1, manyThreads / 5);
+    }
+
+    // Returns the order in which the tasks took a lock, and the number of threads on which they did.
+    private static (string Order, int Threads) Run(bool reusesThreads)
+    {
+        string order = string.Empty;
+        var threads = new SortedSet<string>(StringComparer.Ordinal);
+        OperationHooks.ReusesThreads = reusesThreads;
+        try
+        {
+            CoyoteOutcome outcome = CoyoteRunner.Search("order of locks", Schedules, async () =>
+            {
+                object gate = new();
+                async Task TakeTurnsAsync(int task)
+                {
+                    for (int round = 0; round < Rounds; round++)
+                    {
+                        await Task.Yield();
+                        lock (gate)
+                        {
+                            order += (char)('a' + task);
+                            threads.Add(Thread.CurrentThread.Name!);
+                        }
+                    }
+                }
+
+                await Task.WhenAll(Enumerable.Range(0, Tasks).Select(task => Task.Run(() => TakeTurnsAsync(task))).ToArray());
+            });
+            Assert.Null(outcome.Bug);
+            return (order, threads.Count);
+        }
+        finally
+        {
+            OperationHooks.ReusesThreads = true;
+        }
+    }
+}
