@@ -1,10 +1,12 @@
 using System.CommandLine;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Suites;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph coyote</c>: runs scenarios with every choice made by Coyote's engine.</summary>
+/// <summary><c>simgraph coyote</c>: runs scenarios, or the threads of three nodes, with every choice made by Coyote's engine.</summary>
 internal static class CoyoteCommand
 {
     public const string Name = "coyote";
@@ -15,11 +17,13 @@ internal static class CoyoteCommand
         """
         Lets Coyote make every choice of simulated runs, with seeds of its own. A failed run is kept as a recording and as
         Coyote's trace; `repro` replays both.
-        Tests in which Coyote controls tasks and locks: `dotnet test --project properties/Coyote`. Exit codes are those of `run`.
+        With --three-nodes, in a checkout of SimGraph, Coyote instead controls the tasks and locks of three real nodes. It samples
+        schedules of election, replication and shutdown, and counts the distinct states of the nodes. Exit codes are those of `run`.
         """;
 
     public static Example[] Examples { get; } =
     [
+        new("simgraph coyote --three-nodes --time 10m", "schedules of the threads of three nodes, and the states that they reach"),
         new("simgraph coyote --runs 1000", "elections, replication and shutdowns under Coyote's random choices"),
         new(
             "simgraph coyote --strategy q-learning --scenario mailboxes",
@@ -53,17 +57,25 @@ internal static class CoyoteCommand
             "Folder for the recording, Coyote's trace and its report of the run that failed.");
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
+        var cluster = new CoyoteClusterArguments([what.Scenario, what.Assembly, profile, strategy, runs]);
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, strategy, runs, from, artifacts };
-        command.SetAction(parsed =>
+        cluster.AddTo(command);
+        command.SetAction(async (parsed, _) =>
         {
+            string folder = parsed.GetRequiredValue(artifacts);
+            if (cluster.Of(parsed) is (TimeSpan time, int jobs))
+            {
+                SuiteProgram program = await SuiteProgram.BuildAsync(TestSuite.Find(Name)!, options: null, terminal, folder);
+                return await new CoyoteClusterRun(program, ClusterSubject.All, terminal).ExploreAsync(time, jobs, parsed.GetValue(from));
+            }
+
             var options = new CoyoteOptions
             {
                 Strategy = CoyoteStrategies.Parse(parsed.GetRequiredValue(strategy)),
                 Runs = parsed.GetValue(runs),
                 Seed = parsed.GetValue(from),
             };
-            IScenario wanted = what.Of(parsed).Wanted;
-            return new CoyoteRun(wanted, parsed.GetRequiredValue(profile), options, terminal).Explore(parsed.GetRequiredValue(artifacts));
+            return new CoyoteRun(what.Of(parsed).Wanted, parsed.GetRequiredValue(profile), options, terminal).Explore(folder);
         });
         return command;
     }

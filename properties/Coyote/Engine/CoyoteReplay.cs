@@ -18,13 +18,13 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string VerdictFile)
             : null;
 
     /// <summary>Writes a failing schedule to a file that <c>simgraph repro</c> accepts.</summary>
-    internal static string Write(string name, string trace, string? input = null)
+    internal static string Write(string name, string trace, string? input = null, string ending = CoyoteTrace.FileEnding)
     {
         Assembly program = typeof(CoyoteReplay).Assembly;
         string folder = CoyoteTrace.Setting(CoyoteTrace.FolderVariable) is { Length: > 0 } chosen ? chosen
             : Path.Combine(AppContext.BaseDirectory, "coyote-traces");
         Directory.CreateDirectory(folder);
-        string file = Path.Combine(folder, $"{name.Replace(' ', '-')}.trace");
+        string file = Path.Combine(folder, name.Replace(' ', '-') + ending);
         File.WriteAllText(file, new CoyoteTrace
         {
             Program = program.GetName().Name!,

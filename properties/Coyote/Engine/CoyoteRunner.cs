@@ -26,11 +26,13 @@ internal static class CoyoteRunner
     private static uint Factor => ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1);
 
     /// <summary>Runs the scenario on the given number of schedules, times the factor, and fails with the bug report if one fails.</summary>
-    internal static CoyoteOutcome Explore(string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null)
+    /// <remarks>A session reports the states that the scenario adds to <c>states</c>.</remarks>
+    internal static CoyoteOutcome Explore(
+        string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null, VisitedStates? states = null)
     {
         if (SuiteExploration.Current is { } session)
         {
-            return Serve(session, name, schedules, scenario, limits ?? new CoyoteLimits());
+            return Serve(session, name, schedules, scenario, limits ?? new CoyoteLimits(), states);
         }
 
         CoyoteOutcome outcome = Search(name, schedules, scenario, limits);
@@ -73,11 +75,12 @@ internal static class CoyoteRunner
         if (SuiteExploration.Current is { } session)
         {
             // The caller of a search checks the outcome, so a session can use only the searches that are known to fail.
-            return name.StartsWith("planted", StringComparison.Ordinal) ? Serve(session, name, schedules, scenario, limits)
+            return name.StartsWith("planted", StringComparison.Ordinal) ? Serve(session, name, schedules, scenario, limits, states: null)
                 : CoyoteOutcome.Nothing(seed: 0);
         }
 
-        CoyoteOutcome outcome = SearchFrom(FirstSeed, checked(CountOf(schedules) * Factor), name, scenario, limits, input);
+        CoyoteOutcome outcome = SearchFrom(FirstSeed, checked(CountOf(schedules) * Factor), scenario, limits);
+        outcome = outcome with { TraceFile = outcome.Trace is null ? null : CoyoteReplay.Write(name, outcome.Trace, input) };
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{name}: {outcome.Schedules} schedules from seed {outcome.Seed}, {outcome.Paths} distinct for their engine, longest "
                 + $"{outcome.LongestSteps} steps");
@@ -86,32 +89,31 @@ internal static class CoyoteRunner
 
     /// <summary>Replays the schedule of a trace.</summary>
     internal static CoyoteOutcome Replay(Func<Task> scenario, string trace, CoyoteLimits? limits = null) =>
-        Run(Strict(limits ?? new CoyoteLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
+        Run(Strict(limits ?? new CoyoteLimits()).WithReproducibleTrace(trace), scenario);
 
     private static uint CountOf(int schedules) => (uint)Math.Max(1, schedules / CoyoteMode.SchedulesDivisor);
 
     // The session ignores the test's later assertions: their thresholds on the share of schedules hold for the fixed seed, but not for
     // every seed.
-    private static CoyoteOutcome Serve(SuiteExploration session, string name, int schedules, Func<Task> scenario, CoyoteLimits limits)
+    private static CoyoteOutcome Serve(
+        SuiteExploration session, string name, int schedules, Func<Task> scenario, CoyoteLimits limits, VisitedStates? states)
     {
         session.Serve(name, seed =>
         {
-            CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), name, scenario, limits, input: null);
-            string? trace = Path.ChangeExtension(outcome.TraceFile, $"{outcome.Seed}.trace");
-            if (trace is not null)
-            {
-                // A later batch must not overwrite it.
-                File.Move(outcome.TraceFile!, trace, overwrite: true);
-            }
+            CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), scenario, limits);
 
+            // Neither a later batch nor another process must overwrite it.
+            string? trace = outcome.Trace is null ? null : CoyoteReplay.Write(name, outcome.Trace, ending: $".{outcome.Seed}.trace");
             string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
-            return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace));
+            return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
+            {
+                States = states?.TakeNew() ?? [],
+            };
         });
         return CoyoteOutcome.Nothing(seed: 0);
     }
 
-    private static CoyoteOutcome SearchFrom(
-        uint seed, uint wanted, string name, Func<Task> scenario, CoyoteLimits limits, string? input)
+    private static CoyoteOutcome SearchFrom(uint seed, uint wanted, Func<Task> scenario, CoyoteLimits limits)
     {
         var outcome = CoyoteOutcome.Nothing(seed);
         while (outcome.Bug is null && outcome.Schedules < wanted)
@@ -120,7 +122,7 @@ internal static class CoyoteRunner
             Configuration configuration = Strict(limits)
                 .WithTestingIterations(Math.Min((uint)limits.SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
-            outcome = outcome.Then(Run(configuration, scenario, name, input));
+            outcome = outcome.Then(Run(configuration, scenario));
         }
 
         return outcome;
@@ -132,10 +134,11 @@ internal static class CoyoteRunner
         .WithMaxSchedulingSteps(limits.UnfairSteps, limits.Steps)
         .WithLivenessTemperatureThreshold(limits.PromiseSteps)
         .WithMemoryAccessRaceCheckingEnabled(limits.SwitchesAtFields)
+        .WithTraceAnalysisEnabled(false)
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
-    private static CoyoteOutcome Run(Configuration configuration, Func<Task> scenario, string? traceName, string? input = null)
+    private static CoyoteOutcome Run(Configuration configuration, Func<Task> scenario)
     {
         using var engine = TestingEngine.Create(configuration, scenario);
         using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
@@ -143,7 +146,6 @@ internal static class CoyoteRunner
         engine.Run();
         TestReport report = engine.TestReport;
         bool failed = report.NumOfFoundBugs > 0;
-        string? file = failed && traceName is not null ? CoyoteReplay.Write(traceName, engine.ReproducibleTrace, input) : null;
         return new CoyoteOutcome
         {
             Seed = configuration.RandomGeneratorSeed ?? 0,
@@ -153,7 +155,6 @@ internal static class CoyoteRunner
             Unfinished = report.MaxFairStepsHitInFairTests + report.MaxUnfairStepsHitInUnfairTests,
             Bug = failed ? report.BugReports.First() : null,
             Trace = failed ? engine.ReproducibleTrace : null,
-            TraceFile = file,
         };
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using Xunit;
@@ -8,8 +9,9 @@ namespace SimGraph.Coyote.Tests.Nodes;
 /// What the nodes and clients of one schedule have reported. Each write creates a graph node with a label of its own. No lock is needed:
 /// Coyote does not switch threads at plain fields or sorted collections.
 /// </summary>
-internal sealed class ClusterHistory : IProbes
+internal sealed class ClusterHistory(VisitedStates visited) : IProbes
 {
+    private readonly MemberState[] _members = new MemberState[3];
     private readonly SortedDictionary<ulong, int> _leaders = [];
     private readonly SortedDictionary<ulong, UInt128> _digests = [];
     private readonly SortedDictionary<string, ElementId> _acknowledged = new(StringComparer.Ordinal);
@@ -43,6 +45,19 @@ internal sealed class ClusterHistory : IProbes
     public bool Buggify(string site) => false;
 
     internal bool HasReached(string name) => _reached.Contains(name);
+
+    /// <summary>Counts the state of the cluster, which consists of those of its members.</summary>
+    internal void Changed(int node, MemberState state)
+    {
+        _members[node - 1] = state;
+        ulong hash = 0;
+        foreach (MemberState member in _members)
+        {
+            hash = member.AddTo(hash);
+        }
+
+        visited.Add(hash);
+    }
 
     internal void Elected(int node, ulong term)
     {

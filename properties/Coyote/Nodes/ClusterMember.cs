@@ -27,7 +27,17 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
 
     internal LogPosition LastApplied { get; private set; }
 
-    internal ulong LastPersisted { get; private set; }
+    internal ulong LastPersisted => State.Persisted;
+
+    internal MemberState State
+    {
+        get;
+        private set
+        {
+            field = value;
+            history.Changed(Id.Value, value);
+        }
+    }
 
     /// <summary>Whether a backup, a transfer or a query holds a snapshot of the state.</summary>
     internal bool IsFrozen => _state?.Unreleased.Snapshots > 0;
@@ -35,17 +45,23 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     /// <summary>Receives the changes of the graph from the next start on.</summary>
     internal IGraphChangeSink? Changes { get; set; }
 
-    public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Observe(state);
+    public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
+    {
+        MemberLife life = State.Life == MemberLife.Starting ? MemberLife.Running : State.Life;
+        State = State with { Life = life, Term = hard.Term, Persisted = last.Index };
+        Observe(state);
+    }
 
     public override void Applied(LogEntry entry, ReplicatedStateMachine state) => Observe(state);
 
     public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state) => Observe(state);
 
     public override void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries) =>
-        LastPersisted = entries.Count > 0 ? entries[^1].Index : LastPersisted;
+        State = State with { Persisted = entries.Count > 0 ? entries[^1].Index : LastPersisted };
 
     public override void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
     {
+        State = State with { Role = role, Term = term, Leader = leader?.Value ?? 0 };
         if (role == ConsensusRole.Leader)
         {
             history.Elected(Id.Value, term);
@@ -54,6 +70,7 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
 
     internal Task StartAsync()
     {
+        State = State with { Life = MemberLife.Starting, Role = ConsensusRole.Follower, Leader = 0 };
         _node = new ReplicaNode(machine, options, Changes is null ? this : new ChangeTap(Changes, this));
         return _node.StartAsync(CancellationToken.None);
     }
@@ -61,7 +78,9 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     /// <summary>Checks for leftovers as soon as the stop returns, before a late task has time to end.</summary>
     internal async Task StopAsync()
     {
+        State = State.Life == MemberLife.Stopped ? State : State with { Life = MemberLife.Stopping };
         await Node.StopAsync();
+        State = State with { Life = MemberLife.Stopped, Role = ConsensusRole.Follower, Leader = 0 };
         machine.AssertStopped();
         await Node.Completion;
     }
@@ -80,6 +99,7 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     {
         _state = state;
         LastApplied = state.Applied;
+        State = State with { Applied = LastApplied.Index };
         history.CheckState(LastApplied.Index, state.Digest);
     }
 }

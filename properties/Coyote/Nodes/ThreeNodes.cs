@@ -17,8 +17,9 @@ internal sealed class ThreeNodes
     private readonly List<ClusterWriter> _writers = [];
     private readonly List<Task> _work = [];
 
-    internal ThreeNodes(int flushEntries)
+    internal ThreeNodes(int flushEntries, VisitedStates visited)
     {
+        History = new ClusterHistory(visited);
         Driver = new ScheduleDriver(_site);
         ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, 3)
             .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
@@ -28,7 +29,7 @@ internal sealed class ThreeNodes
 
     internal ScheduleDriver Driver { get; }
 
-    internal ClusterHistory History { get; } = new();
+    internal ClusterHistory History { get; }
 
     internal ImmutableArray<ClusterMember> Members { get; }
 
@@ -49,6 +50,12 @@ internal sealed class ThreeNodes
 
     /// <summary>Starts a majority or all members, and waits until they have applied the first entry of a new leader.</summary>
     internal Task StartAsync(ImmutableArray<ClusterMember> members) => JoinAsync(members, History.Term + 1);
+
+    /// <summary>Starts all members, and returns before any has a leader.</summary>
+    internal Task StartWithoutLeaderAsync() => ScheduleDriver.WithoutPreemptionAsync(() => StartEachAsync(Members));
+
+    /// <summary>Runs until the concurrent work has ended.</summary>
+    internal Task FinishWorkAsync(string expected) => Driver.FinishAsync(expected, _work.ToArray());
 
     /// <summary>Adds a client whose session is open, and whose first write is acknowledged.</summary>
     internal async Task<ClusterWriter> AddWriterAsync()
@@ -89,7 +96,7 @@ internal sealed class ThreeNodes
             .. _writers.Select(writer => Task.Run(writer.StopAsync)),
         ];
         await Driver.FinishAsync("every stop returns", stops);
-        await Driver.FinishAsync("every call ends after the stop", _work.ToArray());
+        await FinishWorkAsync("every call ends after the stop");
         _site.AssertNothingLeft();
         foreach (ClusterMember member in Members)
         {
@@ -113,13 +120,17 @@ internal sealed class ThreeNodes
 
     private Task JoinAsync(ImmutableArray<ClusterMember> members, ulong term) => ScheduleDriver.WithoutPreemptionAsync(async () =>
     {
+        await StartEachAsync(members);
+        Driver.RunUntil("the nodes follow a leader", () => History.Term >= term && members.All(member => member.LastApplied.Term >= term));
+    });
+
+    private async Task StartEachAsync(ImmutableArray<ClusterMember> members)
+    {
         foreach (ClusterMember member in members)
         {
             await Driver.FinishAsync("a node starts", member.StartAsync());
         }
-
-        Driver.RunUntil("the nodes follow a leader", () => History.Term >= term && members.All(member => member.LastApplied.Term >= term));
-    });
+    }
 
     private static ReplicaOptions OptionsOf(NodeId self, ImmutableSortedDictionary<NodeId, NetworkAddress> members) => new()
     {

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Results;
 
@@ -15,6 +17,10 @@ internal sealed record TurnResult(
 
     /// <summary>See <see cref="CampaignReport.CountersAndFaults"/>. Only the <see cref="Premises"/> among them are stored.</summary>
     public IReadOnlyDictionary<string, long> Counters { get; init; } = new Dictionary<string, long>();
+
+    /// <summary>Hashes of the states that a test under Coyote has reached. They are neither stored nor sent by workers.</summary>
+    [JsonIgnore]
+    public ImmutableHashSet<ulong> States { get; init; } = [];
 
     public static TurnResult Of(CampaignReport report) => new(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
@@ -35,6 +41,7 @@ internal sealed record TurnResult(
         [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
     {
         NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
+        States = States.Union(next.States),
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
     };
 }

@@ -30,22 +30,35 @@ internal sealed class SuiteProgram
     /// <param name="suite">What to build.</param>
     /// <param name="options">Those of the session; null outside of one.</param>
     /// <param name="terminal">Shows the progress.</param>
+    /// <param name="traceFolder">Receives failing schedules outside of a session. The default is in the folder of the program.</param>
     /// <exception cref="UsageException">This is no checkout, or the program does not build or start.</exception>
-    public static async Task<SuiteProgram> BuildAsync(TestSuite suite, SoakOptions? options, Terminal terminal)
+    public static async Task<SuiteProgram> BuildAsync(TestSuite suite, SoakOptions? options, Terminal terminal, string? traceFolder = null)
     {
         var project = TestProgram.Of(suite.Program, TestProgram.OwnConfiguration);
         terminal.Out.WriteLine($"Building {suite.Program}");
         await project.BuildAsync(terminal.Interrupted);
-        string assembly = project.Find();
+        return await OpenAsync(suite, project.Find(), options, terminal, traceFolder);
+    }
+
+    /// <summary>Lists the tests of a program that is already built.</summary>
+    /// <exception cref="UsageException">The program does not start.</exception>
+    public static async Task<SuiteProgram> OpenAsync(
+        TestSuite suite, string assembly, SoakOptions? options, Terminal terminal, string? traceFolder)
+    {
         Dictionary<string, string?> variables = options?.Limits ?? [];
-        variables[CoyoteTrace.FolderVariable] = options is null ? null : Path.GetFullPath(options.Folder);
+        variables[CoyoteTrace.FolderVariable] = (options?.Folder ?? traceFolder) is { } folder ? Path.GetFullPath(folder) : null;
         variables[CoyoteTrace.ReplayVariable] = null;
         var program = new SuiteProgram(suite, new ChildCommand(
             ChildCommand.Dotnet, [assembly, "-noColor", "-parallelMode", "none"], Path.GetDirectoryName(assembly)!,
             (options?.RunTimeout ?? Grace) + Grace) { Environment = variables });
 
         // xunit returns 1 because tests that only report their names fail their own assertions.
-        (SuiteReply[] replies, ChildResult listed) = await program.CallAsync([], processor: 0, terminal.Interrupted);
+        (SuiteReply[] replies, ChildResult? listed) = await program.CallAsync([], processor: 0, terminal.Interrupted);
+        if (listed is null)
+        {
+            throw new OperationCanceledException(terminal.Interrupted);
+        }
+
         Array.ForEach(replies, reply => program._methods.Add(reply.Test, reply.Method));
         return replies.Length > 0 && listed.ExitCode is 0 or 1 ? program
             : throw new UsageException($"{assembly} does not list its tests: {listed.Explanation}");
@@ -62,13 +75,22 @@ internal sealed class SuiteProgram
     /// </summary>
     public async Task<List<(Turn Turn, TurnResult Result)>> RunAsync(Turn[] turns, int processor, CancellationToken cancellation)
     {
-        (SuiteReply[] replies, ChildResult child) = await CallAsync(turns, processor, cancellation);
+        List<(Turn Turn, TurnResult Result)> results = await RunUntilInterruptedAsync(turns, processor, cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return results;
+    }
+
+    /// <summary>Like <see cref="RunAsync"/>, but after an interrupt it returns the batches that had ended.</summary>
+    public async Task<List<(Turn Turn, TurnResult Result)>> RunUntilInterruptedAsync(
+        Turn[] turns, int processor, CancellationToken cancellation)
+    {
+        (SuiteReply[] replies, ChildResult? child) = await CallAsync(turns, processor, cancellation);
         ILookup<string, SuiteReply> byTest = replies.ToLookup(static reply => reply.Test);
         return [.. turns.Where(turn => byTest.Contains(turn.Profile)).DefaultIfEmpty(turns[0])
             .Select(turn => (turn, ResultOf(turn, [.. byTest[turn.Profile]], child)))];
     }
 
-    private static TurnResult ResultOf(Turn turn, SuiteReply[] replies, ChildResult child)
+    private static TurnResult ResultOf(Turn turn, SuiteReply[] replies, ChildResult? child)
     {
         TurnResult result = TurnResult.Empty;
         void Add(SuiteBatch batch, TimeSpan cpuTime) => result = result.Plus(TurnResult.Empty with
@@ -76,6 +98,7 @@ internal sealed class SuiteProgram
             Runs = batch.Runs,
             VirtualTime = batch.VirtualTime,
             CpuTime = cpuTime,
+            States = [.. batch.States],
             Violations = batch.Failure is { } failure ? [ViolationOf(turn.Profile, turn.FromSeed + (ulong)result.Runs, failure)] : [],
         });
 
@@ -84,7 +107,7 @@ internal sealed class SuiteProgram
             Add(reply.Batch!, reply.CpuTime);
         }
 
-        if (replies is not [.., { IsLast: true }])
+        if (child is not null && replies is not [.., { IsLast: true }])
         {
             string output = string.Join('\n', child.Error.Take(12).Concat(child.Out.TakeLast(30)));
             SuiteFailure failure = child.TimedOut
@@ -106,7 +129,8 @@ internal sealed class SuiteProgram
         Artifact = failure.Trace is { } trace ? Path.GetRelativePath(Environment.CurrentDirectory, trace) : null,
     };
 
-    private async Task<(SuiteReply[] Replies, ChildResult Child)> CallAsync(Turn[] turns, int processor, CancellationToken cancellation)
+    // The child is null after an interrupt.
+    private async Task<(SuiteReply[] Replies, ChildResult? Child)> CallAsync(Turn[] turns, int processor, CancellationToken cancellation)
     {
         string file = Path.GetTempFileName();
         try
@@ -122,10 +146,18 @@ internal sealed class SuiteProgram
                     [SuiteRequest.Variable] = JsonSerializer.Serialize(request),
                 },
             };
-            ChildResult child = await ChildProcess.RunAsync(command, cancellation);
+            ChildResult? child = null;
+            try
+            {
+                child = await ChildProcess.RunAsync(command, cancellation);
+            }
+            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+            {
+                // The process has been killed, and its replies still count.
+            }
 
             // A process that is killed can leave an incomplete last line.
-            string[] lines = (await File.ReadAllTextAsync(file, cancellation)).Split('\n')[..^1];
+            string[] lines = (await File.ReadAllTextAsync(file, CancellationToken.None)).Split('\n')[..^1];
             return ([.. lines.Select(static line => JsonSerializer.Deserialize<SuiteReply>(line)!)], child);
         }
         finally

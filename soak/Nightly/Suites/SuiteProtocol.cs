@@ -29,7 +29,11 @@ internal sealed record SuiteReply(string Test, string Method)
 /// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure. A batch depends only on its seed. A single
 /// schedule does not, because Coyote's strategies learn from the earlier ones.
 /// </summary>
-internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure);
+internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure)
+{
+    /// <summary>Hashes of the states that no earlier batch of this process has reached, if the test counts states.</summary>
+    public IReadOnlyList<ulong> States { get; init; } = [];
+}
 
 /// <summary>What ended a batch.</summary>
 /// <param name="Message">For the report.</param>

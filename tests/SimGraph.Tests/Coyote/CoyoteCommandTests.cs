@@ -55,6 +55,11 @@ public sealed class CoyoteCommandTests
     [InlineData("coyote --scenario nothing")]
     [InlineData("coyote --scenario sound --strategy wild")]
     [InlineData("coyote --scenario sound --runs 0")]
+    [InlineData("coyote --scenario sound --time 1s")]
+    [InlineData("coyote --scenario sound --jobs 2")]
+    [InlineData("coyote --three-nodes --scenario sound")]
+    [InlineData("coyote --three-nodes --runs 5")]
+    [InlineData("coyote --three-nodes --time soon")]
     [InlineData("repro missing.trace --scenario sound")]
     public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
         CommandRun.Of(Scenarios, line.Split(' ')).AssertIsUsageError();

@@ -1,5 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Processes;
@@ -86,6 +88,40 @@ public sealed class SuiteTests : IDisposable
         });
     }
 
+    [Fact]
+    public async Task The_search_of_three_nodes_reports_the_schedules_and_states_of_each_subject()
+    {
+        string report = await RunAsync(0, "coyote", "--three-nodes", "--time", "1ms", "--jobs", "1");
+        Assert.Matches(@"(?m)^election +24 +[\d,]{3,} .*\nreplication +24 +[\d,]{3,} .*\nshutdown +36 +[\d,]{3,} ", report);
+        Assert.Contains("The schedules are a sample", report);
+    }
+
+    [Fact]
+    public async Task A_failure_ends_the_search_of_three_nodes_and_both_of_its_commands_repeat_it()
+    {
+        using var output = new StringWriter();
+        CoyoteClusterRun run = await SearchOfAsync("planted-lost-wakeup", output, TestContext.Current.CancellationToken);
+        Assert.Equal(3, await run.ExploreAsync(TimeSpan.FromHours(1), jobs: 2, firstSeed: 1));
+        Assert.Equal(2, Directory.GetFiles(PathOf("artifacts"), "*.trace").Length);
+
+        MatchCollection repeats = Regex.Matches(output.ToString(), @" repro (\S+)( --scenario \S+)?");
+        Assert.Equal(2, repeats.Count);
+        Assert.Contains("Deadlock", await RunAsync(3, "repro", Path.GetFullPath(repeats[0].Groups[1].Value)));
+        Assert.Contains("Deadlock", await RunAsync(3, repeats[1].Value.Trim().Split(' ')));
+    }
+
+    [Fact]
+    public async Task An_interrupted_search_of_three_nodes_reports_no_crash()
+    {
+        using var output = new StringWriter();
+        using var interrupt = new CancellationTokenSource();
+        CoyoteClusterRun run = await SearchOfAsync("cluster-election", output, interrupt.Token);
+        Task<int> search = run.ExploreAsync(TimeSpan.FromHours(1), jobs: 1, firstSeed: 1);
+        await interrupt.CancelAsync();
+        Assert.Equal(130, await search);
+        Assert.Contains("Interrupted. No violation so far.", output.ToString());
+    }
+
     [Theory]
     [InlineData("soak --scenario stops/Nothing", "stops has no test 'Nothing'; there are: AuditLog, ")]
     [InlineData("soak --scenario coyote-memory", "has no test program")]
@@ -113,6 +149,15 @@ public sealed class SuiteTests : IDisposable
         Assert.Equal($"t ({detail})", SuiteSignature.Of("t", new SuiteFailure(message)));
 
     private string PathOf(string file) => Path.Join(_checkout.Path, file);
+
+    private async Task<CoyoteClusterRun> SearchOfAsync(string test, TextWriter output, CancellationToken interrupt)
+    {
+        TestSuite suite = TestSuite.Find("coyote")!;
+        var terminal = Terminal.Of(output, output, isInteractive: false, interrupt);
+        string assembly = new TestProgram(suite.Program, TestProgram.OwnConfiguration, PathOf("properties/coyote")).Find();
+        SuiteProgram program = await SuiteProgram.OpenAsync(suite, assembly, options: null, terminal, PathOf("artifacts"));
+        return new CoyoteClusterRun(program, [new ClusterSubject("subject", [test])], terminal);
+    }
 
     private async Task<string> RunAsync(int exitCode, params string[] arguments)
     {
