@@ -19,6 +19,9 @@ internal sealed class PropertyCheck<TPlan>(Arbitrary<TPlan> plans, Func<TPlan, R
     /// <summary>Called with the result of each generated plan, but not for shrunk ones.</summary>
     public Action<RunResult>? OnResult { get; init; }
 
+    /// <summary>Runs each generated plan, perhaps several times, and returns the result that counts.</summary>
+    public Func<Func<RunResult>, RunResult>? Trial { get; init; }
+
     /// <summary>Returns the first violation with its smallest plan, or null if all plans pass.</summary>
     public (TPlan Plan, Violation Violation)? FindFailure(ulong seed, int count)
     {
@@ -52,7 +55,7 @@ internal sealed class PropertyCheck<TPlan>(Arbitrary<TPlan> plans, Func<TPlan, R
 
     private Violation? RunGenerated(TPlan plan)
     {
-        RunResult result = run(plan);
+        RunResult result = Trial is null ? run(plan) : Trial(() => run(plan));
         OnResult?.Invoke(result);
         return result.Violation;
     }

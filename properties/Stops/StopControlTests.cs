@@ -1,4 +1,5 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -26,6 +27,8 @@ public sealed class StopControlTests
     [InlineData(nameof(Promise.StartIsRefused), "a start after the stop succeeded")]
     [InlineData(nameof(Promise.EveryCallCompletes), "a call is still pending")]
     [InlineData(nameof(Promise.UseIsRefused), "an operation after the stop succeeded")]
+    [InlineData(nameof(Promise.WaitsHaveTokens), "waits for a lock with a token that can never be cancelled")]
+    [InlineData(nameof(Promise.LeasesEnd), "never released: a callback on a token")]
     public void A_component_that_breaks_a_promise_is_found(string promise, string found)
     {
         var plan = new StopPlan(
@@ -36,6 +39,14 @@ public sealed class StopControlTests
 
         Assert.Equal(found.Length > 0, violation is not null);
         Assert.Contains(found, violation?.Message ?? string.Empty, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_inner_stop_that_is_not_awaited_is_found_although_it_has_nothing_to_wait_for()
+    {
+        var subject = new Subject(Promise.InnerStopsAreAwaited);
+        string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
+        Assert.Matches("(?s)still alive: Timer.*HasSlowInnerStops = True", failure);
     }
 
     [Fact]
@@ -59,6 +70,9 @@ public sealed class StopControlTests
         StartIsRefused,
         EveryCallCompletes,
         UseIsRefused,
+        WaitsHaveTokens,
+        LeasesEnd,
+        InnerStopsAreAwaited,
     }
 
     private sealed class Subject(Promise broken) : StopSubject
@@ -81,6 +95,8 @@ public sealed class StopControlTests
         private readonly TaskScope _scope = new(platform.Tasks, "control");
         private readonly TaskScope _forgotten = new(platform.Tasks, "forgotten");
         private readonly TaskCompletionSource _never = new();
+        private readonly TaskScope _idle = new(platform.Tasks, "idle");
+        private readonly AsyncLock _lock = new();
         private ITimer? _timer;
         private IFile? _file;
         private int _stops;
@@ -113,6 +129,13 @@ public sealed class StopControlTests
                 await _never.Task;
             }
 
+            (await _lock.EnterAsync(broken == Promise.WaitsHaveTokens ? CancellationToken.None : StopLab.Uncancelled)).Dispose();
+            TokenSubscription subscription = StopLab.Uncancelled.Subscribe(static _ => { }, null);
+            if (broken != Promise.LeasesEnd)
+            {
+                subscription.Dispose();
+            }
+
             if (IsStopped && broken != Promise.UseIsRefused)
             {
                 throw new OperationCanceledException("it is stopped");
@@ -134,9 +157,11 @@ public sealed class StopControlTests
 
             if ((broken == Promise.EndsInTime && _stops == 1) || (broken == Promise.SecondIsFree && _stops > 2))
             {
-                await platform.Clock.DelayAsync(broken == Promise.EndsInTime ? 2 * Bound : Bound / 2, CancellationToken.None);
+                await platform.Clock.DelayAsync(broken == Promise.EndsInTime ? 2 * Bound : Bound / 2, StopLab.Uncancelled);
             }
 
+            Task inner = _idle.StopAsync();
+            await (broken == Promise.InnerStopsAreAwaited ? Task.CompletedTask : inner);
             await _scope.StopAsync(Bound);
             if (broken != Promise.TimersEnd)
             {

@@ -37,4 +37,7 @@ internal enum StopFault
 
     /// <summary>The disk is full.</summary>
     FullDisk,
+
+    /// <summary>One of the first disk calls fails, so that a start must release what it has opened so far.</summary>
+    FailedStart,
 }

@@ -5,15 +5,29 @@ using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Tests.Simulation;
+using Xunit;
 
 namespace SimGraph.Tests.Stops;
 
 /// <summary>The world of one stop: the component's machine, its peers, and the injected fault.</summary>
 internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 {
+    /// <summary>The scope of the tasks that use the component.</summary>
+    public const string Operations = "operations";
+
+    /// <summary>The task that starts and stops it.</summary>
+    public const string Main = "main";
+
+    private const int CallsOfStart = 6;
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ClogTime = TimeSpan.FromHours(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
+
+    private static readonly DiskFaultKind[] FailuresOfStart =
+    [
+        DiskFaultKind.MetadataError, DiskFaultKind.WriteError, DiskFaultKind.FailedFlush, DiskFaultKind.FailedDirectoryFlush,
+        DiskFaultKind.ReadError,
+    ];
 
     // One task starts and stops the component concurrently, so it may be resumed during a change of the disk.
     private static readonly MachineOptions Strict = StrictMachines.Options with { ChangesAreAwaited = false };
@@ -34,32 +48,60 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     /// <summary>The machine of the component.</summary>
     public Machine Machine => _machine ?? throw new InvalidOperationException("the machine has not been added yet");
 
+    public StopPathChecks Paths => field ??= new StopPathChecks(this, Machine);
+
     public IReadOnlyList<Machine> Peers => _peers;
 
     public TimeSpan Now => world.Now;
 
+    /// <summary>Returns a function for the time from now on, without slow inner stops and a slow closing in progress.</summary>
+    public Func<TimeSpan> TimeStop()
+    {
+        TimeSpan begun = Now;
+        TimeSpan closing = plan.HasSlowInnerStops ? StopPathChecks.SlowClosing : TimeSpan.Zero;
+        return () => Now - begun - Paths.AddedTime - closing;
+    }
+
     /// <summary>
     /// Adds the component's machine. Its strict checks notice a lost token or a missing await at the call, wherever the stop falls.
     /// </summary>
-    public Machine AddMachine(string name) => _machine = world.AddMachine(name, Strict);
+    public Machine AddMachine(string name)
+    {
+        _machine = world.AddMachine(name, Strict);
+        _machine.StopObserver = Paths;
+        if (plan.Fault == StopFault.FailedStart)
+        {
+            DiskFaultKind kind = FailuresOfStart[plan.Seed / 2 % FailuresOfStart.Length];
+            _machine.Disk.FailAt(kind, nth: 1 + (plan.Seed / 10 % CallsOfStart));
+        }
 
-    /// <summary>Boots a peer with a program that runs until it is stopped.</summary>
+        return _machine;
+    }
+
+    /// <summary>Boots a peer with a program that runs until it is stopped. Its stop paths are checked too.</summary>
     public Machine BootPeer(string name, Func<IPlatform, CancellationToken, Task> program)
     {
-        Machine peer = world.AddMachine(name, new MachineOptions());
+        Machine peer = world.AddMachine(name, Strict);
+        var paths = new StopPathChecks(this, peer);
+        peer.StopObserver = paths;
         _peers.Add(peer);
-        peer.Boot(program);
+        peer.Boot(async (platform, stop) =>
+        {
+            using CancellationTokenRegistration stopping = stop.Register(() => paths.IsStopping = true);
+            await program(platform, stop);
+            paths.RequireAllReleased();
+        });
         return peer;
     }
 
-    public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, CancellationToken.None);
+    public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, Uncancelled);
 
     /// <summary>Waits until the condition holds, or the time is up.</summary>
     public static async Task WaitUntilAsync(IPlatform platform, Func<bool> condition, TimeSpan limit)
     {
         for (TimeSpan waited = TimeSpan.Zero; waited < limit && !condition(); waited += PollInterval)
         {
-            await platform.Clock.DelayAsync(PollInterval, CancellationToken.None);
+            await platform.Clock.DelayAsync(PollInterval, Uncancelled);
         }
     }
 
@@ -69,6 +111,19 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         if (!condition)
         {
             world.Fail(ViolationClass.Safety, name, message);
+        }
+    }
+
+    /// <summary>Opens the stored data once for each kind of disk failure, which is injected into one of the first calls.</summary>
+    public async Task ReopenWithFailuresAsync(Func<Task> reopen)
+    {
+        foreach (DiskFaultKind kind in FailuresOfStart)
+        {
+            Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed % CallsOfStart));
+
+            // The outcome does not matter, only what the attempt leaves open.
+            await Record.ExceptionAsync(reopen);
+            Machine.Disk.Heal();
         }
     }
 

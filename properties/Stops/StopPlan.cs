@@ -28,6 +28,15 @@ internal sealed record StopPlan(
     /// <summary>Whether the component gets queues so short that its callers fill them.</summary>
     public bool HasShortQueues { get; init; }
 
+    /// <summary>Whether some stops of scopes, and closings of files and connections, take longer during the stop.</summary>
+    public bool HasSlowInnerStops { get; init; }
+
+    /// <summary>Whether the users rest before the stop, so that it meets an idle component with open connections and files.</summary>
+    public bool HasRestingUsers { get; init; }
+
+    /// <summary>Whether the stored data is opened again after the stop while disk calls fail. No attempt may leave anything open.</summary>
+    public bool HasFailedReopenings { get; init; }
+
     /// <summary>Generates plans with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {
@@ -55,6 +64,9 @@ internal sealed record StopPlan(
             {
                 FirstWay = way,
                 HasShortQueues = hasShortQueues,
+                HasSlowInnerStops = seed % 2 == 0,
+                HasRestingUsers = seed % 7 < 2,
+                HasFailedReopenings = fault is StopFault.None or StopFault.FailedStart,
             };
         return Arb.From(plans, Simpler);
     }
@@ -79,6 +91,16 @@ internal sealed record StopPlan(
         if (plan.HasShortQueues)
         {
             yield return plan with { HasShortQueues = false };
+        }
+
+        if (plan.HasSlowInnerStops)
+        {
+            yield return plan with { HasSlowInnerStops = false };
+        }
+
+        if (plan.HasRestingUsers)
+        {
+            yield return plan with { HasRestingUsers = false };
         }
 
         if (plan.StopSpread > TimeSpan.Zero)

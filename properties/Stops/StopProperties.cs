@@ -34,6 +34,7 @@ internal static class StopProperties
         Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{component}: {string.Join(", ", met.Select(state => $"{state.Value} {state.Key}"))}");
+        Assert.SkipWhen(MutantTrial.Current is not null, "mutants may keep a state from being reached");
         Assert.All(subject.States, state => Assert.True(met.ContainsKey(state), $"no stop occurred in the state '{state}'"));
     }
 
@@ -50,7 +51,11 @@ internal static class StopProperties
             }
         }
 
-        var check = new PropertyCheck<StopPlan>(StopPlan.Among(subject.Faults), plan => StopRun.Run(subject, plan)) { OnResult = Count };
+        var check = new PropertyCheck<StopPlan>(StopPlan.Among(subject.Faults), plan => StopRun.Run(subject, plan))
+        {
+            OnResult = Count,
+            Trial = MutantTrial.OfPlans,
+        };
         if (check.FindFailure(seed, plans) is not (StopPlan smallest, Violation violation))
         {
             return batch;

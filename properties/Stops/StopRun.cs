@@ -17,8 +17,8 @@ namespace SimGraph.Tests.Stops;
 /// <summary>Stops one component as planned.</summary>
 internal sealed class StopRun
 {
-    private const string Main = "main";
-    private const string Operations = "operations";
+    private const string Main = StopLab.Main;
+    private const string Operations = StopLab.Operations;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan Grace = 2 * Think;
     private readonly StopSubject _subject;
@@ -26,6 +26,7 @@ internal sealed class StopRun
     private StopComponent? _component;
     private readonly TaskCompletionSource _stopped = new();
     private bool _isStopping;
+    private TimeSpan _restFrom = TimeSpan.MaxValue;
 
     private StopRun(StopSubject subject, StopLab lab)
     {
@@ -70,7 +71,9 @@ internal sealed class StopRun
         Task starting = StartAsync();
         await WaitAsync(platform);
         _lab.World.Count(starting.IsCompleted ? Component.State : "starting");
+        _lab.Paths.IsStopping = true;
         await StopAllAsync(platform);
+        _lab.Paths.HasStopped = true;
         _stopped.SetResult();
         AssertNothingIsLeft("the stop has returned");
         await starting;
@@ -78,8 +81,14 @@ internal sealed class StopRun
         await RefuseAsync();
         _lab.Machine.Disk.Heal();
         await Component.AuditAsync(platform);
+        if (Plan.HasFailedReopenings)
+        {
+            await _lab.ReopenWithFailuresAsync(() => Component.AuditAsync(platform));
+        }
+
         await Component.CloseAsync();
         await StoredTrees.RequireIntactAsync(_lab, platform);
+        _lab.Paths.RequireAllReleased();
         Assert.Equal(1, _lab.Machine.Process!.Ledger.Count);
     }
 
@@ -93,6 +102,7 @@ internal sealed class StopRun
         TimeSpan moment = Plan.Moment > TimeSpan.Zero ? Plan.Moment * _subject.Pace : TimeSpan.Zero;
         TimeSpan lead = Plan.FaultLead * _subject.Pace;
         lead = lead < moment ? lead : moment;
+        _restFrom = Plan.HasRestingUsers ? _lab.Now + (moment / 2) : TimeSpan.MaxValue;
         await DelayAsync(platform, moment - lead);
         _lab.Disturb();
         await DelayAsync(platform, lead);
@@ -126,7 +136,7 @@ internal sealed class StopRun
     {
         _isStopping = true;
         await Component.BeforeStopAsync();
-        TimeSpan begun = _lab.Now;
+        Func<TimeSpan> elapsed = _lab.TimeStop();
         bool inTime = true;
         try
         {
@@ -137,7 +147,7 @@ internal sealed class StopRun
             inTime = false;
         }
 
-        TimeSpan took = _lab.Now - begun;
+        TimeSpan took = elapsed();
         _lab.Require(
             took <= _subject.Bound, "stop.late",
             $"a stop took {took.TotalSeconds:0.###} s, but its bound is {_subject.Bound.TotalSeconds:0.###} s");
@@ -185,6 +195,11 @@ internal sealed class StopRun
     {
         while (true)
         {
+            if (_lab.Now > _restFrom)
+            {
+                await _stopped.Task;
+            }
+
             bool wasStopped = _stopped.Task.IsCompleted;
             try
             {
@@ -262,7 +277,7 @@ internal sealed class StopRun
     {
         if (delay > TimeSpan.Zero)
         {
-            await platform.Clock.DelayAsync(delay, CancellationToken.None);
+            await platform.Clock.DelayAsync(delay, StopLab.Uncancelled);
         }
     }
 }

@@ -12,7 +12,7 @@ internal abstract class StopSubject
 
     protected static readonly StopFault[] DiskFaults =
     [
-        StopFault.SlowDisk, StopFault.HungDisk, StopFault.FailedFlush, StopFault.FailedWrite, StopFault.FullDisk,
+        StopFault.SlowDisk, StopFault.HungDisk, StopFault.FailedFlush, StopFault.FailedWrite, StopFault.FullDisk, StopFault.FailedStart,
     ];
 
     /// <summary>The name in reports.</summary>

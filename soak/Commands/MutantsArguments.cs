@@ -51,6 +51,12 @@ internal sealed class MutantsArguments
             + "Needs a checkout and the .NET SDK.",
     };
 
+    private readonly Option<bool> _stops = new("--stops")
+    {
+        Description = "With --generic: make mistakes in stop paths, such as a lost token, a skipped release or a missing await, and let "
+            + "the FsCheck properties try them. Needs a checkout and the .NET SDK.",
+    };
+
     private readonly Option<bool> _noBuild = new("--no-build")
     {
         Description = "Use the checkout's Release build, which must be up to date, as the unchanged system.",
@@ -89,7 +95,7 @@ internal sealed class MutantsArguments
         Option[] options =
         [
             _only, _time, _jobs, _keep, Markdown, List, _generic, _sample, _tests, _locks, _edit, _shrink, _campaigns, _noBuild,
-            _compileOnly, _states,
+            _compileOnly, _states, _stops,
         ];
         Array.ForEach(options, command.Add);
     }
@@ -117,10 +123,24 @@ internal sealed class MutantsArguments
             throw new UsageException($"--states: cannot be combined with {other.Name}");
         }
 
+        if (parsed.GetValue(_stops) && parsed.GetValue(_generic) is null)
+        {
+            throw new UsageException("--stops: requires --generic");
+        }
+
+        Option[] ofOthers = [_tests, _locks, _edit, _shrink, _time];
+        if (parsed.GetValue(_stops) && Array.Find(ofOthers, option => parsed.GetResult(option) is { Implicit: false }) is { } unused)
+        {
+            throw new UsageException($"--stops: cannot be combined with {unused.Name}");
+        }
+
         IEnumerable<string> names = (parsed.GetValue(_only) ?? [])
             .SelectMany(static text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         return new DefectChoice(
-            [.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests), parsed.GetValue(_locks));
+            [.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests), parsed.GetValue(_locks))
+        {
+            OfStops = parsed.GetValue(_stops),
+        };
     }
 
     public MutantsOptions OptionsOf(ParseResult parsed)

@@ -85,6 +85,7 @@ internal static class MutantsCommand
         }
 
         string method = choice.OfLocks ? "the Coyote tests and the race detector"
+            : choice.OfStops ? "the FsCheck properties"
             : $"profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each";
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, {method}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");

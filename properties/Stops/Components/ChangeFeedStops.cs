@@ -49,7 +49,7 @@ internal sealed class ChangeFeedStops : StopSubject
             for (int i = 0; i < 3; i++)
             {
                 feed.Applied(++_index, Command, Done);
-                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), StopLab.Uncancelled);
             }
 
             await subscription.DisposeAsync();
@@ -72,7 +72,7 @@ internal sealed class ChangeFeedStops : StopSubject
             _handling.Add(user);
             try
             {
-                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(2 * user), user % 2 == 0 ? cancellation : CancellationToken.None);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(2 * user), user % 2 == 0 ? cancellation : StopLab.Uncancelled);
             }
             finally
             {

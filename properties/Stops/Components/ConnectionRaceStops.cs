@@ -25,7 +25,7 @@ internal sealed class ConnectionRaceStops : StopSubject
         {
             lab.BootPeer(host, async (platform, stop) =>
             {
-                await using IListener listener = await platform.Network.ListenAsync(Address with { Host = host }, CancellationToken.None);
+                await using IListener listener = await platform.Network.ListenAsync(Address with { Host = host }, StopLab.Uncancelled);
                 await StopLab.UntilStoppedAsync(stop);
             });
         }

@@ -44,7 +44,8 @@ internal sealed class DiscoveryServiceStops : StopSubject
         return Task.CompletedTask;
     }
 
-    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, Create(platform, 3));
+    public override StopComponent Create(StopLab lab, IPlatform platform) =>
+        new Component(lab, Create(platform, 3, resolvesSeeds: lab.Plan.Variant % 2 == 1));
 
     private static DiscoveryOptions Options(int id) => new()
     {
@@ -54,10 +55,12 @@ internal sealed class DiscoveryServiceStops : StopSubject
         ListenAddress = new NetworkAddress($"n{id}", 9200),
     };
 
-    private static DiscoveryService Create(IPlatform platform, int id) => new(
-        platform,
-        Options(id),
-        new StaticSeedSource([new NetworkAddress("n1", 9200), new NetworkAddress("n2", 9200)]));
+    private static DiscoveryService Create(IPlatform platform, int id, bool resolvesSeeds = false)
+    {
+        NetworkAddress[] seeds = [new("n1", 9200), new("n2", 9200)];
+        ISeedSource source = resolvesSeeds ? new DnsSeedSource(platform, seeds) : new StaticSeedSource(seeds);
+        return new DiscoveryService(platform, Options(id), source);
+    }
 
     private sealed class Component(StopLab lab, DiscoveryService service) : StopComponent
     {

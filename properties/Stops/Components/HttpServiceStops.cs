@@ -18,6 +18,10 @@ internal sealed class HttpServiceStops : StopSubject
 
     // Scans of a graph that grows for the whole run would take most of its time. Later writes change a node.
     private const int NodesMax = 40;
+    private const int PostsPerImport = 8;
+
+    private static readonly string[] Pages =
+        ["/labels", "/imports", "/nodes/4096", "/status", "/labels", "/health/ready", "/export", "/scan?at-least=1000000"];
 
     private static readonly HttpOptions Options = new()
     {
@@ -64,6 +68,7 @@ internal sealed class HttpServiceStops : StopSubject
         private bool _started;
         private int _answering;
         private int _created;
+        private int _pages;
 
         public Component(StopLab lab, IPlatform platform)
         {
@@ -96,6 +101,14 @@ internal sealed class HttpServiceStops : StopSubject
             if (method == "POST" && ++_created > NodesMax)
             {
                 (method, target, body) = ("PUT", "/nodes/12288/properties/n", "1");
+            }
+            else if (method == "POST" && _created % PostsPerImport == 0)
+            {
+                (target, body) = ("/import?format=csv", ":ID\n1\n");
+            }
+            else if (target == "/labels")
+            {
+                target = Pages[_pages++ % Pages.Length];
             }
 
             var exchange = new MemoryExchange(method, target, body);

@@ -59,7 +59,7 @@ internal sealed class MessageServerStops : StopSubject
         private async ValueTask<ReadOnlyMemory<byte>> AnswerAsync(ReadOnlyMemory<byte> request)
         {
             _requests++;
-            await platform.Clock.DelayAsync(Work, CancellationToken.None);
+            await platform.Clock.DelayAsync(Work, StopLab.Uncancelled);
             _requests--;
             return request;
         }

@@ -54,7 +54,7 @@ internal sealed class PipelineStops : StopSubject
                 while (await stream.WaitToReadAsync(StopLab.Uncancelled))
                 {
                     stream.TryRead(out _);
-                    await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);
+                    await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), StopLab.Uncancelled);
                 }
             }
             finally
@@ -93,7 +93,7 @@ internal sealed class PipelineStops : StopSubject
             for (int i = 0; i < 100; i++)
             {
                 await writer.WriteAsync(i, cancellation);
-                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(100 * user), user == 2 ? CancellationToken.None : cancellation);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(100 * user), user == 2 ? StopLab.Uncancelled : cancellation);
             }
         }
 
@@ -102,7 +102,7 @@ internal sealed class PipelineStops : StopSubject
             _working++;
             try
             {
-                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), number % 4 == 0 ? CancellationToken.None : cancellation);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), number % 4 == 0 ? StopLab.Uncancelled : cancellation);
                 return number;
             }
             finally

@@ -203,7 +203,7 @@ internal sealed class ReplicaNodeStops : StopSubject
             {
                 lab.World.Network.CutAll(lab.Peers[0]);
                 lab.World.Network.CutAll(lab.Peers[1]);
-                await platform.Clock.DelayAsync(2 * Think, CancellationToken.None);
+                await platform.Clock.DelayAsync(2 * Think, StopLab.Uncancelled);
             }
         }
 
@@ -215,12 +215,12 @@ internal sealed class ReplicaNodeStops : StopSubject
                 lab.World.Count(Answering);
             }
 
-            TimeSpan begun = lab.Now;
+            Func<TimeSpan> elapsed = lab.TimeStop();
             await node.StopAsync();
             if (lab.Plan.Fault == StopFault.None && _situation is not (Situation.Lagging or Situation.Failing))
             {
                 TimeSpan shortestLimit = ClusterAround.Options(1, 1).DrainLimit;
-                lab.Require(lab.Now - begun < shortestLimit, "stop.needs-timeout", "a stop without any fault waited for a timeout");
+                lab.Require(elapsed() < shortestLimit, "stop.needs-timeout", "a stop without any fault waited for a timeout");
             }
         }
 
@@ -228,12 +228,12 @@ internal sealed class ReplicaNodeStops : StopSubject
         {
             if (_situation == Situation.Serving)
             {
-                await platform.Clock.DelayAsync(Late, CancellationToken.None);
+                await platform.Clock.DelayAsync(Late, StopLab.Uncancelled);
             }
 
             if (_situation == Situation.KeepingState)
             {
-                await platform.Clock.DelayAsync(2 * Late, CancellationToken.None);
+                await platform.Clock.DelayAsync(2 * Late, StopLab.Uncancelled);
                 lab.Peers[1].Crash();
             }
 
@@ -241,7 +241,7 @@ internal sealed class ReplicaNodeStops : StopSubject
             {
                 await StopLab.WaitUntilAsync(platform, () => state.CommittedIndex > 20, 2 * Late);
                 lab.Machine.Disk.Faults = lab.Machine.Disk.Faults with { Read = DiskLatency.Around(Think) };
-                await platform.Clock.DelayAsync(10 * Think, CancellationToken.None);
+                await platform.Clock.DelayAsync(10 * Think, StopLab.Uncancelled);
             }
 
             if (_situation == Situation.Failing)

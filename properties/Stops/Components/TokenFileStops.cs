@@ -47,7 +47,7 @@ internal sealed class TokenFileStops : StopSubject
             }
 
             _isReading = true;
-            await platform.Clock.DelayAsync(ReadTime, CancellationToken.None);
+            await platform.Clock.DelayAsync(ReadTime, StopLab.Uncancelled);
             _isReading = false;
             return _reads % 4 == 0 ? throw new IOException("the file is being replaced") : Line('a') + Line('b');
         }

@@ -55,7 +55,7 @@ internal sealed class WorkerPoolStops : StopSubject
             _running++;
             try
             {
-                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(depth), depth == 1 ? CancellationToken.None : cancellation);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(depth), depth == 1 ? StopLab.Uncancelled : cancellation);
                 var children = new List<PoolWork>();
                 for (int i = 0; i < depth; i++)
                 {

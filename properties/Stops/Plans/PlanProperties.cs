@@ -60,6 +60,7 @@ public sealed class PlanProperties
         Try(subject, subject.Plans * NightlySettings.Read("SIMGRAPH_PLANS_FACTOR", 1), run => Run(subject, run), Count);
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{name}, of {subject.Plans} plans: {string.Join(", ", met.Select(one => $"{one.Value} {one.Key}"))}");
+        Assert.SkipWhen(MutantTrial.Current is not null, "mutants may keep a state from being reached");
         Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan reached {one}"));
     }
 
@@ -80,7 +81,11 @@ public sealed class PlanProperties
 
     private static void Try(PlanSubject subject, int plans, Func<FailingCase, RunResult> run, Action<RunResult>? onResult = null)
     {
-        var check = new PropertyCheck<FailingCase>(PlannedRuns.Of(subject.Scenario, Profiles.Swarm), run) { OnResult = onResult };
+        var check = new PropertyCheck<FailingCase>(PlannedRuns.Of(subject.Scenario, Profiles.Swarm), run)
+        {
+            OnResult = onResult,
+            Trial = MutantTrial.OfPlans,
+        };
         if (check.FindFailure((ulong)NightlySettings.Read("SIMGRAPH_PLANS_SEED", 20_260_101), plans) is { } failure)
         {
             Assert.Fail($"{failure.Violation}\n{RegressionTest.PlanOf(failure.Plan)}");

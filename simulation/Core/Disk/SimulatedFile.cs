@@ -85,7 +85,7 @@ internal sealed class SimulatedFile : IFile
     public ValueTask DisposeAsync()
     {
         _handle.Close();
-        return _process.Machine.World.Scheduler.CompletedAsync("closes", Path);
+        return _process.Machine.World.Scheduler.ClosedAsync("closes", Path);
     }
 
     // As on a real disk, an in-flight call keeps the file open until it completes, even if the handle is closed.

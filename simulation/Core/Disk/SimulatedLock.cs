@@ -20,6 +20,6 @@ internal sealed class SimulatedLock : IAsyncDisposable
     public ValueTask DisposeAsync()
     {
         _handle.Close();
-        return _scheduler.CompletedAsync("closes", _path);
+        return _scheduler.ClosedAsync("closes", _path);
     }
 }

@@ -2,6 +2,7 @@
 // power loss, wipe, restart. The members are for scenarios; nothing here is visible to the system under test.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Trace;
@@ -81,6 +82,8 @@ public sealed class Machine
     internal bool ChangesAreAwaited { get; }
 
     internal bool CallsAreAwaited { get; }
+
+    internal IStopObserver? StopObserver { get; set; }
 
     internal SimulatedRandomSource Random { get; }
 

@@ -262,6 +262,11 @@ public sealed class Scheduler
     internal ValueTask CompletedAsync(string call, object target) =>
         Current is { Incarnation.Machine.CallsAreAwaited: true } ? _result.TrackAsync(call, target) : ValueTask.CompletedTask;
 
+    /// <summary>Acts as <see cref="CompletedAsync"/> for a closing, which the machine's observer of stops may prolong.</summary>
+    internal ValueTask ClosedAsync(string call, object target) =>
+        Current?.Incarnation.Machine.StopObserver?.ProlongAsync(target) is { IsCompleted: false } delay ? new ValueTask(delay)
+            : CompletedAsync(call, target);
+
     private void Step(in ReadyItem item)
     {
         SimulatedTask task = item.Task;

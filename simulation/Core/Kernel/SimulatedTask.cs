@@ -2,12 +2,13 @@
 // object, so the owner of each continuation is known by construction, and wake-ups between tasks always pass through the scheduler.
 
 using SimGraph.Runtime.Pooling;
+using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A task on the simulator's scheduler.</summary>
-public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwner
+public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwner, IStopObserverOwner
 {
     internal SimulatedTask(Incarnation incarnation, string path, ulong instance, CancellationToken stopping)
     {
@@ -47,6 +48,8 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     internal bool HasEnded { get; set; }
 
     StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;
+
+    IStopObserver? IStopObserverOwner.StopObserver => Incarnation.Machine.StopObserver;
 
     /// <inheritdoc/>
     public override void Post(SendOrPostCallback d, object? state) => Incarnation.World.Scheduler.Post(this, d, state);

@@ -6,6 +6,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -105,6 +106,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
     public ValueTask<SendOutcome> TrySendAsync(Message message, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSending(Kind, message);
+        StopObserver.CheckToken("a message socket", cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         ThrowIfClosed();
         return ValueTask.FromResult(_pipes.TrySend(message));
@@ -245,6 +247,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
 
     private void BeginEndpoint(CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("a message socket", cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         ThrowIfClosed();
         Invariant.Check(++_endpoints <= EndpointsMax, "a message socket has at most 256 endpoints");

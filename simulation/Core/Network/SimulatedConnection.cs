@@ -167,7 +167,7 @@ internal sealed partial class SimulatedConnection : IConnection
         // As in a real kernel, closing with unread data sends a reset, because the peer's bytes are lost.
         bool resets = Incoming.Readable > 0 || (_reading.IsWaiting && _network.Options.PendingReadResets);
         Close(resets ? State.Aborted : State.Closed);
-        return CompletedAsync("closes the connection to");
+        return _network.World.Scheduler.ClosedAsync("closes the connection to", _boxedRemote ??= RemoteAddress);
     }
 
     /// <summary>Completes a pending read if data or the end of the stream has arrived.</summary>

@@ -64,7 +64,7 @@ internal sealed class SimulatedListener : IListener
     public ValueTask DisposeAsync()
     {
         Release();
-        return _process.Machine.World.Scheduler.CompletedAsync("closes", LocalAddress);
+        return _process.Machine.World.Scheduler.ClosedAsync("closes", LocalAddress);
     }
 
     public void Release()

@@ -11,6 +11,9 @@ namespace SimGraph.Soak.Tools.Mutants;
 /// <param name="OfLocks">Whether the generated mutants change locks, which no scenario can reveal.</param>
 internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests, bool OfLocks)
 {
+    /// <summary>Whether the generated mutants are mistakes in stop paths, which the FsCheck properties try.</summary>
+    public bool OfStops { get; init; }
+
     /// <summary>Returns the defects, and their tester.</summary>
     /// <exception cref="UsageException">A name is unknown, or the checkout is missing or does not build.</exception>
     public async Task<(IReadOnlyList<PlantedDefect> Defects, IDefectTester Tester)> SelectAsync(
@@ -22,6 +25,18 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
             IReadOnlyList<PlantedDefect> defects = PlantedIndex.Load(checkout.PlantedFolder).Select(Names);
             return (options.SearchesStates ? DefectStates.Select(defects, areNamed: Names.Length > 0) : defects,
                 new DefectTester(checkout, workspace, options));
+        }
+
+        if (OfStops)
+        {
+            terminal.Error.WriteLine("Preparing the FsCheck properties.");
+            await workspace.PrepareAsync(
+                Checkout.Find(Environment.CurrentDirectory), [StopTester.Project], options.Jobs, terminal.Interrupted);
+            IReadOnlyList<PlantedDefect> all = new StopMutations(workspace.OutputOf(StopTester.Project)).FindAll();
+            RequireKnownNames(all.Select(static defect => defect.Patch), "--stops ");
+            IReadOnlyList<PlantedDefect> mistakes = Names.Length == 0 ? StopMutations.Sample(all, count, (ulong)Sample)
+                : [.. all.Where(defect => Names.Contains(defect.Patch, StringComparer.Ordinal))];
+            return (mistakes, new StopTester(mistakes, workspace));
         }
 
         if (OfLocks)
@@ -53,16 +68,19 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
     private IReadOnlyList<Mutation> Select(int count, IReadOnlyList<Mutation> all)
     {
         all = [.. all.Where(mutation => mutation.ChangesLock == OfLocks)];
-        if (Names.FirstOrDefault(id => !all.Any(mutation => mutation.Id == id)) is { } unknown)
-        {
-            throw new UsageException(
-                $"--only: there is no mutation called '{unknown}'; "
-                    + $"`simgraph mutants --generic 100000 {(OfLocks ? "--locks " : string.Empty)}--list` lists them");
-        }
-
+        RequireKnownNames(all.Select(static mutation => mutation.Id), OfLocks ? "--locks " : string.Empty);
         IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);
         return Names.Length > 0
             ? [.. all.Where(mutation => Names.Contains(mutation.Id, StringComparer.Ordinal))]
             : MutationCatalogue.Sample([.. all.Where(mutation => !equivalent.ContainsKey(mutation.Id))], count, (ulong)Sample);
+    }
+
+    private void RequireKnownNames(IEnumerable<string> ids, string option)
+    {
+        if (Names.Except(ids, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        {
+            throw new UsageException(
+                $"--only: there is no mutation called '{unknown}'; `simgraph mutants --generic 100000 {option}--list` lists them");
+        }
     }
 }

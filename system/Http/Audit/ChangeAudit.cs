@@ -5,6 +5,7 @@
 // gets an unknown outcome. All further changes are refused.
 
 using Microsoft.Extensions.Logging;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Audit;
@@ -37,7 +38,7 @@ internal sealed class ChangeAudit(AuditLog log, ILogger logger)
         try
         {
             // Not cancellable, because the change has already been made.
-            await log.AppendAsync(change, CancellationToken.None);
+            await log.AppendAsync(change, Uninterrupted.Token);
         }
         catch (AuditException exception)
         {

@@ -54,6 +54,7 @@ internal sealed class WorkQueue(int capacity)
     /// <exception cref="OperationCanceledException">The token was cancelled; the work was not taken.</exception>
     public async Task<bool> AddAsync(PoolWork work, CancellationToken cancellation)
     {
+        StopObserver.CheckToken("room in a pool", cancellation);
         TaskCompletionSource<PoolWork?>? taker = null;
         WaitingAdder? adder = null;
         lock (_gate)

@@ -85,7 +85,7 @@ internal sealed class OperationTurns
     public async Task StopAsync(Func<Task> close)
     {
         _stopping.Cancel();
-        using AsyncLock.Holder turn = await _turn.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder turn = await _turn.EnterAsync(Uninterrupted.Token);
         await close();
     }
 

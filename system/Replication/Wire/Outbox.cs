@@ -135,7 +135,7 @@ internal sealed class Outbox
             while (!TryTakeBack())
             {
                 // The borrower is about to finish, or to hand back its unfinished write.
-                await _ready.WaitAsync(CancellationToken.None);
+                await _ready.WaitAsync(Uninterrupted.Token);
             }
 
             if (_unfinished is { } unfinished)

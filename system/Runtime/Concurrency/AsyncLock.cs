@@ -24,7 +24,7 @@ public sealed class AsyncLock
     /// <summary>Waits for the lock with a timeout. Returns null on timeout, and the caller then does not hold the lock.</summary>
     public async Task<Holder?> TryEnterAsync(TimeProvider clock, TimeSpan limit)
     {
-        using var deadline = Deadline.After(clock, limit, CancellationToken.None);
+        using var deadline = Deadline.After(clock, limit, Uninterrupted.Token);
         return await TryEnterAsync(deadline.Token);
     }
 
@@ -33,6 +33,7 @@ public sealed class AsyncLock
 
     private async Task<Holder?> EnterAsync(bool throws, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("a lock", cancellationToken);
         if (cancellationToken.IsCancellationRequested)
         {
             return throws ? throw new OperationCanceledException(cancellationToken) : null;
@@ -99,12 +100,17 @@ public sealed class AsyncLock
     /// <summary>Holds the lock until disposed.</summary>
     public sealed class Holder : IDisposable
     {
+        private readonly IDisposable? _lease = StopObserver.Current?.BeginLease("a lock");
         private AsyncLock? _owner;
 
         internal Holder(AsyncLock owner) => _owner = owner;
 
         /// <summary>Releases the lock. Idempotent.</summary>
-        public void Dispose() => Interlocked.Exchange(ref _owner, null)?.Release();
+        public void Dispose()
+        {
+            _lease?.Dispose();
+            Interlocked.Exchange(ref _owner, null)?.Release();
+        }
     }
 
     private sealed class Waiter(AsyncLock owner)

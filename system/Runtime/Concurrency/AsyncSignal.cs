@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
@@ -44,6 +46,7 @@ public sealed class AsyncSignal
 
     private Task<bool> WaitAsync(bool throws, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("a signal", cancellationToken);
         if (cancellationToken.IsCancellationRequested)
         {
             return throws ? Task.FromCanceled<bool>(cancellationToken) : Task.FromResult(false);

@@ -20,7 +20,7 @@ internal class CancellableWait<T>
     /// <param name="cancellationToken">Ends the wait.</param>
     public void CancelWith(bool throws, CancellationToken cancellationToken)
     {
-        if (!cancellationToken.CanBeCanceled)
+        if (!cancellationToken.CanBeCanceled || cancellationToken == Uninterrupted.Token)
         {
             return;
         }

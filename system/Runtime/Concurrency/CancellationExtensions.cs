@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>Callbacks on tokens whose disposal never blocks.</summary>
@@ -8,11 +10,17 @@ public static class CancellationExtensions
     /// </summary>
     public static TokenSubscription Subscribe(
         this CancellationToken cancellationToken, Action<object?, CancellationToken> callback, object? state) =>
-        new(cancellationToken.UnsafeRegister(callback, state));
+        NeedsCallback(cancellationToken) ? new(cancellationToken.UnsafeRegister(callback, state), cancellationToken) : default;
 
     /// <summary>
     /// Invokes a callback when the token is cancelled, or immediately if it already is. Dispose the result to unregister.
     /// </summary>
     public static TokenSubscription Subscribe(this CancellationToken cancellationToken, Action<object?> callback, object? state) =>
-        new(cancellationToken.UnsafeRegister(callback, state));
+        NeedsCallback(cancellationToken) ? new(cancellationToken.UnsafeRegister(callback, state), cancellationToken) : default;
+
+    private static bool NeedsCallback(CancellationToken cancellationToken)
+    {
+        StopObserver.CheckToken("a cancellation", cancellationToken);
+        return cancellationToken != Uninterrupted.Token;
+    }
 }

@@ -8,6 +8,8 @@
 // With weighted items, the first waiting writer may need more room than one item frees, and several light items may fit in place of a heavy
 // one. No writer may overtake the first, which would otherwise starve.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>A bounded, closable queue: many writers, one reader at a time, first in first out. Thread-safe.</summary>
@@ -89,6 +91,7 @@ public sealed class Mailbox<T>
     /// <exception cref="OperationCanceledException">The token was cancelled; the item was not taken.</exception>
     public async Task<bool> PostAsync(T item, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("room in a mailbox", cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         CancellableWait<bool>? reader = null;
         WaitingWriter? writer = null;
@@ -151,6 +154,7 @@ public sealed class Mailbox<T>
     /// </summary>
     internal Task<bool> WaitForItemAsync(CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("an item of a mailbox", cancellationToken);
         if (cancellationToken.IsCancellationRequested)
         {
             return Task.FromCanceled<bool>(cancellationToken);

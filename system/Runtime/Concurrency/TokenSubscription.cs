@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
@@ -8,9 +10,18 @@ namespace SimGraph.Runtime.Concurrency;
 public readonly struct TokenSubscription : IDisposable
 {
     private readonly CancellationTokenRegistration _registration;
+    private readonly IDisposable? _lease;
 
-    internal TokenSubscription(CancellationTokenRegistration registration) => _registration = registration;
+    internal TokenSubscription(CancellationTokenRegistration registration, CancellationToken token)
+    {
+        _registration = registration;
+        _lease = StopObserver.Current?.BeginLease("a callback on a token", token);
+    }
 
     /// <summary>Unregisters the callback, unless it has already started.</summary>
-    public void Dispose() => _registration.Unregister();
+    public void Dispose()
+    {
+        _lease?.Dispose();
+        _registration.Unregister();
+    }
 }

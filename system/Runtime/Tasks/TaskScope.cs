@@ -164,6 +164,7 @@ public sealed class TaskScope : IAsyncDisposable
         }
 
         _parent?.Forget(this);
+        await (StopObserver.Current?.ProlongAsync(this) ?? Task.CompletedTask);
     }
 
     /// <inheritdoc/>

@@ -47,7 +47,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
     /// <exception cref="DiskException">The disk failed; the call can be retried.</exception>
     public async Task RemoveReplacedAsync()
     {
-        using AsyncLock.Holder holder = await folder.Names.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
         foreach (string path in _replaced)
         {
             await folder.Disk.DeleteAsync(path, CancellationToken.None);
@@ -109,7 +109,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
     // Not cancellable: it takes only a few small disk calls.
     private async Task PublishAsync(AuditFile compressed, string temporary, string path)
     {
-        using AsyncLock.Holder holder = await folder.Names.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
         await folder.Disk.RenameAsync(temporary, path, CancellationToken.None);
         await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
         folder.Replace(compressed);

@@ -19,7 +19,7 @@ internal sealed class AuditQueue(AuditOptions options)
     /// </summary>
     public async Task<bool> TakeAsync(List<PendingAudit> target, long bytesMax)
     {
-        if (_held is null && !await _mailbox.WaitToReceiveAsync(CancellationToken.None))
+        if (_held is null && !await _mailbox.WaitToReceiveAsync(Uninterrupted.Token))
         {
             return false;
         }

@@ -107,7 +107,7 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
             await file.FlushAsync(CancellationToken.None);
         }
 
-        using AsyncLock.Holder holder = await folder.Names.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
         if (!folder.TryBeginAt(anchor))
         {
             await folder.Disk.DeleteAsync(temporary, CancellationToken.None);

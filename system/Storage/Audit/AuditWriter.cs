@@ -161,7 +161,7 @@ internal sealed class AuditWriter
     {
         string path = _folder.PathOf(_next, compressed: false);
         IFile file;
-        using (await _folder.Names.EnterAsync(CancellationToken.None))
+        using (await _folder.Names.EnterAsync(Uninterrupted.Token))
         {
             file = await _platform.Disk.OpenAsync(path, FileOpenMode.CreateNew, CancellationToken.None);
             try

@@ -8,6 +8,7 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Pooling;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Log;
 
@@ -52,6 +53,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     /// </summary>
     public Task<ulong> PostAsync(PendingAppend append, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("room in a log", cancellationToken);
         if (cancellationToken.IsCancellationRequested)
         {
             return Task.FromCanceled<ulong>(cancellationToken);
@@ -128,7 +130,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
                 return target.Count > 0;
             }
 
-            await _work.WaitAsync(CancellationToken.None);
+            await _work.WaitAsync(Uninterrupted.Token);
         }
     }
 

@@ -2,6 +2,7 @@
 // them the tree's content. A crash before that leaves orphans, which the next open removes.
 
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm.Compaction;
 using SimGraph.Storage.Lsm.Tree;
 using SimGraph.Storage.Lsm.Versions;
@@ -16,6 +17,7 @@ public sealed class LsmReplacement
 {
     private readonly TreeCore _core;
     private readonly TableOutput _output;
+    private readonly IDisposable? _lease = StopObserver.Current?.BeginLease("the next content of a tree");
     private byte[] _lastKey = [];
     private int _lastKeyLength = -1;
     private bool _abandoned;
@@ -33,7 +35,15 @@ public sealed class LsmReplacement
     internal bool IsFinished { get; private set; }
 
     /// <summary>Whether the tree owns the tables. The next open removes them if the manifest does not name them.</summary>
-    internal bool IsTaken { get; set; }
+    internal bool IsTaken
+    {
+        get;
+        set
+        {
+            field = value;
+            _lease?.Dispose();
+        }
+    }
 
     internal IReadOnlyList<LsmTable> Tables => _output.Tables;
 
@@ -81,6 +91,7 @@ public sealed class LsmReplacement
         if (!IsTaken && !_abandoned)
         {
             _abandoned = true;
+            _lease?.Dispose();
             IsFinished = false;
             await _output.AbandonAsync();
         }

@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm.Tree;
 
 namespace SimGraph.Storage.Lsm;
@@ -8,12 +9,14 @@ namespace SimGraph.Storage.Lsm;
 public sealed class LsmSnapshot : IDisposable
 {
     private readonly TreeCore _core;
+    private readonly IDisposable? _lease;
     private int _disposed;
 
     internal LsmSnapshot(TreeCore core)
     {
         _core = core;
         Sequence = core.AddSnapshot();
+        _lease = StopObserver.Current?.BeginLease("a snapshot");
     }
 
     /// <summary>The snapshot includes all batches up to this sequence, and no later ones.</summary>
@@ -22,6 +25,7 @@ public sealed class LsmSnapshot : IDisposable
     /// <summary>Releases the snapshot. Idempotent; cursors that were opened with it are unaffected.</summary>
     public void Dispose()
     {
+        _lease?.Dispose();
         if (Interlocked.Exchange(ref _disposed, 1) == 0)
         {
             _core.RemoveSnapshot(Sequence);

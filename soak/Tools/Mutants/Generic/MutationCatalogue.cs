@@ -33,7 +33,7 @@ internal sealed class MutationCatalogue(string programFolder)
                 var numbers = new Dictionary<(string Source, MutationOperator Operator), int>();
                 found.AddRange(module.Types
                     .Where(type => MutationArea.Of(type.Namespace) == area)
-                    .SelectMany(WithNested)
+                    .SelectMany(SourceMethods.WithNested)
                     .SelectMany(type => type.Methods)
                     .SelectMany(method => In(area, method, numbers)));
             }
@@ -72,7 +72,7 @@ internal sealed class MutationCatalogue(string programFolder)
     public void Write(Mutation mutation, string targetFolder)
     {
         using ModuleDefinition module = Read(mutation.Area.Assembly);
-        MethodDefinition method = module.Types.SelectMany(WithNested).Single(type => type.FullName == mutation.Type)
+        MethodDefinition method = module.Types.SelectMany(SourceMethods.WithNested).Single(type => type.FullName == mutation.Type)
             .Methods.Single(candidate => candidate.FullName == mutation.Method);
         method.Body.SimplifyMacros();
         MutationSites.Apply(method, Sites(method).Where(site => site.Operator == mutation.Operator).ElementAt(mutation.Ordinal));
@@ -93,8 +93,6 @@ internal sealed class MutationCatalogue(string programFolder)
 
     private ModuleDefinition Read(string assembly) => SourceMethods.Read(programFolder, assembly);
 
-    private static IEnumerable<TypeDefinition> WithNested(TypeDefinition type) => [type, .. type.NestedTypes.SelectMany(WithNested)];
-
     private static IEnumerable<Mutation> In(
         MutationArea area, MethodDefinition method, Dictionary<(string Source, MutationOperator Operator), int> numbers)
     {
@@ -105,7 +103,7 @@ internal sealed class MutationCatalogue(string programFolder)
         }
 
         method.Body.SimplifyMacros();
-        string source = $"{OuterOf(method.DeclaringType).Name}.{name}";
+        string source = SourceMethods.FullNameOf(method);
         var ordinals = new Dictionary<MutationOperator, int>();
         foreach (MutationSite site in Sites(method))
         {
@@ -132,7 +130,4 @@ internal sealed class MutationCatalogue(string programFolder)
             : points.LastOrDefault(candidate => candidate.Offset <= site.At.Offset);
         return point is null || point.IsHidden ? null : point.StartLine;
     }
-
-    private static TypeDefinition OuterOf(TypeDefinition type) =>
-        type.DeclaringType is { } outer && type.Name.StartsWith('<') ? OuterOf(outer) : type;
 }

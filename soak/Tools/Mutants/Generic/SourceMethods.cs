@@ -24,6 +24,14 @@ internal static class SourceMethods
         return name.StartsWith('<') && name.IndexOf('>', StringComparison.Ordinal) is > 1 and int end ? name[..end].TrimStart('<') : name;
     }
 
+    /// <summary>The type and the method, as the source names them.</summary>
+    public static string FullNameOf(MethodDefinition method) => $"{OuterOf(method.DeclaringType).Name}.{NameOf(method)}";
+
+    public static IEnumerable<TypeDefinition> WithNested(TypeDefinition type) => [type, .. type.NestedTypes.SelectMany(WithNested)];
+
+    private static TypeDefinition OuterOf(TypeDefinition type) =>
+        type.DeclaringType is { } outer && type.Name.StartsWith('<') ? OuterOf(outer) : type;
+
     private static bool IsGenerated(MethodDefinition method) =>
         IsGeneratedCode(method)
         || IsInGeneratedCode(method.DeclaringType)

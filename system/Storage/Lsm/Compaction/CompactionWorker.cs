@@ -157,7 +157,7 @@ internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, Man
 
             if (outputs.Count > 0)
             {
-                await TreeFolder.FlushAsync(core, CancellationToken.None);
+                await TreeFolder.FlushAsync(core, Uninterrupted.Token);
             }
         }
 

@@ -4,6 +4,7 @@
 // meanwhile writes may stall. A failed folder flush poisons the tree.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Lsm.Memtables;
@@ -77,7 +78,7 @@ internal sealed class FlushWorker(TreeCore core, OpenTables openTables, Manifest
             return false;
         }
 
-        await TreeFolder.FlushAsync(core, CancellationToken.None);
+        await TreeFolder.FlushAsync(core, Uninterrupted.Token);
         var edit = new VersionEdit { Added = [.. output.Tables.Select(static table => (0, table))] };
         if (!await manifest.CommitAsync(edit, memtable, NoteTrouble, stopping))
         {

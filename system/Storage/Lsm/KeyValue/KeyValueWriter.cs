@@ -44,7 +44,7 @@ internal sealed class KeyValueWriter(
         PendingWrite? left = null;
         try
         {
-            while (left is not null || await _queue.WaitToReceiveAsync(CancellationToken.None))
+            while (left is not null || await _queue.WaitToReceiveAsync(Uninterrupted.Token))
             {
                 left = TakeGroup(left);
                 int answered = _group.Count;
@@ -157,15 +157,15 @@ internal sealed class KeyValueWriter(
         }
 
         // Reserve room before logging, because every logged entry must be applied.
-        await tree.MakeRoomAsync(batch.Bytes, CancellationToken.None);
-        await truncation.CatchUpAsync(CancellationToken.None);
+        await tree.MakeRoomAsync(batch.Bytes, Uninterrupted.Token);
+        await truncation.CatchUpAsync(Uninterrupted.Token);
         ulong index = _lastIndex + 1;
         await log.AppendAsync(
-            new LogBatch { Entries = [new LogEntry(index, Term, LogEntryKind.Command, batch.Encode())] }, CancellationToken.None);
+            new LogBatch { Entries = [new LogEntry(index, Term, LogEntryKind.Command, batch.Encode())] }, Uninterrupted.Token);
         _lastIndex = index;
         try
         {
-            await tree.ApplyAsync(batch, index, CancellationToken.None);
+            await tree.ApplyAsync(batch, index, Uninterrupted.Token);
         }
         catch (LsmException exception)
         {

@@ -45,6 +45,7 @@ internal sealed class ChangeSignal
     [AsyncMethodBuilder(typeof(PooledBuilder))]
     public async ValueTask WaitBeyondAsync(long seen, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("a change of a tree", cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         TaskCompletionSource waiter;
         lock (_gate)

@@ -34,6 +34,7 @@ internal sealed partial class TreeCore
     private readonly Queue<LsmTable> _unused = new();
 
     private TreeState _state;
+    private Stack<IDisposable>? _leases;
     private ulong _lastSequence;
     private ulong _durableSequence;
     private ulong _replacedAt;
@@ -231,6 +232,11 @@ internal sealed partial class TreeCore
         {
             sequence = LastSequence;
             Hold(_state.Version);
+            if (StopObserver.Current is { } observer)
+            {
+                (_leases ??= []).Push(observer.BeginLease("a version of a tree"));
+            }
+
             return _state;
         }
     }
@@ -241,6 +247,10 @@ internal sealed partial class TreeCore
         lock (_gate)
         {
             ReleaseLocked(version);
+            if (_leases is { Count: > 0 })
+            {
+                _leases.Pop().Dispose();
+            }
         }
 
         Changes.Raise();

@@ -82,7 +82,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
     private async Task<bool> CommitInTurnAsync(VersionEdit edit, Memtable? flushed, CancellationToken cancellationToken)
     {
         // Not cancellable: a stop ends the current lock holder anyway, and the next caller must learn that nothing was written.
-        using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await _turn.EnterAsync(Uninterrupted.Token);
         if (core.IsClosed || !core.State.Allows(edit, flushed))
         {
             return false;
@@ -195,7 +195,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
         try
         {
             // Not cancellable: the rename must be made durable, or it would be unknown which manifest is on disk.
-            await ReplaceAsync(CancellationToken.None);
+            await ReplaceAsync(Uninterrupted.Token);
             return null;
         }
         catch (DiskException exception)

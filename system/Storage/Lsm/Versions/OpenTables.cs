@@ -44,7 +44,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
     /// <summary>Retires a table that no version refers to, and deletes its file. Returns false while a reader still holds it.</summary>
     public async Task<bool> TryDeleteAsync(LsmTable table)
     {
-        using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await _turn.EnterAsync(Uninterrupted.Token);
         if (!table.TryEnd(out TableReader? reader))
         {
             return false;
@@ -63,7 +63,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
     /// <summary>Closes all files. No read may be in progress, and no table can be opened afterwards.</summary>
     public async Task CloseAsync()
     {
-        using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
+        using AsyncLock.Holder holder = await _turn.EnterAsync(Uninterrupted.Token);
         _closed = true;
         foreach (LsmTable table in _open)
         {

@@ -1,0 +1,17 @@
+namespace SimGraph.Runtime.Probes;
+
+/// <summary>Finds the <see cref="IStopObserver"/> of the running task, because locks and mailboxes have no platform.</summary>
+internal static class StopObserver
+{
+    /// <summary>Null in production, under Coyote, and in most simulated runs.</summary>
+    public static IStopObserver? Current => (SynchronizationContext.Current as IStopObserverOwner)?.StopObserver;
+
+    /// <summary>Call it before the fast path, so that a lost token shows even if the call need not wait.</summary>
+    public static void CheckToken(string wait, CancellationToken cancellationToken)
+    {
+        if (!cancellationToken.CanBeCanceled)
+        {
+            Current?.WaitsWithoutToken(wait);
+        }
+    }
+}
