@@ -1,6 +1,10 @@
+using Microsoft.Coyote.Rewriting;
+
 namespace SimGraph.Runtime.Probes;
 
 /// <summary>Finds the <see cref="IStopObserver"/> of the running task, because locks and mailboxes have no platform.</summary>
+/// <remarks>Coyote fails a schedule in which rewritten code reads the current context.</remarks>
+[SkipRewriting]
 internal static class StopObserver
 {
     /// <summary>Null in production, under Coyote, and in most simulated runs.</summary>
