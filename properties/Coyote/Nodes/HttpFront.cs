@@ -40,27 +40,34 @@ internal sealed class HttpFront(CoyotePlatform machine, TaskScope scope, ChangeF
         return new HttpFront(machine, scope, changes, service, cluster.History);
     }
 
-    internal async Task WriteAsync()
+    /// <summary>Adds the response to a write to the history.</summary>
+    internal static void Record(ClusterHistory history, string label, MemoryExchange exchange, bool isStopping)
     {
-        string label = history.BeginWrite();
-        var exchange = new MemoryExchange("POST", "/nodes", $$"""{"labels":["{{label}}"]}""");
-        await service.ServeAsync(exchange);
-        if (exchange.Status == 201)
-        {
-            string created = exchange.Json.GetProperty("node").GetString()!;
-            history.Acknowledged(label, new ElementId(ulong.Parse(created, CultureInfo.InvariantCulture)));
-            history.Sometimes(_isStopping, Drained);
-        }
-        else if (exchange.IsCut || exchange.Code == "outcome-unknown")
+        // A response can be cut after its status, and then has no body.
+        if (exchange.IsCut || exchange.Code == "outcome-unknown")
         {
             history.OutcomeUnknown();
             history.Reachable(CutOff);
+        }
+        else if (exchange.Status == 201)
+        {
+            string created = exchange.Json.GetProperty("node").GetString()!;
+            history.Acknowledged(label, new ElementId(ulong.Parse(created, CultureInfo.InvariantCulture)));
+            history.Sometimes(isStopping, Drained);
         }
         else
         {
             Assert.True(exchange.Status == 503, $"a write is answered with {exchange.Status}: {exchange.Text}");
             history.Refused(label);
         }
+    }
+
+    internal async Task WriteAsync()
+    {
+        string label = history.BeginWrite();
+        var exchange = new MemoryExchange("POST", "/nodes", $$"""{"labels":["{{label}}"]}""");
+        await service.ServeAsync(exchange);
+        Record(history, label, exchange, _isStopping);
     }
 
     internal async Task ReadAsync(string target)

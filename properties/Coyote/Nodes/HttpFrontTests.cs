@@ -1,0 +1,24 @@
+using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Http;
+using SimGraph.Tests.Http;
+using Xunit;
+
+namespace SimGraph.Coyote.Tests.Nodes;
+
+/// <summary>The scenario with HTTP accepts responses that only rare schedules produce.</summary>
+public sealed class HttpFrontTests
+{
+    [Theory]
+    [InlineData(201, "application/json")]
+    [InlineData(503, "application/problem+json")]
+    public async Task A_response_that_is_cut_after_its_status_has_an_unknown_outcome(int status, string contentType)
+    {
+        var history = new ClusterHistory(new VisitedStates());
+        var exchange = new MemoryExchange("POST", "/nodes");
+        await exchange.BeginAsync(new HttpHead(status, contentType, Length: 20), TestContext.Current.CancellationToken);
+        exchange.Cut();
+        HttpFront.Record(history, history.BeginWrite(), exchange, isStopping: true);
+        Assert.True(history.HasReached(HttpFront.CutOff));
+        Assert.Equal(0, history.WritesInFlight);
+    }
+}
