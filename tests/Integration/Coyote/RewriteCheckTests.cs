@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Reflection;
 using SimGraph.RewriteCheck;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Coyote;
@@ -34,6 +35,19 @@ public sealed class RewriteCheckTests
     public void Every_refused_form_has_an_example(string form) =>
         Assert.Contains(
             Found, finding => finding.Form.Name == form && finding.Method.StartsWith(nameof(RefusedExamples), StringComparison.Ordinal));
+
+    [Fact]
+    public void Another_version_of_Coyote_is_refused_and_left_unchanged()
+    {
+        using var folder = new TemporaryFolder();
+        using var output = new StringWriter();
+        string other = Path.Join(folder.Path, "Microsoft.Coyote.dll");
+        string original = typeof(Assert).Assembly.Location;
+        File.Copy(original, other);
+        Assert.Equal(1, CoyoteModule.ChangeAll(folder.Path, "Tests", output));
+        Assert.Contains("error FINE005: the build can change only Coyote 1.7.11", output.ToString(), StringComparison.Ordinal);
+        Assert.Equal(File.ReadAllBytes(original), File.ReadAllBytes(other));
+    }
 
     [Fact]
     public void Allowed_forms_are_not_reported() =>

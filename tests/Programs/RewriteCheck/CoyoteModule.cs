@@ -7,15 +7,31 @@ namespace SimGraph.RewriteCheck;
 /// <summary>A copy of an assembly of Coyote, which is changed to call the classes in properties/Coyote/Engine/Threads.</summary>
 internal sealed class CoyoteModule(ModuleDefinition module, AssemblyNameReference tests)
 {
+    /// <summary>The changes rely on how this version works, which finding the same calls in another one would not prove.</summary>
+    private static readonly Version Supported = new(1, 7, 11, 0);
+
     internal TypeSystem Types => module.TypeSystem;
 
     /// <summary>Changes the copies in the output of a test project, unless they have the calls already.</summary>
     /// <param name="folder">The output.</param>
     /// <param name="tests">The name of the project's assembly, which defines the classes.</param>
-    internal static void ChangeAll(string folder, string tests)
+    /// <param name="output">Receives the error if Coyote has another version.</param>
+    /// <returns>The exit code.</returns>
+    internal static int ChangeAll(string folder, string tests, TextWriter output)
     {
-        Change(Path.Join(folder, "Microsoft.Coyote.dll"), tests, ThreadHooks.AddTo, CoyoteShortcuts.AddToRuntime);
+        string runtime = Path.Join(folder, "Microsoft.Coyote.dll");
+        Version? found = System.Reflection.AssemblyName.GetAssemblyName(runtime).Version;
+        if (found != Supported)
+        {
+            output.WriteLine(
+                $"{runtime}: error FINE005: the build can change only Coyote {Supported}, not {found}; restore that version, or check "
+                + "ThreadHooks and CoyoteShortcuts against the new code and change CoyoteModule.Supported");
+            return 1;
+        }
+
+        Change(runtime, tests, ThreadHooks.AddTo, CoyoteShortcuts.AddToRuntime);
         Change(Path.Join(folder, "Microsoft.Coyote.Test.dll"), tests, CoyoteShortcuts.AddToReplacements);
+        return 0;
     }
 
     internal static bool IsCallOf(Instruction instruction, string type, string method) =>

@@ -1,5 +1,5 @@
 // At each step or lock, Coyote does work that no check uses. This pass removes it from the copies of its assemblies in the output of a test
-// project. Like ThreadHooks, it changes no choice of Coyote, and fails if the code is not that of version 1.7.11.
+// project. Like ThreadHooks, it changes no choice of Coyote.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;

@@ -10,8 +10,7 @@ if (args is ["--watch", .. string[] assemblies])
 
 if (args is ["--engine", string folder, string tests])
 {
-    CoyoteModule.ChangeAll(folder, tests);
-    return 0;
+    return CoyoteModule.ChangeAll(folder, tests, Console.Out);
 }
 
 return RewriteCheckProgram.Run(args, Console.Out);

@@ -1,6 +1,5 @@
 // Coyote starts a thread for each continuation, and waits until that thread runs. This pass changes the copy of Microsoft.Coyote.dll in the
 // output of a test project, so that it asks properties/Coyote/Engine/Threads/OperationHooks.cs for threads. It changes no choice of Coyote.
-// Each edit needs exactly the code of version 1.7.11, so the build fails if another version differs.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
