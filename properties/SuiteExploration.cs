@@ -12,11 +12,16 @@ internal sealed class SuiteExploration(SuiteRequest request)
     // Spreads consecutive seeds, and those of shards and changes, over all 64 bits.
     private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
 
+    private long _endOfTest = long.MaxValue;
+
     /// <summary>The current session, or null in an ordinary test run.</summary>
     public static SuiteExploration? Current => Environment.GetEnvironmentVariable(SuiteRequest.Variable) is { Length: > 0 } text
         ? new SuiteExploration(JsonSerializer.Deserialize<SuiteRequest>(text)!) : null;
 
     public int Processor => request.Processor;
+
+    /// <summary>Whether the running test has used its share of the time until the deadline, and must begin no further schedule.</summary>
+    public bool IsOutOfTime => Environment.TickCount64 >= _endOfTest;
 
     /// <summary>Reports the test to the session, and explores it if the session requested that.</summary>
     /// <param name="name">The test's name. A session explores a test whose name begins with "planted" only if the user names it.</param>
@@ -25,7 +30,8 @@ internal sealed class SuiteExploration(SuiteRequest request)
     {
         string test = string.Join('-', name.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
         var reply = new SuiteReply(test, $"{TestContext.Current.TestClass?.TestClassName}.{TestContext.Current.TestMethod?.MethodName}");
-        if (Array.Exists(File.ReadAllLines(request.ReplyFile), line => JsonSerializer.Deserialize<SuiteReply>(line)!.Test == test))
+        string[] earlier = [.. File.ReadAllLines(request.ReplyFile).Select(line => JsonSerializer.Deserialize<SuiteReply>(line)!.Test)];
+        if (earlier.Contains(test))
         {
             return;
         }
@@ -34,6 +40,14 @@ internal sealed class SuiteExploration(SuiteRequest request)
         if (!request.FirstSeeds.TryGetValue(test, out ulong seed))
         {
             return;
+        }
+
+        if (request.Deadline is long deadline)
+        {
+            // If a test ends late, those after it make up for that.
+            int testsLeft = request.FirstSeeds.Keys.Except(earlier).Count();
+            long now = Environment.TickCount64;
+            _endOfTest = now + ((deadline - now) / testsLeft);
         }
 
         var clock = Stopwatch.StartNew();
@@ -46,7 +60,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
             {
                 Batch = batch,
                 CpuTime = Environment.CpuUsage.TotalTime - before,
-                IsLast = batch.Failure is not null || clock.Elapsed >= request.Time,
+                IsLast = batch.Failure is not null || IsOutOfTime || clock.Elapsed >= request.Time,
             };
             Write(reply);
         }

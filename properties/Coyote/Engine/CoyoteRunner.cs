@@ -100,9 +100,9 @@ internal static class CoyoteRunner
     {
         session.Serve(name, seed =>
         {
-            CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), scenario, limits);
+            CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), scenario, limits, session);
 
-            // Neither a later batch nor another process must overwrite it.
+            // The name has the seed, so that no later batch and no other process overwrites the file.
             string? trace = outcome.Trace is null ? null : CoyoteReplay.Write(name, outcome.Trace, ending: $".{outcome.Seed}.trace");
             string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
             return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
@@ -113,7 +113,8 @@ internal static class CoyoteRunner
         return CoyoteOutcome.Nothing(seed: 0);
     }
 
-    private static CoyoteOutcome SearchFrom(uint seed, uint wanted, Func<Task> scenario, CoyoteLimits limits)
+    private static CoyoteOutcome SearchFrom(
+        uint seed, uint wanted, Func<Task> scenario, CoyoteLimits limits, SuiteExploration? session = null)
     {
         var outcome = CoyoteOutcome.Nothing(seed);
         while (outcome.Bug is null && outcome.Schedules < wanted)
@@ -122,7 +123,11 @@ internal static class CoyoteRunner
             Configuration configuration = Strict(limits)
                 .WithTestingIterations(Math.Min((uint)limits.SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
-            outcome = outcome.Then(Run(configuration, scenario));
+            outcome = outcome.Then(Run(configuration, scenario, session));
+            if (session is { IsOutOfTime: true })
+            {
+                break;
+            }
         }
 
         return outcome;
@@ -138,11 +143,19 @@ internal static class CoyoteRunner
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
-    private static CoyoteOutcome Run(Configuration configuration, Func<Task> scenario)
+    private static CoyoteOutcome Run(Configuration configuration, Func<Task> scenario, SuiteExploration? session = null)
     {
         using var engine = TestingEngine.Create(configuration, scenario);
         using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
         engine.SetLogger(silent);
+        engine.RegisterEndIterationCallBack(schedule =>
+        {
+            // After engine.Stop(), Run would return before the report has the verdict of this schedule.
+            if (session is { IsOutOfTime: true })
+            {
+                configuration.WithTestingIterations(schedule + 1);
+            }
+        });
         engine.Run();
         TestReport report = engine.TestReport;
         bool failed = report.NumOfFoundBugs > 0;

@@ -1,7 +1,6 @@
 // `simgraph coyote --three-nodes` runs tests of the suite `coyote` as a soak session does, but keeps no file of state. Each job starts one
-// process after the other, in which every test gets the same time.
+// process after the other, in which the tests share the time until a deadline.
 
-using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
 
@@ -23,7 +22,7 @@ internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterS
 
     public TurnResult ResultOf(string test) => _results.GetValueOrDefault(test, TurnResult.Empty);
 
-    /// <summary>Returns after about this time, or when the processes that are running have ended after a failure or an interrupt.</summary>
+    /// <summary>Returns after this time. An interrupt kills the processes; after a failure, they finish but no other starts.</summary>
     /// <exception cref="UsageException">The program lacks a test.</exception>
     public async Task RunAsync(TimeSpan time, int jobs, ulong firstSeed, CancellationToken cancellation)
     {
@@ -35,14 +34,14 @@ internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterS
 
     private async Task RunJobAsync(TimeSpan time, ulong firstSeed, int processor, CancellationToken cancellation)
     {
-        var clock = Stopwatch.StartNew();
+        long end = Environment.TickCount64 + (long)time.TotalMilliseconds;
         Dictionary<string, ulong> seeds = _tests.ToDictionary(static test => test, _ => firstSeed);
         bool hasFailure;
         do
         {
-            var share = new TimeSpan(Math.Clamp((time - clock.Elapsed).Ticks / _tests.Length, 1, TurnMax.Ticks));
-            Turn[] turns = Array.ConvertAll(_tests, test => new Turn(program.Suite.Name, test, seeds[test]) { Time = share });
-            List<(Turn Turn, TurnResult Result)> results = await program.RunUntilInterruptedAsync(turns, processor, cancellation);
+            Turn[] turns = Array.ConvertAll(_tests, test => new Turn(program.Suite.Name, test, seeds[test]) { Time = TurnMax });
+            List<(Turn Turn, TurnResult Result)> results =
+                await program.RunUntilInterruptedAsync(turns, processor, NextDeadline(end), cancellation);
             lock (_gate)
             {
                 foreach ((Turn turn, TurnResult result) in results)
@@ -54,6 +53,14 @@ internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterS
                 hasFailure = _results.Values.Any(static result => result.Violations.Count > 0);
             }
         }
-        while (clock.Elapsed < time && !hasFailure && !cancellation.IsCancellationRequested);
+        while (Environment.TickCount64 < end && !hasFailure && !cancellation.IsCancellationRequested);
+    }
+
+    // The remaining processes get equal times, so that the last one is not too short to pay for its start.
+    private long NextDeadline(long end)
+    {
+        long now = Environment.TickCount64;
+        long processes = ((end - now) / ((long)TurnMax.TotalMilliseconds * _tests.Length)) + 1;
+        return now + ((end - now) / processes);
     }
 }

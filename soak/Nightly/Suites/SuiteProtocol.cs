@@ -11,6 +11,12 @@ namespace SimGraph.Soak.Nightly.Suites;
 internal sealed record SuiteRequest(Dictionary<string, ulong> FirstSeeds, TimeSpan Time, string ReplyFile, int Processor)
 {
     public const string Variable = "SIMGRAPH_SUITE_REQUEST";
+
+    /// <summary>
+    /// The value of <see cref="Environment.TickCount64"/> at which the last test is to end, if any. The tests share the time until then,
+    /// and each ends its batch early, after at least one schedule.
+    /// </summary>
+    public long? Deadline { get; init; }
 }
 
 /// <summary>A test replies once without a batch when it begins, and then once for each batch.</summary>
@@ -26,8 +32,8 @@ internal sealed record SuiteReply(string Test, string Method)
 }
 
 /// <summary>
-/// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure. A batch depends only on its seed. A single
-/// schedule does not, because Coyote's strategies learn from the earlier ones.
+/// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure or the deadline. A batch depends only on its
+/// seed. A single schedule does not, because Coyote's strategies learn from the earlier ones.
 /// </summary>
 internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure)
 {

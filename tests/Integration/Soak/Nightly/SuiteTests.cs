@@ -92,7 +92,9 @@ public sealed class SuiteTests : IDisposable
     public async Task The_search_of_three_nodes_reports_the_schedules_and_states_of_each_subject()
     {
         string report = await RunAsync(0, "coyote", "--three-nodes", "--time", "1ms", "--jobs", "1");
-        Assert.Matches(@"(?m)^election +24 +[\d,]{3,} .*\nreplication +24 +[\d,]{3,} .*\nshutdown +36 +[\d,]{3,} ", report);
+
+        // The time is over before the first schedule ends, so each of the seven tests runs only one.
+        Assert.Matches(@"(?m)^election +2 +\d{2,} .*\nreplication +2 +\d{2,} .*\nshutdown +3 +\d{2,} ", report);
         Assert.Contains("The schedules are a sample", report);
     }
 
