@@ -1,3 +1,4 @@
+using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Coyote.Tests.Engine.Threads;
 using Xunit;
@@ -20,6 +21,38 @@ public sealed class OperationThreadTests
         Assert.Equal(separate.Length, manyThreads);
 
         Assert.InRange(fewThreads, 1, manyThreads / 5);
+    }
+
+    [Fact]
+    public void A_task_has_the_async_locals_of_its_creator_and_none_of_the_previous_task_on_its_thread()
+    {
+        CoyoteRunner.Check("async locals", CoyoteRunner.Search("async locals", Schedules, static async () =>
+        {
+            var local = new AsyncLocal<int> { Value = 1 };
+            for (int round = 0; round < Rounds; round++)
+            {
+                Task writer = Task.Run(() => local.Value = 2);
+                await Task.Run(() => Assert.Equal(1, local.Value));
+                await writer;
+                Assert.Equal(1, local.Value);
+            }
+        }));
+    }
+
+    [Fact]
+    public void Schedules_that_end_with_blocked_and_unstarted_tasks_do_not_disturb_later_ones()
+    {
+        string before = Run(reusesThreads: true).Order;
+        CoyoteRunner.Check("abandoned tasks", CoyoteRunner.Search("abandoned tasks", 10 * Schedules, static async () =>
+        {
+            // Coyote interrupts these tasks when the schedule ends.
+            for (int task = 0; task < Rounds; task++)
+            {
+                _ = Task.Run(static () => Operation.PauseUntil(static () => false));
+                await Task.Yield();
+            }
+        }));
+        Assert.Equal(before, Run(reusesThreads: true).Order);
     }
 
     // Returns the order in which the tasks took a lock, and the number of threads on which they did.

@@ -16,6 +16,9 @@ internal sealed class CoyoteDisk : IDisk
     /// <summary>Files that were opened and not disposed.</summary>
     internal int OpenFiles => Volatile.Read(ref _openFiles);
 
+    /// <summary>Whether calls end without yielding. A yield costs a continuation in each async method that awaits the call.</summary>
+    internal bool IsInstant { get; set; }
+
     /// <summary>Makes one flush fail, after this many have succeeded.</summary>
     internal void FailFlushAfter(int flushes)
     {
@@ -28,7 +31,11 @@ internal sealed class CoyoteDisk : IDisk
     public async ValueTask<IFile> OpenAsync(string path, FileOpenMode mode, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        await Task.Yield();
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+
         lock (_gate)
         {
             bool exists = _files.TryGetValue(path, out Content? content);
@@ -51,7 +58,11 @@ internal sealed class CoyoteDisk : IDisk
 
     public async ValueTask<bool> ExistsAsync(string path, CancellationToken cancellationToken)
     {
-        await Task.Yield();
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+
         lock (_gate)
         {
             return _files.ContainsKey(path);
@@ -60,7 +71,11 @@ internal sealed class CoyoteDisk : IDisk
 
     public async ValueTask RenameAsync(string source, string target, CancellationToken cancellationToken)
     {
-        await Task.Yield();
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+
         lock (_gate)
         {
             if (!_files.Remove(source, out Content? content))
@@ -74,7 +89,11 @@ internal sealed class CoyoteDisk : IDisk
 
     public async ValueTask DeleteAsync(string path, CancellationToken cancellationToken)
     {
-        await Task.Yield();
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+
         lock (_gate)
         {
             _files.Remove(path);
@@ -83,16 +102,32 @@ internal sealed class CoyoteDisk : IDisk
 
     public async ValueTask<IReadOnlyList<string>> ListAsync(string directory, CancellationToken cancellationToken)
     {
-        await Task.Yield();
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+
         lock (_gate)
         {
             return [.. _files.Keys.Where(path => DiskPath.DirectoryOf(path) == directory).Select(DiskPath.NameOf)];
         }
     }
 
-    public async ValueTask CreateDirectoryAsync(string directory, CancellationToken cancellationToken) => await Task.Yield();
+    public async ValueTask CreateDirectoryAsync(string directory, CancellationToken cancellationToken)
+    {
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+    }
 
-    public async ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken) => await Task.Yield();
+    public async ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken)
+    {
+        if (!IsInstant)
+        {
+            await Task.Yield();
+        }
+    }
 
     private sealed class Content
     {
@@ -118,7 +153,11 @@ internal sealed class CoyoteDisk : IDisk
 
         public async ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken)
         {
-            await Task.Yield();
+            if (!disk.IsInstant)
+            {
+                await Task.Yield();
+            }
+
             lock (disk._gate)
             {
                 CheckOpen();
@@ -130,7 +169,11 @@ internal sealed class CoyoteDisk : IDisk
 
         public async ValueTask WriteAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
         {
-            await Task.Yield();
+            if (!disk.IsInstant)
+            {
+                await Task.Yield();
+            }
+
             lock (disk._gate)
             {
                 CheckOpen();
@@ -141,7 +184,11 @@ internal sealed class CoyoteDisk : IDisk
 
         public async ValueTask FlushAsync(CancellationToken cancellationToken)
         {
-            await Task.Yield();
+            if (!disk.IsInstant)
+            {
+                await Task.Yield();
+            }
+
             lock (disk._gate)
             {
                 CheckOpen();
@@ -154,7 +201,11 @@ internal sealed class CoyoteDisk : IDisk
 
         public async ValueTask SetLengthAsync(long length, CancellationToken cancellationToken)
         {
-            await Task.Yield();
+            if (!disk.IsInstant)
+            {
+                await Task.Yield();
+            }
+
             lock (disk._gate)
             {
                 CheckOpen();
@@ -164,7 +215,11 @@ internal sealed class CoyoteDisk : IDisk
 
         public async ValueTask DisposeAsync()
         {
-            await Task.Yield();
+            if (!disk.IsInstant)
+            {
+                await Task.Yield();
+            }
+
             lock (disk._gate)
             {
                 if (!_disposed)

@@ -23,6 +23,9 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
     /// <summary>Resets every connection, as if a switch had lost power.</summary>
     internal void ResetConnections() => _network.ResetAll();
 
+    /// <summary>Sets <see cref="CoyoteDisk.IsInstant"/> on every machine.</summary>
+    internal void SetDisksInstant(bool isInstant) => _machines.ForEach(machine => machine.Files.IsInstant = isInstant);
+
     /// <summary>Advances time to the next timer and fires it. Returns false if none is due soon.</summary>
     internal bool FireNextTimer() => _clock.FireNext(Horizon);
 

@@ -17,14 +17,21 @@ internal sealed class ScheduleDriver(CoyoteSite site)
     private readonly OperationTable _operations = new();
     private readonly Generator _random = Generator.Create();
     private int _steps;
+    private int _openPhases;
 
     internal int Choose(int count) => _random.NextInteger(count);
 
-    /// <summary>Runs a setup or a final check, in which threads switch only where they block. That saves most of its steps.</summary>
-    internal static async Task WithoutPreemptionAsync(Func<Task> phase)
+    /// <summary>
+    /// Runs a setup or a final check in few steps: threads switch only where they block, and no disk blocks them.
+    /// </summary>
+    internal async Task WithoutPreemptionAsync(Func<Task> phase)
     {
         SchedulingPoint.Suppress();
+        _openPhases++;
+        site.SetDisksInstant(true);
         await phase();
+        _openPhases--;
+        site.SetDisksInstant(_openPhases > 0);
         SchedulingPoint.Resume();
     }
 

@@ -52,7 +52,7 @@ internal sealed class ThreeNodes
     internal Task StartAsync(ImmutableArray<ClusterMember> members) => JoinAsync(members, History.Term + 1);
 
     /// <summary>Starts all members, and returns before any has a leader.</summary>
-    internal Task StartWithoutLeaderAsync() => ScheduleDriver.WithoutPreemptionAsync(() => StartEachAsync(Members));
+    internal Task StartWithoutLeaderAsync() => Driver.WithoutPreemptionAsync(() => StartEachAsync(Members));
 
     /// <summary>Runs until the concurrent work has ended.</summary>
     internal Task FinishWorkAsync(string expected) => Driver.FinishAsync(expected, _work.ToArray());
@@ -66,7 +66,7 @@ internal sealed class ThreeNodes
         return writer;
     }
 
-    internal Task WriteAsync(ClusterWriter writer) => ScheduleDriver.WithoutPreemptionAsync(async () =>
+    internal Task WriteAsync(ClusterWriter writer) => Driver.WithoutPreemptionAsync(async () =>
     {
         await Driver.FinishAsync("a write is acknowledged", writer.WriteAsync());
         Driver.RunUntilBlocked();
@@ -105,7 +105,7 @@ internal sealed class ThreeNodes
     }
 
     /// <summary>Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write.</summary>
-    internal Task CheckRecoveryAsync() => ScheduleDriver.WithoutPreemptionAsync(async () =>
+    internal Task CheckRecoveryAsync() => Driver.WithoutPreemptionAsync(async () =>
     {
         ClusterMember last = ChooseMember();
         await StartAsync(Members.Remove(last));
@@ -118,7 +118,7 @@ internal sealed class ThreeNodes
         await StopAsync();
     });
 
-    private Task JoinAsync(ImmutableArray<ClusterMember> members, ulong term) => ScheduleDriver.WithoutPreemptionAsync(async () =>
+    private Task JoinAsync(ImmutableArray<ClusterMember> members, ulong term) => Driver.WithoutPreemptionAsync(async () =>
     {
         await StartEachAsync(members);
         Driver.RunUntil("the nodes follow a leader", () => History.Term >= term && members.All(member => member.LastApplied.Term >= term));

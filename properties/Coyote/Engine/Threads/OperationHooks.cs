@@ -1,6 +1,6 @@
-// An operation is Coyote's name for a task or a continuation, and a schedule of three nodes has thousands. Coyote would start a thread for
-// each one as soon as it exists. With these hooks, an operation gets a thread only when it is first scheduled: that of the operation which
-// has just ended, or else an idle one. Coyote sees the same operations in the same states, so a seed gives the same schedule either way.
+// An operation is Coyote's name for a task or a continuation, and a schedule of three nodes has a thousand. Coyote would start a thread
+// for each one as soon as it exists. With these hooks, an operation gets a thread only when it is first scheduled: the thread whose
+// operation has just ended, or else an idle one. Coyote sees the same operations in the same states, so a seed gives the same schedule.
 //
 // The build adds the calls to Coyote's runtime (tests/Programs/RewriteCheck/ThreadHooks.cs).
 
@@ -10,7 +10,7 @@ using coyote::Microsoft.Coyote.Rewriting;
 
 namespace SimGraph.Coyote.Tests.Engine.Threads;
 
-/// <summary>What Coyote's runtime calls instead of creating, waking and pausing threads. It holds its lock, except in a pause.</summary>
+/// <summary>Replaces how Coyote creates, wakes and pauses threads. Coyote holds its lock in each call but Pause.</summary>
 [SkipRewriting("It is a part of the scheduler.")]
 public static class OperationHooks
 {
@@ -20,7 +20,8 @@ public static class OperationHooks
     /// <summary>Returns null if the operation gets its thread later.</summary>
     public static Thread? Create(ParameterizedThreadStart body, int stackSize, object runtime, object operation, object logic)
     {
-        // Nothing schedules the first operation, and a program that creates a thread needs the object.
+        // Two kinds of operation need a thread at once: the first, which starts without being scheduled, and one for `new Thread(...)`,
+        // whose logic is no Action.
         bool isDeferred = ReusesThreads && logic is Action && CoyoteInternals.IdOf(operation) != 0;
         CoyoteInternals.DeferredOf(operation) = isDeferred ? new DeferredOperation(body, runtime, operation) : null;
         return isDeferred ? null : new Thread(body, stackSize);

@@ -5,8 +5,8 @@ using coyote::Microsoft.Coyote.Rewriting;
 namespace SimGraph.Coyote.Tests.Engine.Threads;
 
 /// <summary>
-/// A background thread that runs one operation after the other, also of different schedules. It ends if enough others are idle, or if
-/// its schedule ends during an operation, because an interrupt may then be pending.
+/// A background thread that runs one operation after the other, also of different schedules. It ends if enough others are idle. It also
+/// ends if a schedule ends during its operation: Coyote then interrupts it, and the interrupt must not reach a later schedule.
 /// </summary>
 [SkipRewriting("It is a part of the scheduler.")]
 internal sealed class OperationThread : IDisposable
@@ -48,7 +48,7 @@ internal sealed class OperationThread : IDisposable
         }
         else if (owner != caller)
         {
-            // The caller holds Coyote's lock, at which a thread that is woken now would block again.
+            // The caller wakes it when it pauses. Until then it holds Coyote's lock, at which the woken thread would block again.
             caller._successor = owner;
         }
     }

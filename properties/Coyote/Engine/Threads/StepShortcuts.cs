@@ -35,7 +35,7 @@ public static class StepShortcuts
         return enabled;
     }
 
-    /// <summary>Whether all operations of a group have ended. Forgets those that have, which each step would otherwise visit.</summary>
+    /// <summary>Whether all operations of a group have ended. Removes ended ones, so that later steps do not visit them again.</summary>
     public static bool RemoveUntilOpen<T>(IEnumerable<T> members, Func<T, bool> hasEnded)
     {
         var group = (HashSet<T>)members;
