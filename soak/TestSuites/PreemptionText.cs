@@ -11,8 +11,9 @@ internal static class PreemptionText
     private static readonly string[] Limits =
     [
         "A preemption lets another ready thread run: where a thread starts or continues, or before your code uses a field, an array",
-        "element, a collection or a lock. Not covered: preemptions inside .NET, packages, static constructors and shared fixtures;",
-        "a timer that overtakes a slow thread; reordered memory accesses. Seed 0 fixes the pool, the date and random values.",
+        "element, a collection, or an object of System.Threading such as a lock or a channel. Not covered: preemptions inside .NET,",
+        "packages, static constructors and shared fixtures, or before other calls, such as of File; a timer that overtakes a slow",
+        "thread; reordered memory accesses. Seed 0 fixes the pool, the date and random values.",
     ];
 
     /// <summary>Returns no lines unless the campaign had a bound.</summary>
@@ -26,6 +27,20 @@ internal static class PreemptionText
         IEnumerable<string> tests = report.Tests.Where(static test => test.Quiet != TestVerdict.Skipped)
             .Select(test => $"  {TestText.Line(test.Test.Name)} {Describe(test.Schedules, bound)}");
         return [$"Schedules with at most {Quantity.Count(bound, "preemption")}:", .. tests, .. Limits];
+    }
+
+    /// <summary>The same for a result file, whose summary has no room for a line for each test.</summary>
+    public static IEnumerable<string> Summary(SuiteReport report)
+    {
+        if (report.Preemptions is not { } bound)
+        {
+            return [];
+        }
+
+        int finished = report.Tests.Count(test => test.Schedules?.Covers(bound) == true);
+        string tests = Quantity.Count(finished + report.TestsBelow(bound), "test");
+        string preemptions = Quantity.Count(bound, "preemption");
+        return [$"{finished} of {tests} passed every schedule with at most {preemptions}.", string.Join(' ', Limits)];
     }
 
     /// <summary>A sentence without its subject, the test.</summary>

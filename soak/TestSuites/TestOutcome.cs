@@ -22,7 +22,7 @@ internal static class TestOutcome
         Accepted = report.Findings.Count(static one => one.IsAccepted),
         Shortcoming = report.IsInterrupted ? "interrupted" : report.Mistake ?? report.Shortcoming,
         Gaps = RunGaps.Sentences(report.Counters),
-        Summary = [.. SummaryOf(report), .. report.BaselineNotes],
+        Summary = [.. SummaryOf(report), .. PreemptionText.Summary(report), .. report.BaselineNotes],
     };
 
     /// <summary>See <see cref="SearchResults.Findings"/>.</summary>
@@ -46,7 +46,7 @@ internal static class TestOutcome
                 new TestTotals(group.Key.Assembly, new TestMethod(group.Key.Assembly, group.Key.Test), default, 0, default), [.. group]));
         ResultRow[] rows =
         [
-            .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]])),
+            .. report.Tests.Select(test => RowOf(test, [.. findings[(test.Assembly, test.Test.Name)]], report.Preemptions)),
             .. unlisted,
             .. routes.Select(route => With(RowOf(route), [.. report.Findings.Where(one => one.Routes.Contains(route.Route))])),
             .. from route in report.Search?.Unselected ?? []
@@ -110,13 +110,21 @@ internal static class TestOutcome
         }
     }
 
-    private static ResultRow RowOf(TestTotals totals, TestFinding[] findings)
+    private static ResultRow RowOf(TestTotals totals, TestFinding[] findings, int? preemptions = null)
     {
         string reason = SafeText.Of(findings.FirstOrDefault()?.Result.Message ?? $"{totals.Quiet}").Split('\n')[0];
         var row = new ResultRow(totals.Assembly, totals.Test.Class, totals.Test.Method, totals.Elapsed)
         {
             SkipReason = totals.Quiet is TestVerdict.Passed or TestVerdict.Leak || findings.Any(IsFlaky) ? null : reason,
         };
+        if (preemptions is { } bound && row.SkipReason is null)
+        {
+            // Like a route with a gap, a test that has not finished its bound must not look checked.
+            string coverage = PreemptionText.Describe(totals.Schedules, bound);
+            bool isSettled = totals.Schedules?.Covers(bound) == true || findings.Any(static one => one.FailsCommand);
+            row = row with { Notes = coverage, SkipReason = isSettled ? null : coverage };
+        }
+
         return With(row, findings);
 
         static bool IsFlaky(TestFinding finding) => finding is { Rank: FindingRank.Error, IsAccepted: false };

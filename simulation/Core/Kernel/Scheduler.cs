@@ -87,6 +87,8 @@ public sealed class Scheduler
     /// <summary>Cancels an event. Does nothing if it is not scheduled.</summary>
     public void Cancel(ScheduledEvent scheduled) => _events.Remove(scheduled);
 
+    internal bool HasEventWithin(long ticks) => _events.IsDue(NowTicks + ticks);
+
     /// <summary>Cancels a scheduled event and returns its remaining ticks.</summary>
     internal long TakeBack(ScheduledEvent scheduled)
     {

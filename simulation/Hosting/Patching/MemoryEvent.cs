@@ -54,4 +54,7 @@ internal enum MemoryEvent
     PeekObject,
     ReadObject,
     WriteObject,
+
+    /// <summary>Before an operation at which only the search of <c>--preemptions</c> switches threads. The detector ignores it.</summary>
+    FinePoint,
 }

@@ -70,7 +70,27 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
 
         // To begin with b costs a preemption too, and a preempted task continues after the others.
         Assert.Equal(["aabb", "abba bbaa", "abab baab", "baba"], NewOrdersByBound(assembly, "Two_tasks_take_two_steps", 3));
-        Assert.Equal(["abc", "acb bca cba", "bac cab"], NewOrdersByBound(assembly, "Three_tasks_take_one_step", 2));
+
+        // For "bac" and "cab", the test itself is preempted while it collects its tasks.
+        Assert.Equal(["abc", "acb bac bca cab cba"], NewOrdersByBound(assembly, "Three_tasks_take_one_step", 1));
+    }
+
+    [Fact]
+    public async Task A_thread_is_also_preempted_where_it_uses_shared_state_indirectly()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        var options = new SuiteOptions
+        {
+            Selects = static test => test.Class == $"{Prefix}Indirect",
+            Preemptions = 1,
+            Seeds = 0,
+            Confirmations = 1,
+        };
+
+        SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(Cancellation);
+
+        Assert.Equal(Enumerable.Repeat("a schedule of the bound 1 fails", 7), report.Tests.Select(static test => test.Schedules!.Obstacle));
+        Assert.DoesNotContain(report.Findings, static finding => finding.Repeats == false);
     }
 
     [Fact, Slow]

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
@@ -55,6 +56,19 @@ public sealed class PreemptionSeriesTests
     public void A_time_limit_gives_the_last_finished_bound() => Assert.Equal(
         ("finished only the bound 1: all 7 schedules pass, but the search was stopped early.", 7),
         Outcome(new ScriptedSuite([Adds], Passes), Options(2) with { Time = TimeSpan.FromMilliseconds(150) }));
+
+    [Theory]
+    [InlineData(60_000, 1, "finished the bound 2: all 18 schedules pass.")]
+    [InlineData(150, 0, "finished only the bound 1: all 7 schedules pass, but the search was stopped early.")]
+    public void Result_files_name_the_bound_and_skip_a_test_that_has_not_finished_it(int milliseconds, int finished, string text)
+    {
+        SuiteOptions options = Options(2) with { Time = TimeSpan.FromMilliseconds(milliseconds) };
+        SuiteReport report = new ScriptedSuite([Adds], Passes).Explore(options) with { Preemptions = 2 };
+
+        ResultRow row = TestOutcome.Of(report)[0];
+        Assert.Equal((text, finished == 1 ? null : text), (row.Notes, row.SkipReason));
+        Assert.Contains($"{finished} of 1 test passed every schedule with at most 2 preemptions.", TestOutcome.ResultsOf(report).Summary);
+    }
 
     [Fact]
     public void A_run_with_too_many_points_prevents_only_the_next_bound()

@@ -104,12 +104,13 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         ];
     }
 
+    /// <summary>The number of tests that have not finished this bound on preemptions.</summary>
+    public int TestsBelow(int bound) =>
+        Unfinished.Count + Tests.Count(test => test.Quiet != TestVerdict.Skipped && test.Schedules?.Covers(bound) != true);
+
     private static string Counted(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 
     private int RoutesWith(GapKind kind) => Search?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
-
-    private int TestsBelow(int bound) =>
-        Unfinished.Count + Tests.Count(test => test.Quiet != TestVerdict.Skipped && test.Schedules?.Covers(bound) != true);
 
     // No other shard or campaign makes up for these.
     private IEnumerable<string> Omissions()

@@ -43,7 +43,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     {
         var accesses = new AccessPoints(module, memory, Resolve);
         var order = new OrderPoints(module, memory) { HasAccessPoints = !isPackage };
-        order.Insert(module.GetTypes(), method => Plan(method, accesses));
+        order.Insert(module.GetTypes(), method => Plan(method, accesses, memory));
         foreach (MethodDefinition method in module.GetTypes().Select(static type => type.GetStaticConstructor())
             .Where(static one => one is { HasBody: true }))
         {
@@ -60,7 +60,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
 
     private bool IsTable(MethodDefinition method) => isPackage && method.Body.Instructions.Count > PackageInstructionsMax;
 
-    private Insertion[] Plan(MethodDefinition method, AccessPoints accesses)
+    private Insertion[] Plan(MethodDefinition method, AccessPoints accesses, MemoryHook memory)
     {
         if (_isTestFramework || IsTable(method))
         {
@@ -68,7 +68,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         }
 
         return isPackage ? [.. accesses.PlanMockAnswer(method), .. accesses.PlanThreadLocals(method), .. PlanInPackage(method.Body)]
-            : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method)];
+            : [.. accesses.Plan(method), .. accesses.PlanThreadLocals(method), .. PlanInProgram(method), .. PlanFinePoints(method, memory)];
     }
 
     private IEnumerable<Insertion> PlanInPackage(MethodBody body)
@@ -117,6 +117,46 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
             Instruction label = labels.TryGetValue(access, out string? text) ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
             yield return new(access, checkedPoint ?? il.Notify(hook, ThreadCall.Switch, label));
         }
+    }
+
+    // See TestSchedule.ReachFinePoint. Plain accesses through a reference need no code here, because the race detector reports them.
+    private IEnumerable<Insertion> PlanFinePoints(MethodDefinition method, MemoryHook memory)
+    {
+        Instruction[] operations = [.. method.Body.Instructions.Where(one => NeedsFinePoint(one) && !IsShared(one))];
+        Dictionary<Instruction, string> labels = _labels.Of(method, operations);
+        foreach (Instruction operation in operations)
+        {
+            Instruction[] code = memory.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.FinePoint, labels.GetValueOrDefault(operation));
+
+            // ActivityPoints has noted this call, and later adds code behind it. Code in front would take over the call's identity.
+            bool isNoted = operation.Operand is MethodReference { Name: "get_IsCancellationRequested" }
+                && CodeInsertion.StartOf(operation) == operation;
+            yield return isNoted ? new Insertion(operation.Previous, Before: [], code) : new Insertion(operation, code);
+        }
+    }
+
+    private bool NeedsFinePoint(Instruction operation)
+    {
+        if (operation.OpCode.Code is not (Code.Call or Code.Callvirt) || operation.Operand is not MethodReference called)
+        {
+            return operation.Previous?.OpCode.Code == Code.Volatile;
+        }
+
+        // In "_gate.Wait()", the load of the readonly field is a switch point already.
+        if (operation.Previous is { Operand: FieldReference field } load && IsShared(load) && Resolve(field)!.IsInitOnly)
+        {
+            return false;
+        }
+
+        // The elements of an array with several dimensions are read and written by calls.
+        if (called.DeclaringType.IsArray)
+        {
+            return called.Name is "Get" or "Set";
+        }
+
+        bool onlyPreparesAwait = called.Name is nameof(Task.GetAwaiter) or nameof(Task.ConfigureAwait);
+        return called is { HasThis: true, Name: not ".ctor" } && !onlyPreparesAwait
+            && called.DeclaringType.Namespace.StartsWith("System.Threading", StringComparison.Ordinal);
     }
 
     // For "array[i]++" and for a field of a struct in a field, the compiler takes an address once, and then reads and writes through it.

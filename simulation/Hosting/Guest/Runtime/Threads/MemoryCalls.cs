@@ -56,9 +56,19 @@ internal static unsafe class MemoryCalls
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
         try
         {
-            if (!Unsafe.IsNullRef(ref address))
+            if (kind == MemoryEvent.FinePoint)
             {
-                OnAddress(detector, actor, self.Addresses, subject, ref address, isStatic: index == MemoryHook.StaticIndex, kind, site);
+                self.Process!.Races.Schedule?.ReachFinePoint(self, site);
+            }
+            else if (!Unsafe.IsNullRef(ref address))
+            {
+                bool isStatic = index == MemoryHook.StaticIndex;
+                if (subject is null && !isStatic && IsPlainAccess(kind))
+                {
+                    self.Process!.Races.Schedule?.ReachFinePoint(self, site);
+                }
+
+                OnAddress(detector, actor, self.Addresses, subject, ref address, isStatic, kind, site);
             }
             else if (kind == MemoryEvent.UseThreadLocal && !actor.UsesThreadLocals)
             {
@@ -75,6 +85,10 @@ internal static unsafe class MemoryCalls
             self.Actor = actor;
         }
     }
+
+    // The store of a whole struct also carries its size.
+    private static bool IsPlainAccess(MemoryEvent kind) =>
+        (MemoryEvent)((int)kind % (1 << MemoryHook.SizeShift)) is >= MemoryEvent.Read and <= MemoryEvent.WriteReference;
 
     private static void OnAddress(
         RaceDetector detector, Actor actor, AddressOwners owners, object? owner, ref byte address, bool isStatic, MemoryEvent kind,

@@ -11,6 +11,7 @@ internal sealed class Strand(ulong id)
     private ulong _children;
     private ulong _points;
     private ulong _readings;
+    private ulong _finePoints;
 
     public bool IsCreatedInTest { get; init; }
 
@@ -18,12 +19,17 @@ internal sealed class Strand(ulong id)
     public bool HasAccessed { get; set; }
 
     /// <summary>The number of the point that it has reached last.</summary>
-    public long Point => (long)(StableHash.Combine(~id + _readings, _points) >> 1);
+    public long Point => (long)((_finePoints == 0 ? CoarsePoint : StableHash.Combine(CoarsePoint, ~_finePoints)) >> 1);
 
-    public void Advance() => (_points, _readings) = (_points + 1, 0);
+    private ulong CoarsePoint => StableHash.Combine(~id + _readings, _points);
+
+    public void Advance() => (_points, _readings, _finePoints) = (_points + 1, 0, 0);
 
     /// <summary>Reaches a point before a use of the clock. Seeds never choose these, and they do not renumber the other points.</summary>
-    public void AdvanceToClock() => _readings++;
+    public void AdvanceToClock() => (_readings, _finePoints) = (_readings + 1, 0);
+
+    /// <summary>Reaches a point of <see cref="TestSchedule.ReachFinePoint"/>. These do not renumber the other points either.</summary>
+    public void AdvanceToFinePoint() => _finePoints++;
 
     /// <summary>The number of the point at which it continues after its nth interruption in a row. Seeds never choose these.</summary>
     public long PointOfResumption(int count) => (long)(StableHash.Combine((ulong)Point, (ulong)count) >> 1);

@@ -22,6 +22,7 @@ internal sealed class TestSchedule
     private readonly TestChoices _choices;
     private readonly Dictionary<long, Interruption>? _given;
     private readonly List<long>? _preemptible;
+    private readonly bool _hasFinePoints;
     private readonly InterruptionLog? _log;
     private readonly List<Interruption> _occurred = [];
     private readonly List<(string Test, long Step)> _beginnings = [];
@@ -41,6 +42,7 @@ internal sealed class TestSchedule
         _choices = (TestChoices)World.Options.Choices!;
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point);
         _preemptible = run.ListsPoints ? [] : null;
+        _hasFinePoints = run.ListsPoints || run.Interruptions?.Any(static one => one.Rival is not null) == true;
         _steered = _given is null && run.Steering is { } steering ? new(steering.Stalls ? SteeredStallsMax : SteeredSwitchesMax) : null;
         _timed = run is { Seed: TestRun.QuietSeed, Tests: [_], NeedsRecording: false } ? new TimedPoints() : null;
         _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
@@ -101,6 +103,36 @@ internal sealed class TestSchedule
         }
     }
 
+    /// <summary>
+    /// Called before an access that has no switch point: one through a reference, such as <c>count++</c> on a <c>ref</c> parameter, or a
+    /// call such as <c>SemaphoreSlim.Wait</c>. Seeds never switch here, but a search that claims every schedule has to.
+    /// </summary>
+    /// <param name="self">The calling thread.</param>
+    /// <param name="site">An <see cref="AccessSite"/>, or only its label.</param>
+    public void ReachFinePoint(HostedThread self, string? site)
+    {
+        if (!_hasFinePoints || !_session.IsInTest || self.Strand is not { } strand)
+        {
+            return;
+        }
+
+        strand.AdvanceToFinePoint();
+        if (_preemptible is not null && MayBePreempted())
+        {
+            List(strand.Point);
+        }
+
+        string? label = _log is null || string.IsNullOrEmpty(site) ? null : site.Split('\n')[0];
+        if (GivenAt(strand.Point) is { } given)
+        {
+            Interrupt(self, given.Stall, ThreadCall.Switch, label);
+        }
+        else
+        {
+            _log?.OnAccess(strand, ThreadCall.Switch, label);
+        }
+    }
+
     /// <summary>Called when a thread reads a clock, sets a timer, sleeps, or waits with a timeout.</summary>
     public void OnUseOfTime()
     {
@@ -120,7 +152,7 @@ internal sealed class TestSchedule
 
         TimeSpan? stall = Decide(strand, call);
         _timed?.OnAccess(strand, label);
-        if (_preemptible is not null && call != ThreadCall.SwitchInPackage && HasRivals())
+        if (_preemptible is not null && call != ThreadCall.SwitchInPackage && MayBePreempted())
         {
             List(strand.Point);
         }
@@ -243,7 +275,7 @@ internal sealed class TestSchedule
 
     private Interruption? GivenAt(long point) => _given is { Count: > 0 } ? _given.GetValueOrDefault(point) : null;
 
-    // A preemption that has chosen this step could have chosen each other thread itself.
+    // If a preemption has just chosen this thread, a second one here adds nothing: the first could have chosen any other thread.
     private void ListBeginningOfStep(long point)
     {
         if (_session.IsInTest && _choices is { HasReadyWork: true, IsStepChosen: false })
@@ -259,6 +291,9 @@ internal sealed class TestSchedule
             _preemptible.Add(point);
         }
     }
+
+    // A timer that is due when this step ends, such as one with a due time of 0, makes its callback ready before the next pick.
+    private bool MayBePreempted() => HasRivals() || World.Scheduler.HasEventWithin(ThreadControl.StepTicks);
 
     // This step may have ended the wait of a blocked thread, which the simulator notices only after the step.
     private bool HasRivals()

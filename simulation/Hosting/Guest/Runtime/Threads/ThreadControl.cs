@@ -16,7 +16,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 internal sealed class ThreadControl(World world, int[] processor)
 {
     /// <summary>The virtual time that a step takes, in 100 ns ticks, so that timeouts also fire for code that is always busy.</summary>
-    private const long StepTicks = 30;
+    public const long StepTicks = 30;
 
     [ThreadStatic]
     private static HostedThread? t_self;

@@ -9,8 +9,9 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 // after the last. So no schedule is missed, and none runs twice.
 //
 // It cannot use DepthFirstSearch, which must know the alternatives of a decision before it tries one. Whether a blocked thread can continue
-// shows only after a switch. So a point is first tried with its first rival, and that run counts the others. If there is none, the run is
-// no schedule. Results count in the order of their numbers, so the number of jobs changes nothing.
+// shows only after a switch. So a point is first tried with rival 0, the ready thread that has waited longest, and that run reports how
+// many rivals there were. If it reports three, the runs with the rivals 1 and 2 follow. If it reports none, nothing was preempted, and the
+// run does not count as a schedule. Results count in the order of their numbers, so the number of jobs changes nothing.
 /// <summary>Runs every schedule of one test without a preemption, then with one, and so on up to a bound. It ends at an error.</summary>
 internal sealed class PreemptionSeries : RunSeries
 {
