@@ -116,7 +116,14 @@ public sealed class ConnectionRace
             throw;
         }
 
-        return _winner ?? throw Failure();
+        if (_winner is null)
+        {
+            // Another thread may have cancelled all attempts between two waits, and then none has a failure to report.
+            cancellationToken.ThrowIfCancellationRequested();
+            throw Failure();
+        }
+
+        return _winner;
     }
 
     private async Task TryInTurnAsync(IReadOnlyList<string> hosts, List<Task> attempts, CancellationToken cancellationToken)
