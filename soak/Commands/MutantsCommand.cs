@@ -90,13 +90,18 @@ internal static class MutantsCommand
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, {method}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
         var run = new MutantsRun(defects, tester, options.Jobs, terminal);
-        return await run.RunAsync(result => Report(result, options, choice.Generated is not null, files, terminal));
+        return await run.RunAsync(result => Report(result, options, choice, files, terminal));
     }
 
-    private static void Report(MutantsResult result, MutantsOptions options, bool isGeneric, ResultFiles files, Terminal terminal)
+    private static void Report(MutantsResult result, MutantsOptions options, DefectChoice choice, ResultFiles files, Terminal terminal)
     {
         using var writer = new StringWriter();
-        if (isGeneric)
+        if (choice.OfStops)
+        {
+            StopMutantsView.Write(result, terminal.Out);
+            StopMutantsView.Write(result, writer);
+        }
+        else if (choice.Generated is not null)
         {
             GenericMutantsView.Write(result, terminal.Out);
             GenericMutantsView.Write(result, writer);

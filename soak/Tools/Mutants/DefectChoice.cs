@@ -34,7 +34,9 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
                 Checkout.Find(Environment.CurrentDirectory), [StopTester.Project], options.Jobs, terminal.Interrupted);
             IReadOnlyList<PlantedDefect> all = new StopMutations(workspace.OutputOf(StopTester.Project)).FindAll();
             RequireKnownNames(all.Select(static defect => defect.Patch), "--stops ");
-            IReadOnlyList<PlantedDefect> mistakes = Names.Length == 0 ? StopMutations.Sample(all, count, (ulong)Sample)
+            IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);
+            IReadOnlyList<PlantedDefect> mistakes = Names.Length == 0
+                ? StopMutations.Sample(all.Where(defect => !equivalent.ContainsKey(defect.Patch)), count, (ulong)Sample)
                 : [.. all.Where(defect => Names.Contains(defect.Patch, StringComparer.Ordinal))];
             return (mistakes, new StopTester(mistakes, workspace));
         }

@@ -15,14 +15,12 @@ internal static class GenericMutantsView
         output.WriteLine();
         output.WriteLine("| mistake | found by runs | by unit tests alone | survived | not tried | median CPU seconds |");
         output.WriteLine("|---|---|---|---|---|---|");
-        foreach (IGrouping<string, DefectOutcome> kind in result.Outcomes.GroupBy(static outcome => OperatorOf(outcome.Defect))
-            .OrderBy(static kind => kind.Key, StringComparer.Ordinal))
+        foreach ((string name, MutantsResult kind) in ByKind(result))
         {
-            output.WriteLine(Row(kind.Key, new MutantsResult([.. kind], Interrupted: false)));
+            output.WriteLine(Row(name, kind));
         }
 
-        output.WriteLine(Row("all", result));
-        WriteSurvivors(result, output);
+        WriteLists(result, "Found by unit tests alone:", output);
         output.WriteLine();
         int byRuns = result.Count(DefectVerdict.Found);
         int byTests = result.Count(DefectVerdict.FoundByTest);
@@ -42,11 +40,17 @@ internal static class GenericMutantsView
         }
     }
 
-    private static void WriteSurvivors(MutantsResult result, TextWriter output)
+    /// <summary>The results of each kind of mistake, and then those of all.</summary>
+    public static IEnumerable<(string Name, MutantsResult Result)> ByKind(MutantsResult result) => result.Outcomes
+        .GroupBy(static outcome => OperatorOf(outcome.Defect))
+        .OrderBy(static kind => kind.Key, StringComparer.Ordinal)
+        .Select(static kind => (kind.Key, new MutantsResult([.. kind], Interrupted: false)))
+        .Append(("all", result));
+
+    /// <summary>Lists the mutants that tests have found, and those that nothing has found.</summary>
+    public static void WriteLists(MutantsResult result, string foundTitle, TextWriter output)
     {
-        Write(
-            "Found by unit tests alone:", [.. result.Outcomes.Where(static outcome => outcome.Verdict == DefectVerdict.FoundByTest)],
-            output);
+        Write(foundTitle, [.. result.Outcomes.Where(static outcome => outcome.Verdict == DefectVerdict.FoundByTest)], output);
         Write(
             "Not found, to be tried again with `--only`:",
             [.. result.Outcomes.Where(static outcome => outcome.Verdict is DefectVerdict.Survived or DefectVerdict.NotTried)],

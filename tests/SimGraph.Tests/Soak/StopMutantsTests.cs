@@ -31,6 +31,32 @@ public sealed class StopMutantsTests
     public void Options_that_would_be_ignored_are_refused(string arguments, string problem) =>
         CommandRun.Of([], arguments.Split(' ')).AssertIsUsageError(problem);
 
+    [Theory]
+    [InlineData(19, nameof(DefectVerdict.Survived), "- met: at least 95 % are found: 19 of 20, 95.0 %")]
+    [InlineData(18, nameof(DefectVerdict.Survived), "- missed: at least 95 % are found: 18 of 20, 90.0 %")]
+    [InlineData(5, nameof(DefectVerdict.NotTried), "- incomplete: 5 are found, but not all were tried")]
+    public void The_report_judges_only_a_complete_sample_and_by_its_own_target(int found, string others, string verdict)
+    {
+        DefectOutcome OutcomeOf(PlantedDefect defect, int place) =>
+            new() { Defect = defect, Verdict = place < found ? DefectVerdict.FoundByTest : Enum.Parse<DefectVerdict>(others) };
+        using var report = new StringWriter();
+
+        StopMutantsView.Write(new MutantsResult([.. All.Take(20).Select(OutcomeOf)], Interrupted: false), report);
+
+        Assert.EndsWith(verdict, report.ToString().TrimEnd(), StringComparison.Ordinal);
+        Assert.Contains($"| all | {found} |", report.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_equivalent_mistake_of_a_stop_path_has_a_site()
+    {
+        IEnumerable<string> listed = EquivalentMutations.Load(AppContext.BaseDirectory).Keys
+            .Where(static id => Enum.GetNames<StopMistake>().Contains(id.Split('-')[^2]));
+
+        Assert.NotEmpty(listed);
+        Assert.Empty(listed.Except(All.Select(static defect => defect.Patch)));
+    }
+
     [Fact, Slow]
     public void All_mistakes_together_produce_valid_IL()
     {
