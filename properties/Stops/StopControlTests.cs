@@ -1,6 +1,7 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -29,6 +30,10 @@ public sealed class StopControlTests
     [InlineData(nameof(Promise.UseIsRefused), "an operation after the stop succeeded")]
     [InlineData(nameof(Promise.WaitsHaveTokens), "waits for a lock with a token that can never be cancelled")]
     [InlineData(nameof(Promise.LeasesEnd), "never released: a callback on a token")]
+    [InlineData(nameof(Promise.ScopesAreStopped), "never released: the scope forgotten")]
+    [InlineData(nameof(Promise.ConnectionsAreDisposed), "never released: the connection")]
+    [InlineData(nameof(Promise.NeedsNoTimeout), "a stop without any fault took 1 s")]
+    [InlineData(nameof(Promise.FailedStartLeavesNothing), "a start has failed; still alive")]
     public void A_component_that_breaks_a_promise_is_found(string promise, string found)
     {
         var plan = new StopPlan(
@@ -47,6 +52,14 @@ public sealed class StopControlTests
         var subject = new Subject(Promise.InnerStopsAreAwaited);
         string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
         Assert.Matches("(?s)still alive: Timer.*HasSlowInnerStops = True", failure);
+    }
+
+    [Fact]
+    public void A_closing_that_a_start_does_not_await_is_found()
+    {
+        var subject = new Subject(Promise.StartAwaitsClosings);
+        string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
+        Assert.Contains("task starter/start goes on while it closes", failure, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -73,6 +86,11 @@ public sealed class StopControlTests
         WaitsHaveTokens,
         LeasesEnd,
         InnerStopsAreAwaited,
+        ScopesAreStopped,
+        ConnectionsAreDisposed,
+        NeedsNoTimeout,
+        FailedStartLeavesNothing,
+        StartAwaitsClosings,
     }
 
     private sealed class Subject(Promise broken) : StopSubject
@@ -119,6 +137,28 @@ public sealed class StopControlTests
                     .Run("work", async token => await platform.Clock.DelayAsync(TimeSpan.FromHours(1), token));
                 _timer = platform.Clock.CreateTimer(static _ => { }, null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan);
                 _file = await platform.Disk.OpenAsync("file", FileOpenMode.OpenOrCreate, cancellationToken);
+                await BreakStartAsync(cancellationToken);
+            }
+        }
+
+        private async Task BreakStartAsync(CancellationToken cancellationToken)
+        {
+            switch (broken)
+            {
+                case Promise.FailedStartLeavesNothing:
+                    throw new DiskException(DiskError.Full, "file", "the disk is full");
+                case Promise.StartAwaitsClosings:
+                    Task closing = _file!.DisposeAsync().AsTask();
+                    await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), cancellationToken);
+                    await closing;
+                    break;
+                case Promise.ConnectionsAreDisposed:
+                    await using (IListener listener = await platform.Network.ListenAsync(new NetworkAddress("m", 1), cancellationToken))
+                    {
+                        (await platform.Network.ConnectAsync(listener.LocalAddress, cancellationToken)).Abort();
+                    }
+
+                    break;
             }
         }
 
@@ -160,6 +200,7 @@ public sealed class StopControlTests
                 await platform.Clock.DelayAsync(broken == Promise.EndsInTime ? 2 * Bound : Bound / 2, StopLab.Uncancelled);
             }
 
+            await platform.Clock.DelayAsync(broken == Promise.NeedsNoTimeout ? Bound : TimeSpan.Zero, StopLab.Uncancelled);
             Task inner = _idle.StopAsync();
             await (broken == Promise.InnerStopsAreAwaited ? Task.CompletedTask : inner);
             await _scope.StopAsync(Bound);
@@ -174,10 +215,16 @@ public sealed class StopControlTests
             }
         }
 
-        public override bool IsAnswer(Exception exception) => false;
+        public override bool IsAnswer(Exception exception) => exception is DiskException;
 
         public override bool IsRefusal(Exception exception) => exception is OperationCanceledException;
 
-        public override async Task CloseAsync() => await _forgotten.StopAsync();
+        public override async Task CloseAsync()
+        {
+            if (broken != Promise.ScopesAreStopped)
+            {
+                await _forgotten.StopAsync();
+            }
+        }
     }
 }

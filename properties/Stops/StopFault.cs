@@ -23,6 +23,12 @@ internal enum StopFault
     /// <summary>Connections are refused, hang, stall and break at random.</summary>
     BadNetwork,
 
+    /// <summary>Some ports are in use, so that a start must release what it has opened so far.</summary>
+    TakenPorts,
+
+    /// <summary>The waiting accept of each listener fails.</summary>
+    FailedAccept,
+
     /// <summary>Every disk call is slow.</summary>
     SlowDisk,
 

@@ -1,6 +1,7 @@
 using SimGraph.Properties;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -15,7 +16,10 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     /// <summary>The scope of the tasks that use the component.</summary>
     public const string Operations = "operations";
 
-    /// <summary>The task that starts and stops it.</summary>
+    /// <summary>The scope of the task that starts it.</summary>
+    public const string Starter = "starter";
+
+    /// <summary>The task that stops it.</summary>
     public const string Main = "main";
 
     private const int CallsOfStart = 6;
@@ -29,7 +33,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         DiskFaultKind.ReadError,
     ];
 
-    // One task starts and stops the component concurrently, so it may be resumed during a change of the disk.
+    // One task calls the stop several times concurrently, so it may be resumed during a change of the disk.
     private static readonly MachineOptions Strict = StrictMachines.Options with { ChangesAreAwaited = false };
 
     private readonly List<Machine> _peers = [];
@@ -54,7 +58,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 
     public TimeSpan Now => world.Now;
 
-    /// <summary>Returns a function for the time from now on, without slow inner stops and a slow closing in progress.</summary>
+    /// <summary>Starts a stopwatch. It leaves out the delays of <see cref="StopPathChecks"/>, also one that has begun already.</summary>
     public Func<TimeSpan> TimeStop()
     {
         TimeSpan begun = Now;
@@ -75,6 +79,11 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
             _machine.Disk.FailAt(kind, nth: 1 + (plan.Seed / 10 % CallsOfStart));
         }
 
+        if (plan.Fault == StopFault.TakenPorts)
+        {
+            world.Network.HostOf(_machine).IsTaken = port => Seeds.Derive((ulong)plan.Seed, (ulong)port) % 2 == 0;
+        }
+
         return _machine;
     }
 
@@ -87,7 +96,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         _peers.Add(peer);
         peer.Boot(async (platform, stop) =>
         {
-            using CancellationTokenRegistration stopping = stop.Register(() => paths.IsStopping = true);
+            using CancellationTokenRegistration stopping = stop.Register(() => paths.Phase = StopPhase.Stopping);
             await program(platform, stop);
             paths.RequireAllReleased();
         });
@@ -105,6 +114,20 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         }
     }
 
+    /// <summary>Waits until the disk of the component has carried out this many further calls.</summary>
+    public Task WaitForDiskCallsAsync(int calls)
+    {
+        var reached = new TaskCompletionSource();
+        Machine.Disk.OperationLanding = () =>
+        {
+            if (--calls == 0)
+            {
+                reached.SetResult();
+            }
+        };
+        return reached.Task;
+    }
+
     /// <summary>Ends the run unless the condition holds. The name tells shrinking one broken promise from another.</summary>
     public void Require(bool condition, string name, string message)
     {
@@ -119,7 +142,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     {
         foreach (DiskFaultKind kind in FailuresOfStart)
         {
-            Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed % CallsOfStart));
+            Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed / 2 % CallsOfStart));
 
             // The outcome does not matter, only what the attempt leaves open.
             await Record.ExceptionAsync(reopen);
@@ -149,6 +172,9 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
                 break;
             case StopFault.BadNetwork:
                 world.Network.FaultOptions = NetworkFaultOptions.Brutal;
+                break;
+            case StopFault.FailedAccept:
+                Array.ForEach(world.Network.HostOf(Machine).SnapshotListeners(), static listener => listener.FailAccept());
                 break;
             default:
                 DisturbDisk(Machine.Disk);

@@ -1,12 +1,12 @@
 // Most mistakes in a stop path have an effect only in a rare state. These checks find them in any run that executes the line:
 //
 // - A wait that has lost its token fails when it is called, whether or not it has to wait.
-// - Registrations on tokens, held locks, snapshots and cursors are leases, and none may be left at the end of the run.
+// - What must be released, such as a lock, a snapshot or a connection, is a lease. None may be left at the end of the run.
 // - Some inner stops and closings take longer than all other work of the stop. If one is not awaited, its timer outlives the outer stop.
-// - At any time, some closings take a moment, in which their task must do nothing else.
+// - Before and after the stop too, some closings take a moment. If their task does other work meanwhile, it has not awaited them.
 
 using SimGraph.Runtime.Network;
-using SimGraph.Runtime.Probes;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -14,12 +14,12 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Tests.Stops;
 
 /// <summary>Observes the stop paths of one machine.</summary>
-internal sealed class StopPathChecks(StopLab lab, Machine machine) : IStopObserver
+internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks(machine)
 {
     /// <summary>Longer than a user's pause between two calls, but short enough for a pending call to end soon after a stop.</summary>
     public static readonly TimeSpan SlowClosing = TimeSpan.FromMilliseconds(3);
 
-    // A slow stop hides an earlier one that is not awaited, so most are quick in some plans. In others, all are slow.
+    // A plan makes every inner stop slow, or one in four. The latter is needed because a later slow stop outlasts one that is not awaited.
     private static readonly ulong[] OneSlowStopIn = [1, 4, 4];
     private static readonly TimeSpan SlowStop = TimeSpan.FromMilliseconds(50);
 
@@ -27,48 +27,32 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : IStopObserv
     private readonly HashSet<object> _stopped = new(ReferenceEqualityComparer.Instance);
     private ulong _draws;
 
-    /// <summary>Whether inner stops may be prolonged now.</summary>
-    public bool IsStopping { get; set; }
-
-    /// <summary>Nothing is prolonged after the stop.</summary>
-    public bool HasStopped { get; set; }
+    public StopPhase Phase { get; set; }
 
     /// <summary>The time that slow inner stops have added. It does not count towards a bound.</summary>
     public TimeSpan AddedTime { get; private set; }
 
-    private string CurrentTask => lab.World.Scheduler.Current?.Path ?? "a timer";
-
-    public void WaitsWithoutToken(string wait) => lab.World.Fail(
-        ViolationClass.Liveness, "stop.token-lost",
-        $"task {CurrentTask} waits for {wait} with a token that can never be cancelled; if that is meant, pass Uninterrupted.Token\n"
-            + CallSites.Capture());
-
-    public IDisposable BeginLease(string what, CancellationToken expiry)
+    public override IDisposable BeginLease(string what, CancellationToken expiry)
     {
         var lease = new Lease(what, CurrentTask, expiry);
         _leases.AddLast(lease.Place);
         return lease;
     }
 
-    public Task ProlongAsync(object stopped)
+    public override Task ProlongAsync(object stopped)
     {
-        if (!lab.Plan.HasSlowInnerStops || HasStopped || lab.World.Scheduler.Current is not { } task)
+        if (!lab.Plan.HasSlowInnerStops || Phase == StopPhase.Stopped || lab.World.Scheduler.Current is not { } task)
         {
             return Task.CompletedTask;
         }
 
         // The users of the component must end soon after the stop, and a repeated stop must take no time.
-        bool isUser = task.Path.StartsWith(StopLab.Operations, StringComparison.Ordinal);
-        if (IsStopping && !isUser && _stopped.Add(stopped) && DrawsSlow())
+        if (Phase == StopPhase.Stopping && !IsUser(task) && _stopped.Add(stopped) && DrawsSlow())
         {
-            AddedTime += SlowStop;
-            return machine.Process!.Clock.DelayAsync(SlowStop, StopLab.Uncancelled);
+            return DelayAsync(task, stopped, SlowStop);
         }
 
-        // A file is given by its path. The main task starts and stops the component concurrently, and the task of a connection may read and
-        // write concurrently.
-        bool isSequential = stopped is string ? task.Path != StopLab.Main : isUser && stopped is NetworkAddress;
-        return isSequential && DrawsSlow() ? CloseSlowlyAsync(task, stopped) : Task.CompletedTask;
+        return MustWaitFor(task, stopped) && DrawsSlow() ? DelayAsync(task, stopped, SlowClosing) : Task.CompletedTask;
     }
 
     /// <summary>Call it when the component and its supporting parts have stopped.</summary>
@@ -84,12 +68,27 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : IStopObserv
     private bool DrawsSlow() =>
         Seeds.Derive((ulong)lab.Plan.Seed, ++_draws) % OneSlowStopIn[lab.Plan.Seed % OneSlowStopIn.Length] == 0;
 
-    private async Task CloseSlowlyAsync(SimulatedTask task, object closed)
+    private static bool IsUser(SimulatedTask task) => task.Path.StartsWith(StopLab.Operations, StringComparison.Ordinal);
+
+    // Whether the task has no other work to do meanwhile. The main task has several callers of the stop, the task of a connection may read
+    // and write concurrently, and a start may race several connections.
+    private bool MustWaitFor(SimulatedTask task, object stopped) => stopped switch
     {
-        AddedTime += IsStopping ? SlowClosing : TimeSpan.Zero;
+        _ when task.Path == StopLab.Main => Phase == StopPhase.Auditing,
+        NetworkAddress => IsUser(task),
+        TaskScope => IsUser(task) || task.Path.StartsWith(StopLab.Starter, StringComparison.Ordinal),
+        _ => true,
+    };
+
+    private async Task DelayAsync(SimulatedTask task, object stopped, TimeSpan delay)
+    {
+        AddedTime += Phase == StopPhase.Stopping ? delay : TimeSpan.Zero;
+        bool mustWait = MustWaitFor(task, stopped);
         uint resumed = task.ContinuationCount;
-        await machine.Process!.Clock.DelayAsync(SlowClosing, StopLab.Uncancelled);
-        lab.Require(task.ContinuationCount == resumed + 1, "stop.not-awaited", $"task {task.Path} goes on while it closes {closed}");
+        await Machine.Process!.Clock.DelayAsync(delay, StopLab.Uncancelled);
+        bool hasWaited = task.ContinuationCount == resumed + 1;
+        object name = stopped is TaskScope scope ? scope.Path : stopped;
+        lab.Require(hasWaited || !mustWait, "stop.not-awaited", $"task {task.Path} goes on while it closes {name}");
     }
 
     private sealed class Lease(string what, string task, CancellationToken expiry) : IDisposable

@@ -37,6 +37,9 @@ internal sealed record StopPlan(
     /// <summary>Whether the stored data is opened again after the stop while disk calls fail. No attempt may leave anything open.</summary>
     public bool HasFailedReopenings { get; init; }
 
+    /// <summary>Postpones the fault and the stop by this many disk calls. Only the sweeps set it.</summary>
+    public int DiskCallsBeforeFault { get; init; }
+
     /// <summary>Generates plans with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {

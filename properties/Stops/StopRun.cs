@@ -4,6 +4,7 @@
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Exploration;
@@ -18,6 +19,7 @@ namespace SimGraph.Tests.Stops;
 internal sealed class StopRun
 {
     private const string Main = StopLab.Main;
+    private const string Starter = StopLab.Starter;
     private const string Operations = StopLab.Operations;
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan Grace = 2 * Think;
@@ -68,18 +70,22 @@ internal sealed class StopRun
             operations.Run("use", _ => OperateAsync(platform, number));
         }
 
-        Task starting = StartAsync();
+        var starter = new TaskScope(platform.Tasks, Starter);
+        Task starting = await BeginStartAsync(starter);
         await WaitAsync(platform);
         _lab.World.Count(starting.IsCompleted ? Component.State : "starting");
-        _lab.Paths.IsStopping = true;
+        _lab.Paths.Phase = StopPhase.Stopping;
         await StopAllAsync(platform);
-        _lab.Paths.HasStopped = true;
+        _lab.Paths.Phase = StopPhase.Stopped;
         _stopped.SetResult();
-        AssertNothingIsLeft("the stop has returned");
+        AssertNothingIsLeft("the stop has returned", entry => !starting.IsCompleted && IsTimerOfStart(entry));
         await starting;
+        AssertNothingIsLeft("the stop and the start have returned");
         await EndOperationsAsync(platform, operations);
+        await starter.StopAsync();
         await RefuseAsync();
         _lab.Machine.Disk.Heal();
+        _lab.Paths.Phase = StopPhase.Auditing;
         await Component.AuditAsync(platform);
         if (Plan.HasFailedReopenings)
         {
@@ -90,6 +96,21 @@ internal sealed class StopRun
         await StoredTrees.RequireIntactAsync(_lab, platform);
         _lab.Paths.RequireAllReleased();
         Assert.Equal(1, _lab.Machine.Process!.Ledger.Count);
+    }
+
+    // The start has a task of its own, so that it shows if that task goes on during a closing. The task stays until the stop, because the
+    // start of some components leaves a call running in it.
+    private async Task<Task> BeginStartAsync(TaskScope starter)
+    {
+        var begun = new TaskCompletionSource<Task>();
+        starter.Run("start", async _ =>
+        {
+            Task starting = StartAsync();
+            begun.SetResult(starting);
+            await starting;
+            await _stopped.Task;
+        });
+        return await begun.Task;
     }
 
     private async Task WaitAsync(IPlatform platform)
@@ -104,6 +125,11 @@ internal sealed class StopRun
         lead = lead < moment ? lead : moment;
         _restFrom = Plan.HasRestingUsers ? _lab.Now + (moment / 2) : TimeSpan.MaxValue;
         await DelayAsync(platform, moment - lead);
+        if (Plan.DiskCallsBeforeFault > 0)
+        {
+            await _lab.WaitForDiskCallsAsync(Plan.DiskCallsBeforeFault);
+        }
+
         _lab.Disturb();
         await DelayAsync(platform, lead);
     }
@@ -151,10 +177,13 @@ internal sealed class StopRun
         _lab.Require(
             took <= _subject.Bound, "stop.late",
             $"a stop took {took.TotalSeconds:0.###} s, but its bound is {_subject.Bound.TotalSeconds:0.###} s");
+        _lab.Require(
+            Plan.Fault != StopFault.None || took <= _subject.BoundWithoutFault, "stop.needs-timeout",
+            $"a stop without any fault took {took.TotalSeconds:0.###} s");
         if (inTime)
         {
             // Other callers may still wait, each with a timer. Those are checked when the last one has returned.
-            AssertNothingIsLeft("a stop has returned", static entry => entry is { Kind: LedgerKind.Timer, CreatedBy: Main });
+            AssertNothingIsLeft("a stop has returned", IsTimerOfCaller);
             CheckCompletion();
             Component.CheckStopped();
         }
@@ -162,12 +191,12 @@ internal sealed class StopRun
         return inTime;
     }
 
-    // Only the disk may end a component with an error. A stop must not, even if it closes a part that a late task still uses.
+    // Only the disk or a port may end a component with an error. A stop must not, even if it closes a part that a late task still uses.
     private void CheckCompletion()
     {
         Task completion = Component.Completion;
         _lab.Require(completion.IsCompleted, "stop.completion-pending", "the component has stopped, but its Completion has not");
-        if (completion.Exception?.InnerException is { } fatal && !IsCausedByDisk(fatal))
+        if (completion.Exception?.InnerException is { } fatal && !IsCausedByDisk(fatal) && !IsTakenPort(fatal))
         {
             _lab.World.Fail(
                 ViolationClass.Safety, "stop.fatal", $"a fatal error has no cause in the disk: {fatal.GetType().Name}: {fatal.Message}");
@@ -184,12 +213,22 @@ internal sealed class StopRun
             await Component.StartAsync(StopLab.Uncancelled);
             _lab.Require(Plan.Moment >= TimeSpan.Zero, "stop.restarted", "a start after the stop succeeded");
         }
-        catch (Exception exception) when (Component.IsAnswer(exception) || Component.IsRefusal(exception))
+        catch (Exception exception) when (Component.IsAnswer(exception) || Component.IsRefusal(exception) || IsTakenPort(exception))
         {
-            // The component was stopped first, or the disk failed.
+            // The component was stopped first, or the disk or a port failed.
             _lab.World.Count("start failed");
+
+            // Its owner need not stop it after that. On a hung disk, the start may have given up waiting for its parts.
+            bool hasFailedAlone = !_isStopping && Plan.Fault != StopFault.HungDisk;
+            if (hasFailedAlone && (IsCausedByDisk(exception) || IsTakenPort(exception)))
+            {
+                AssertNothingIsLeft("a start has failed", static entry => entry is { Kind: LedgerKind.Timer, CreatedBy: Main });
+            }
         }
     }
+
+    private bool IsTakenPort(Exception exception) =>
+        Plan.Fault == StopFault.TakenPorts && exception is NetworkException { Error: NetworkError.AddressInUse };
 
     private async Task OperateAsync(IPlatform platform, int user)
     {
@@ -250,7 +289,8 @@ internal sealed class StopRun
     // A stopped component does no more work, so a caller that is still waiting would wait forever.
     private async Task EndOperationsAsync(IPlatform platform, TaskScope operations)
     {
-        await DelayAsync(platform, Grace + _subject.AnswerTimeout);
+        TimeSpan closing = Plan.HasSlowInnerStops ? StopPathChecks.SlowClosing : TimeSpan.Zero;
+        await DelayAsync(platform, Grace + closing + _subject.AnswerTimeout);
         _lab.Require(operations.SnapshotAlive().Count == 0, "stop.call-pending", "a call is still pending after the stop");
         await operations.StopAsync();
     }
@@ -269,9 +309,19 @@ internal sealed class StopRun
         }
     }
 
-    private static bool BelongsToTest(LedgerEntry entry) =>
-        (entry.Kind == LedgerKind.Task && (entry.Name == Main || entry.Name.StartsWith(Operations, StringComparison.Ordinal)))
-        || (entry.Kind == LedgerKind.Timer && entry.CreatedBy.StartsWith(Operations, StringComparison.Ordinal));
+    private static bool BelongsToTest(LedgerEntry entry) => entry.Kind switch
+    {
+        LedgerKind.Task => IsCaller(entry.Name) || entry.Name.StartsWith(Operations, StringComparison.Ordinal),
+        LedgerKind.Timer => entry.CreatedBy.StartsWith(Operations, StringComparison.Ordinal),
+        _ => false,
+    };
+
+    private static bool IsTimerOfCaller(LedgerEntry entry) => entry.Kind == LedgerKind.Timer && IsCaller(entry.CreatedBy);
+
+    // Like any other pending call, a start may need a further step to end.
+    private static bool IsTimerOfStart(LedgerEntry entry) => IsTimerOfCaller(entry) && entry.CreatedBy != Main;
+
+    private static bool IsCaller(string task) => task == Main || task.StartsWith(Starter, StringComparison.Ordinal);
 
     private static async Task DelayAsync(IPlatform platform, TimeSpan delay)
     {

@@ -10,6 +10,8 @@ internal abstract class StopSubject
         StopFault.Partition, StopFault.Mute, StopFault.SilentPeers, StopFault.DeadPeers, StopFault.SlowLinks, StopFault.BadNetwork,
     ];
 
+    protected static readonly StopFault[] PortFaults = [StopFault.TakenPorts, StopFault.FailedAccept];
+
     protected static readonly StopFault[] DiskFaults =
     [
         StopFault.SlowDisk, StopFault.HungDisk, StopFault.FailedFlush, StopFault.FailedWrite, StopFault.FullDisk, StopFault.FailedStart,
@@ -25,6 +27,9 @@ internal abstract class StopSubject
     /// The time, on the component's own clock, within which a stop must return or throw a StopTimeoutException that lists the live tasks.
     /// </summary>
     public abstract TimeSpan Bound { get; }
+
+    /// <summary>The time that a stop may take if there is no fault. A longer one has waited for a timeout.</summary>
+    public virtual TimeSpan BoundWithoutFault => TimeSpan.FromSeconds(0.9);
 
     /// <summary>How long after a stop an interrupted call may take to complete.</summary>
     public virtual TimeSpan AnswerTimeout => TimeSpan.Zero;

@@ -266,7 +266,7 @@ internal sealed class ClusterNode
     {
         try
         {
-            await replica.StartAsync(CancellationToken.None);
+            await replica.StartAsync(Uninterrupted.Token);
             _world.Fail(
                 ViolationClass.Safety, "lifecycle.started-after-stop", $"n{Id} was stopped, and a start afterwards succeeded");
         }

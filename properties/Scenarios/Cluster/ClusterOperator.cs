@@ -6,6 +6,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -84,7 +85,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
             {
                 LastRefusal = exception.Message;
-                await platform.Clock.DelayAsync(RetryPause, CancellationToken.None);
+                await platform.Clock.DelayAsync(RetryPause, Uninterrupted.Token);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {

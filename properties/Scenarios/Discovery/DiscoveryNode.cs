@@ -2,6 +2,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Discovery;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -126,7 +127,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     {
         var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan);
         var service = new DiscoveryService(platform, Options(), CreateSeeds(platform), watch);
-        Task starting = service.StartAsync(CancellationToken.None);
+        Task starting = service.StartAsync(Uninterrupted.Token);
         await StopAsync(service, 1);
         try
         {
@@ -140,7 +141,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
         watch.HasStopped = true;
         try
         {
-            await service.StartAsync(CancellationToken.None);
+            await service.StartAsync(Uninterrupted.Token);
             world.Fail(
                 ViolationClass.Safety, "discovery.started-after-stop", $"{machine.Name}: a service that was stopped could be started");
         }

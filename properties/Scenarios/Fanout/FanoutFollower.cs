@@ -1,6 +1,7 @@
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -62,7 +63,7 @@ internal sealed class FanoutFollower(
                 if (Replica is { Completion.IsFaulted: true })
                 {
                     // A failed replica must not leave a caller waiting, even before it is stopped.
-                    await TryAskAsync(replica, writers[0], CancellationToken.None);
+                    await TryAskAsync(replica, writers[0], Uninterrupted.Token);
                 }
 
                 if (random.Next(2) == 0)

@@ -4,6 +4,7 @@ using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
@@ -58,7 +59,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
                 if (random.Next(2) == 0)
                 {
                     // The node must keep running without its publisher.
-                    await platform.Clock.DelayAsync(NodeOutlivesPublisher, CancellationToken.None);
+                    await platform.Clock.DelayAsync(NodeOutlivesPublisher, Uninterrupted.Token);
                 }
 
                 await node.StopAsync();

@@ -85,7 +85,7 @@ internal sealed class HttpResumeCheck(
         // A command takes at least a flush. The pauses grow, because the cluster may be unavailable for a long time.
         for (TimeSpan pause = plan.FlushTime; !asking.IsCompleted && !isDue(); pause *= 1.125)
         {
-            await platform.Clock.DelayAsync(pause, CancellationToken.None);
+            await platform.Clock.DelayAsync(pause, Uninterrupted.Token);
         }
 
         disconnect.Cancel();

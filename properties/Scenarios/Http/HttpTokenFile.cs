@@ -1,5 +1,6 @@
 using SimGraph.Http.Access;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
@@ -25,7 +26,7 @@ internal sealed class HttpTokenFile(Machine machine, string clients, Random rand
         _content = _lastRead = _inForce = random.Next(HttpTokens.Roles.Length);
         guestRoles.Add(HttpTokens.Roles[_inForce]);
         return _file = await TokenFile.OpenAsync(
-            platform, "tokens", _ => Task.FromResult(_file is null ? TextOf(_content) : Read()), default);
+            platform, "tokens", _ => Task.FromResult(_file is null ? TextOf(_content) : Read()), Uninterrupted.Token);
     }
 
     private string Read()

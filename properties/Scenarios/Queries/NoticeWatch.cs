@@ -1,4 +1,5 @@
 using SimGraph.Query;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Queries;
@@ -66,7 +67,7 @@ internal sealed class NoticeWatch(QueryMachine machine, Random random)
             {
                 await machine.Platform.Clock.DelayAsync(
                     QueryMachine.Below(random, TimeSpan.FromMilliseconds(300)),
-                    random.Next(2) == 0 ? cancellation : CancellationToken.None);
+                    random.Next(2) == 0 ? cancellation : Uninterrupted.Token);
             }
         }
         finally

@@ -1,4 +1,5 @@
 using SimGraph.Query;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
@@ -92,7 +93,7 @@ internal sealed class PoolHost
         {
             try
             {
-                await stopped.SubmitAsync((_, _) => Task.CompletedTask, CancellationToken.None);
+                await stopped.SubmitAsync((_, _) => Task.CompletedTask, Uninterrupted.Token);
                 _machine.Violated("stopped-pool-took-work", "a pool accepted work after its stop had returned");
             }
             catch (PoolClosedException)

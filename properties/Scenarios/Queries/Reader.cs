@@ -4,6 +4,7 @@
 
 using SimGraph.Properties.Queries.Searches;
 using SimGraph.Query;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
@@ -158,7 +159,7 @@ internal sealed class Reader(QueryMachine machine, string name)
 
     private async Task EndLaterAsync(Func<Task> end)
     {
-        await machine.Platform.Clock.DelayAsync(Moment(), CancellationToken.None);
+        await machine.Platform.Clock.DelayAsync(Moment(), Uninterrupted.Token);
         await end();
     }
 

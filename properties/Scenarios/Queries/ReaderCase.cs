@@ -1,5 +1,6 @@
 using SimGraph.Properties.Queries.Searches;
 using SimGraph.Query;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
@@ -142,7 +143,7 @@ internal sealed class ReaderCase
             else if (_random.Next(20) == 0)
             {
                 // Ignores cancellation, so the disposal has to wait.
-                await _machine.Platform.Clock.DelayAsync(StubbornTime, CancellationToken.None);
+                await _machine.Platform.Clock.DelayAsync(StubbornTime, Uninterrupted.Token);
             }
             else
             {

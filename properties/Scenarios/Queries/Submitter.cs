@@ -2,6 +2,7 @@
 // while they run. Every item must end, none may run twice, and none may be running once the roots have ended.
 
 using SimGraph.Query;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Queries;
@@ -99,7 +100,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
             if (tree.CleansUp)
             {
                 // Submitted even after a cancellation, and no worker joins it, so only the pool can end it.
-                tree.CleanUps.Add(await worker.SubmitAsync(static (_, _) => Task.CompletedTask, CancellationToken.None));
+                tree.CleanUps.Add(await worker.SubmitAsync(static (_, _) => Task.CompletedTask, Uninterrupted.Token));
             }
         }
     }

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
 using Xunit;
 
@@ -72,12 +73,17 @@ internal sealed class AuditLogStops : StopSubject
             await using var owner = new TaskScope(platform.Tasks, "audit");
             AuditLog log = await AuditLog.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
             AuditVerification found = await log.VerifyAsync(StopLab.Uncancelled);
+            var format = (AuditExportFormat)(_durable % 4);
+            await log.ExportAsync(new AuditFilter(), format, WriteAsync, StopLab.Uncancelled);
             await log.StopAsync();
             Assert.True(found.IsSound, "the chain is broken");
             Assert.True(found.LastSequence >= _lastDurable, "durable events were lost");
             Assert.True(
                 _failed || found.LastSequence == _durable, $"{_durable} events were acknowledged, but {found.LastSequence} were found");
         }
+
+        private async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken) =>
+            await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), cancellationToken);
 
         protected override async Task OpenAsync(TaskScope owner, CancellationToken cancellationToken) =>
             _log = await AuditLog.OpenAsync(Platform, owner, Options, cancellationToken);

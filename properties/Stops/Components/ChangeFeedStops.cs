@@ -28,10 +28,10 @@ internal sealed class ChangeFeedStops : StopSubject
 
     public override double Pace => 0.05;
 
-    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform);
+    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform, disposes: lab.Plan.Variant % 2 == 1);
 
 #pragma warning disable CA1001 // StopAsync releases it.
-    private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
+    private sealed class Component(IPlatform platform, bool disposes) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
         private readonly HashSet<int> _handling = [];
@@ -65,7 +65,8 @@ internal sealed class ChangeFeedStops : StopSubject
             return Task.CompletedTask;
         }
 
-        protected override Task StopOpenedAsync() => _feed?.StopAsync() ?? Task.CompletedTask;
+        protected override Task StopOpenedAsync() =>
+            (disposes ? _feed?.DisposeAsync().AsTask() : _feed?.StopAsync()) ?? Task.CompletedTask;
 
         private async Task HandleAsync(int user, CancellationToken cancellation)
         {

@@ -14,7 +14,7 @@ internal sealed class CommittedPublisherStops : StopSubject
 
     public override TimeSpan Bound => 2 * ClusterAround.Publishing(1).StopLimit;
 
-    public override IReadOnlyList<StopFault> Faults => NetworkFaults;
+    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, StopFault.TakenPorts];
 
     public override IReadOnlyList<string> States => ["starting", "publishing", "followed"];
 

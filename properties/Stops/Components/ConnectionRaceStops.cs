@@ -1,9 +1,10 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Cancels the connection to a name whose first two hosts are unreachable.</summary>
+/// <summary>Cancels the connection to a name whose first two hosts are unreachable, or whose hosts all answer too late.</summary>
 internal sealed class ConnectionRaceStops : StopSubject
 {
     private static readonly NetworkAddress Address = new("service.test", 7000);
@@ -30,13 +31,19 @@ internal sealed class ConnectionRaceStops : StopSubject
             });
         }
 
-        lab.World.Network.CutAll(lab.Peers[0]);
-        lab.World.Network.CutAll(lab.Peers[1]);
+        if (!AnswersLate(lab))
+        {
+            lab.World.Network.CutAll(lab.Peers[0]);
+            lab.World.Network.CutAll(lab.Peers[1]);
+        }
+
         lab.World.Network.Names.Set(Address.Host, hosts);
         return Task.CompletedTask;
     }
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, platform);
+
+    private static bool AnswersLate(StopLab lab) => lab.Plan.Variant % 2 == 1;
 
     private sealed class Component(StopLab lab, IPlatform platform) : CancelledCall
     {
@@ -65,7 +72,14 @@ internal sealed class ConnectionRaceStops : StopSubject
             _attempts++;
             try
             {
-                return await platform.Network.ConnectAsync(Address with { Host = host }, cancellationToken);
+                IConnection connection = await platform.Network.ConnectAsync(Address with { Host = host }, cancellationToken);
+                if (AnswersLate(lab))
+                {
+                    // The attempt succeeds just as it is cancelled, so the race must close a connection that nobody wants.
+                    await cancellationToken.WhenCancelledAsync(out _);
+                }
+
+                return connection;
             }
             finally
             {

@@ -15,7 +15,7 @@ internal sealed class DiscoveringNodeStops : StopSubject
 
     public override TimeSpan Bound => Options(1).StopBound;
 
-    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
+    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. PortFaults, .. DiskFaults];
 
     public override IReadOnlyList<string> States => ["starting", "searching", "in a cluster"];
 

@@ -14,7 +14,7 @@ internal sealed class DiscoveryServiceStops : StopSubject
 
     public override TimeSpan Bound => 2 * Options(3).StopLimit;
 
-    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
+    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. PortFaults, .. DiskFaults];
 
     public override IReadOnlyList<string> States => ["starting", "alone", "among others", "refusals"];
 

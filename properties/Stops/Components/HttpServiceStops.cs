@@ -46,6 +46,9 @@ internal sealed class HttpServiceStops : StopSubject
 
     public override TimeSpan AnswerTimeout => Options.ExplainLimit;
 
+    // A slow client may use up the time for draining.
+    public override TimeSpan BoundWithoutFault => Bound;
+
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 
     public override IReadOnlyList<string> States => ["answering", "idle", "operations", "refusals"];
@@ -62,6 +65,7 @@ internal sealed class HttpServiceStops : StopSubject
     {
         private readonly StopLab _lab;
         private readonly IPlatform _platform;
+        private readonly TaskScope _owner;
         private readonly ChangeFeed _changes;
         private readonly ReplicaNode _node;
         private readonly HttpService _service;
@@ -74,7 +78,8 @@ internal sealed class HttpServiceStops : StopSubject
         {
             _lab = lab;
             _platform = platform;
-            _changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, Scope), applied: 0, new ChangeFeedOptions());
+            _owner = new TaskScope(platform.Tasks, Scope);
+            _changes = new ChangeFeed(platform, _owner, applied: 0, new ChangeFeedOptions());
             _node = new ReplicaNode(platform, ClusterAround.Options(1, 1), new ChangeTap(_changes));
             _service = new HttpService(platform, new HttpParts(_node, _changes), Options);
         }
@@ -161,7 +166,7 @@ internal sealed class HttpServiceStops : StopSubject
         public override async Task CloseAsync()
         {
             await _node.StopAsync();
-            await _changes.StopAsync();
+            await _owner.StopAsync();
         }
     }
 }

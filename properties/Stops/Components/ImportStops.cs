@@ -11,6 +11,15 @@ namespace SimGraph.Tests.Stops.Components;
 internal sealed class ImportStops : StopSubject
 {
     private const int Lanes = 8;
+    private const string JsonHeader = """{"format":"simgraph-graph","version":1,"nodes":200,"edges":0,"indexes":0}""";
+
+    private static readonly (FileFormat Format, string Head, Func<int, string> Line, string Tail)[] Files =
+    [
+        (FileFormat.VertexList, string.Empty, static number => $"{number}", string.Empty),
+        (FileFormat.Csv, ":ID\n", static number => $"{number}", string.Empty),
+        (FileFormat.JsonLines, JsonHeader + "\n", static number => $$$"""{"node":"{{{number}}}","labels":[],"properties":{}}""", "\n"),
+        (FileFormat.GraphMl, "<graphml><graph>", static number => $"<node id='{number}'/>", "</graph></graphml>"),
+    ];
 
     public override string Name => "GraphImporter";
 
@@ -42,8 +51,16 @@ internal sealed class ImportStops : StopSubject
 
         protected override async Task RunAsync(CancellationToken stopping)
         {
-            byte[] vertices = Encoding.UTF8.GetBytes(string.Join('\n', Enumerable.Range(1, 200)));
-            var file = new ImportFile("graph.v", FileFormat.VertexList, Tag: null, () => new MemoryStream(vertices));
+            (FileFormat format, string head, Func<int, string> line, string tail) = Files[lab.Plan.Variant % Files.Length];
+            byte[] bytes = Encoding.UTF8.GetBytes(head + string.Join('\n', Enumerable.Range(1, 200).Select(line)) + tail);
+            List<Stream> streams = [];
+            Stream Open()
+            {
+                streams.Add(new MemoryStream(bytes));
+                return streams[^1];
+            }
+
+            var file = new ImportFile("graph", format, Tag: null, Open);
             GraphClient[] clients = [.. Enumerable.Range(0, Lanes).Select(_ => new GraphClient(platform, ClusterAround.Client(1)))];
             IGraphConnection[] connections = [.. clients.Select(client => new RecordedConnection(new ClusterConnection(client), _writes))];
             try
@@ -54,6 +71,7 @@ internal sealed class ImportStops : StopSubject
             {
                 // The check comes first, because the stop of a client ends its request.
                 lab.Require(PendingWrites == 0, "stop.call-pending", "the import has ended, but a write of one of its lanes has not");
+                lab.Require(!streams.Exists(static stream => stream.CanRead), "stop.not-released", "the import has not closed its file");
                 foreach (GraphClient client in clients)
                 {
                     await client.StopAsync();

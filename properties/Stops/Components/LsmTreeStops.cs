@@ -67,6 +67,8 @@ internal sealed class LsmTreeStops : StopSubject
                     await using (LsmCursor cursor = tree.OpenCursor(LsmRange.All, null))
                     {
                         await cursor.MoveToFirstAsync(StopLab.Uncancelled);
+                        await cursor.SeekBackwardAsync(new[] { (byte)(_applied % 60) }, StopLab.Uncancelled);
+                        await cursor.MoveToLastAsync(StopLab.Uncancelled);
                     }
 
                     break;
@@ -82,6 +84,15 @@ internal sealed class LsmTreeStops : StopSubject
             await using var owner = new TaskScope(platform.Tasks, "audit");
             LsmTree tree = await LsmTree.OpenAsync(platform, owner, Options, StopLab.Uncancelled);
             Assert.True(tree.DurableSequence >= _flushed, "flushed data was lost");
+            await using (LsmCursor cursor = tree.OpenCursor(LsmRange.All, null))
+            {
+                await cursor.MoveToLastAsync(StopLab.Uncancelled);
+                while (cursor.IsValid)
+                {
+                    await cursor.MovePreviousAsync(StopLab.Uncancelled);
+                }
+            }
+
             LsmVerification found = await tree.VerifyAsync(StopLab.Uncancelled);
             await tree.StopAsync();
             Assert.Empty(found.Problems);

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
@@ -50,6 +51,13 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
 
     // Never both, because either stop would hide what the other leaves.
     public override Task StopAsync(int way) => way % 2 == 0 ? StopOpenedAsync() : _owner.StopAsync(bound);
+
+    // An opening that meets a stopped owner fails late, and must close what it has opened until then.
+    public override async Task CloseAsync()
+    {
+        await _owner.StopAsync(bound);
+        await Assert.ThrowsAsync<ScopeStoppedException>(() => OpenAsync(_owner, StopLab.Uncancelled));
+    }
 
     public override bool IsAnswer(Exception exception) => IsDiskFailure(exception) || exception is OperationCanceledException;
 

@@ -3,6 +3,7 @@ using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Disk;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
@@ -53,12 +54,12 @@ internal sealed class ReadReplicaStops : StopSubject
         }
 
         var state = new ObservedState();
-        return new Component(lab, new ReadReplica(platform, options, state), state);
+        return new Component(lab, platform, new ReadReplica(platform, options, state), state);
     }
 
     private static bool IsRemote(StopLab lab) => lab.Plan.Variant % 3 == 0;
 
-    private sealed class Component(StopLab lab, ReadReplica replica, ObservedState state) : StopComponent
+    private sealed class Component(StopLab lab, IPlatform platform, ReadReplica replica, ObservedState state) : StopComponent
     {
         public override int Operators => Queries.Length;
 
@@ -67,6 +68,16 @@ internal sealed class ReadReplicaStops : StopSubject
         public override Task Completion => replica.Completion;
 
         public override Task StartAsync(CancellationToken cancellationToken) => replica.StartAsync(cancellationToken);
+
+        // A slow or hung disk matters most if the loop is reading, for which the state needs tables.
+        public override async Task ReachStateAsync()
+        {
+            if (lab.Plan.Fault is StopFault.SlowDisk or StopFault.HungDisk && lab.Plan.Variant % 4 != 0)
+            {
+                await StopLab.WaitUntilAsync(platform, () => replica.Status.Applied.Index > 20, TimeSpan.FromSeconds(3));
+                lab.Machine.Disk.Faults = lab.Machine.Disk.Faults with { Read = DiskLatency.Around(TimeSpan.FromMilliseconds(10)) };
+            }
+        }
 
         public override Task OperateAsync(int user) => replica.AskAsync(Queries[user], StopLab.Uncancelled);
 

@@ -50,7 +50,10 @@ internal sealed class ReplicaNodeStops : StopSubject
 
     public override TimeSpan Bound => ClusterAround.Options(1, 1).StopBound;
 
-    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
+    // A lagging node applies its entries first. The component checks the other situations.
+    public override TimeSpan BoundWithoutFault => Bound;
+
+    public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. PortFaults, .. DiskFaults];
 
     // Situations with a snapshot in transit are rare, so they count twice.
     private static readonly Situation[] Situations =
@@ -141,7 +144,7 @@ internal sealed class ReplicaNodeStops : StopSubject
     // Each kind of call waits in another queue of the node.
     private static void BootCallers(StopLab lab, int members)
     {
-        var query = new FindByLabel("written", Limit: 8);
+        var query = new FindByLabel("written", Limit: members == 1 ? 20 : 8);
         GraphCommand write = ClusterAround.Write(100);
         Boot("quorum", (client, stop) => client.ReadAsync(query, ReadMode.Quorum, stop));
         Boot("lease", (client, stop) => client.ReadAsync(query, ReadMode.Lease, stop));
@@ -246,7 +249,10 @@ internal sealed class ReplicaNodeStops : StopSubject
 
             if (_situation == Situation.Failing)
             {
+                // Queries wait for the entries before them, so those that run at the failure have been sent some time ago.
+                await platform.Clock.DelayAsync(lab.Plan.Seed % 10 * Think, StopLab.Uncancelled);
                 lab.Machine.Disk.FailFromNowOn(DiskFaultKind.FailedFlush);
+                await platform.Clock.DelayAsync(3 * Think, StopLab.Uncancelled);
             }
         }
 

@@ -20,10 +20,10 @@ internal sealed class WorkerPoolStops : StopSubject
 
     public override double Pace => 0.05;
 
-    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform);
+    public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform, disposes: lab.Plan.Variant % 2 == 1);
 
 #pragma warning disable CA1001 // StopAsync releases it.
-    private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
+    private sealed class Component(IPlatform platform, bool disposes) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
         private WorkerPool? _pool;
@@ -48,7 +48,8 @@ internal sealed class WorkerPoolStops : StopSubject
             return Task.CompletedTask;
         }
 
-        protected override Task StopOpenedAsync() => _pool?.StopAsync() ?? Task.CompletedTask;
+        protected override Task StopOpenedAsync() =>
+            (disposes ? _pool?.DisposeAsync().AsTask() : _pool?.StopAsync()) ?? Task.CompletedTask;
 
         private async Task WorkAsync(PoolWorker worker, int depth, CancellationToken cancellation)
         {

@@ -2,6 +2,7 @@ using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Discovery;
 using SimGraph.Properties.Fanout;
+using SimGraph.Properties.Http;
 using SimGraph.Properties.Queries;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -13,8 +14,8 @@ namespace SimGraph.Tests.Stops.Plans;
 
 /// <summary>
 /// Every invariant of a scenario holds for every generated plan: acknowledged writes survive, replicas agree, histories are linearizable,
-/// deleted data stays deleted, both ends of an edge list it, backups restore, and nothing outlives a stop. A failing plan is shrunk and
-/// printed as code. Nightly runs set SIMGRAPH_PLANS_SEED for different plans and SIMGRAPH_PLANS_FACTOR for more.
+/// deleted data stays deleted, both ends of an edge list it, backups restore, nothing outlives a stop, and no wait has lost its token.
+/// A failing plan is shrunk and printed as code. Nightly runs set SIMGRAPH_PLANS_SEED for other plans and SIMGRAPH_PLANS_FACTOR for more.
 /// </summary>
 public sealed class PlanProperties
 {
@@ -33,6 +34,7 @@ public sealed class PlanProperties
         new(
             new QueryScenario(), 40, "query.abandoned-full", "query.cancelled-in-the-middle", "query.pool-stopped-with-work",
             "query.handler-running-at-unsubscribe"),
+        new(new HttpScenario(), 15),
     ];
 
     public PlanProperties() => Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores the scenarios directly");
@@ -92,6 +94,9 @@ public sealed class PlanProperties
         }
     }
 
-    private static RunResult Run(PlanSubject subject, FailingCase run) =>
-        subject.Scenario.Run(new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices() }, run.Plan).Result;
+    private static RunResult Run(PlanSubject subject, FailingCase run)
+    {
+        var request = new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices(), StopObserverOf = TokenChecks.OfStrict };
+        return subject.Scenario.Run(request, run.Plan).Result;
+    }
 }

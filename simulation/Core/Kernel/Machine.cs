@@ -34,6 +34,7 @@ public sealed class Machine
         Random = new SimulatedRandomSource(this);
         Probes = new SimulatedProbes(this);
         Disk = options.SharesDiskOf?.Disk ?? new SimulatedDisk(this, options.Disk) { Image = { ReordersNames = options.ReordersNames } };
+        StopObserver = world.Options.StopObserverOf?.Invoke(this);
     }
 
     /// <summary>The world that contains the machine.</summary>

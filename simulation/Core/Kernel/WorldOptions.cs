@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Inputs;
@@ -65,6 +66,9 @@ public sealed record WorldOptions
 
     /// <summary>Collects the points at which sweeps can inject faults. It does not change the run.</summary>
     internal RunWindows? Windows { get; init; }
+
+    /// <summary>Creates the observer of each machine's stop paths.</summary>
+    internal Func<Machine, IStopObserver?>? StopObserverOf { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>

@@ -27,6 +27,9 @@ internal sealed class NetworkHost(Machine machine)
     /// <summary>True while every link to other machines is cut.</summary>
     public bool IsIsolated { get; set; }
 
+    /// <summary>Whether a program outside of the simulation has taken a port.</summary>
+    public Predicate<int>? IsTaken { get; set; }
+
     public NetworkLink LinkTo(NetworkHost other, SimulatedNetwork network)
     {
         int index = other.Machine.Index;
@@ -39,6 +42,8 @@ internal sealed class NetworkHost(Machine machine)
     }
 
     public SimulatedListener? ListenerAt(int port) => _listeners.GetValueOrDefault(port);
+
+    public SimulatedListener[] SnapshotListeners() => [.. _listeners.Values.OrderBy(static listener => listener.LocalAddress.Port)];
 
     /// <summary>Opens a port, which must be free.</summary>
     public void Open(SimulatedListener listener)
@@ -116,8 +121,7 @@ internal sealed class NetworkHost(Machine machine)
             attempt.Abandon(silently: powerLost);
         }
 
-        SimulatedListener[] listeners = [.. _listeners.Values.OrderBy(listener => listener.LocalAddress.Port)];
-        foreach (SimulatedListener listener in listeners)
+        foreach (SimulatedListener listener in SnapshotListeners())
         {
             listener.ProcessEnded(silently: powerLost);
         }

@@ -23,6 +23,7 @@ internal sealed partial class SimulatedConnection : IConnection
     private HandshakeTimer? _handshakeTimer;
     private SimulatedListener? _listener;
     private LedgerEntry? _entry;
+    private IDisposable? _lease;
     private Memory<byte> _readTarget;
     private ReadOnlyMemory<byte> _writeRest;
     private string? _resetReason;
@@ -106,7 +107,13 @@ internal sealed partial class SimulatedConnection : IConnection
     }
 
     /// <summary>Transfers ownership to the process, whose ledger holds the entry.</summary>
-    public void HandOut(LedgerEntry entry) => _entry = entry;
+    public void HandOut(LedgerEntry entry)
+    {
+        _entry = entry;
+
+        // A reset removes the entry, but a connection with TLS holds its session until it is disposed.
+        _lease = Host.Machine.StopObserver?.BeginLease($"the connection {entry.Name}");
+    }
 
     public ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
@@ -167,6 +174,7 @@ internal sealed partial class SimulatedConnection : IConnection
         // As in a real kernel, closing with unread data sends a reset, because the peer's bytes are lost.
         bool resets = Incoming.Readable > 0 || (_reading.IsWaiting && _network.Options.PendingReadResets);
         Close(resets ? State.Aborted : State.Closed);
+        _lease?.Dispose();
         return _network.World.Scheduler.ClosedAsync("closes the connection to", _boxedRemote ??= RemoteAddress);
     }
 

@@ -76,6 +76,15 @@ internal sealed class SimulatedListener : IListener
         }
     }
 
+    /// <summary>Fails the waiting accept, as a lack of descriptors does.</summary>
+    public void FailAccept()
+    {
+        if (_accepting.IsWaiting)
+        {
+            _accepting.Fail(new NetworkException(NetworkError.Aborted, $"accept at {LocalAddress}: too many open files"));
+        }
+    }
+
     public void BeginHandshake() => _inHandshake++;
 
     /// <summary>Frees the backlog slot that a handshake had reserved.</summary>

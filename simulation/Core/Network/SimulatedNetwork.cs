@@ -183,7 +183,7 @@ public sealed class SimulatedNetwork : MachineDevice
         }
 
         int port = address.Port == 0 ? host.TakePort() : address.Port;
-        if (host.ListenerAt(port) is not null)
+        if (host.ListenerAt(port) is not null || host.IsTaken?.Invoke(port) is true)
         {
             throw new NetworkException(NetworkError.AddressInUse, $"listen on {address}: the address is in use");
         }

@@ -1,4 +1,5 @@
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Folder;
 
@@ -17,6 +18,7 @@ internal static class FolderLock
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<IAsyncDisposable> TakeAsync(IDisk disk, string folder, CancellationToken cancellationToken)
     {
+        StopObserver.CheckToken("the lock of a folder", cancellationToken);
         await disk.CreateDirectoryAsync(folder, cancellationToken);
         try
         {

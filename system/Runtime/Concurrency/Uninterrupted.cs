@@ -1,8 +1,8 @@
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
-/// Declares that a stop must not interrupt a wait, such as that of a writer that drains its closed queue. The stop properties take
-/// <see cref="CancellationToken.None"/> at a wait for a lost token.
+/// Declares that a stop must not interrupt a wait, such as that of a writer that drains its closed queue. If a wait gets
+/// <see cref="CancellationToken.None"/> instead, the stop properties report that it has lost its token.
 /// </summary>
 internal static class Uninterrupted
 {

@@ -12,8 +12,10 @@ internal interface IStopObserver
     /// <summary>Registers something that its holder must release. Disposing the result ends the lease, and is idempotent.</summary>
     /// <param name="what">The kind of lease, for the report.</param>
     /// <param name="expiry">Ends the lease too. For example, a cancelled token holds no callbacks.</param>
-    IDisposable BeginLease(string what, CancellationToken expiry = default);
+    /// <returns>Null if the observer does not check leases.</returns>
+    IDisposable? BeginLease(string what, CancellationToken expiry = default);
 
-    /// <summary>May let a stop or a closing that has done its work take longer.</summary>
+    /// <summary>Called at the end of a stop or a closing, which the result may delay.</summary>
+    /// <param name="stopped">A scope, the path of a file or a lock, or the address of a connection or a listener.</param>
     Task ProlongAsync(object stopped);
 }

@@ -48,6 +48,12 @@ public sealed class TaskScope : IAsyncDisposable
         _parent = parent;
         Path = path;
         Stopping = _stopping.Token;
+
+        // The stop ends the lease, by its token. A child needs none, because its parent stops it.
+        if (parent is null)
+        {
+            StopObserver.Current?.BeginLease($"the scope {path}", Stopping);
+        }
     }
 
     /// <summary>How long <see cref="StopAsync()"/> waits before it reports what is still alive: 30 s.</summary>

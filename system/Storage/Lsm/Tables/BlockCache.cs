@@ -135,5 +135,6 @@ internal sealed class BlockCache
 
         Interlocked.Add(ref _bytes, -cached.Bytes);
         Interlocked.Decrement(ref _count);
+        cached.Lease?.Dispose();
     }
 }

@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Lsm.Tables;
 
 /// <summary>A block's entry in the ring of a <see cref="BlockCache"/>, whose lock guards the links.</summary>
@@ -26,4 +28,7 @@ internal sealed class CachedBlock
     public CachedBlock Next { get; set; }
 
     public CachedBlock Previous { get; set; }
+
+    /// <summary>Ends when the block leaves the cache. Null in production.</summary>
+    public IDisposable? Lease { get; } = StopObserver.Current?.BeginLease("a cached block");
 }

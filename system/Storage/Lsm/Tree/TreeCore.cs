@@ -232,9 +232,9 @@ internal sealed partial class TreeCore
         {
             sequence = LastSequence;
             Hold(_state.Version);
-            if (StopObserver.Current is { } observer)
+            if (StopObserver.Current?.BeginLease("a version of a tree") is { } lease)
             {
-                (_leases ??= []).Push(observer.BeginLease("a version of a tree"));
+                (_leases ??= []).Push(lease);
             }
 
             return _state;
