@@ -81,8 +81,8 @@ public sealed record CampaignReport
     /// <summary>The bound on preemptions that the campaign had to finish; null for none.</summary>
     internal int? RequiredPreemptions { get; init; }
 
-    /// <summary>The runs of <c>dfs</c> share a seed, so they have the same plan and the same faults, and count as one.</summary>
-    private long RunsWithOwnSeed => Runs - Math.Max(0, (Schedules?.Runs ?? 0) - 1);
+    /// <summary>A campaign of <c>dfs</c> alone has one seed, and so one plan with its faults, however many runs it has.</summary>
+    private bool ShouldHitAllProbes => Runs >= RunsForProbes && Schedules?.Runs != Runs;
 
     /// <summary>Steps per second of real time.</summary>
     public double StepsPerWallSecond => PerSecond(Steps + RepeatedSteps, WallTime);
@@ -97,7 +97,7 @@ public sealed record CampaignReport
     /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or hosted
     /// programs have exercised nothing or skipped a scripted step, or no history could have failed, or a required probe was not hit in
     /// <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
-    /// The schedules of <c>dfs</c> count as one such run. A campaign that was given a bound on preemptions must also finish it.
+    /// So does <c>dfs</c> alone, with its one seed. A campaign that was given a bound on preemptions must also finish it.
     /// </summary>
     public string? Shortcoming => this switch
     {
@@ -111,7 +111,7 @@ public sealed record CampaignReport
         _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)
             && Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter) == Runs =>
             "no history was decided within the limits: this proves nothing",
-        { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when RunsWithOwnSeed >= RunsForProbes =>
+        { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when ShouldHitAllProbes =>
             $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. These situations were not tested",
         _ => null,
     };

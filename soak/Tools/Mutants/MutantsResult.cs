@@ -2,7 +2,7 @@ namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>The outcomes of all defects.</summary>
 /// <param name="Outcomes">In the order in which the defects were tried.</param>
-/// <param name="Interrupted">Whether an interrupt left some defects untried.</param>
+/// <param name="Interrupted">Whether an interrupt or an error left some defects untried.</param>
 internal sealed record MutantsResult(IReadOnlyList<DefectOutcome> Outcomes, bool Interrupted)
 {
     public IReadOnlyList<DefectOutcome> Explored => [.. Outcomes.Where(outcome => outcome.WasExplored)];

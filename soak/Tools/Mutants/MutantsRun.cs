@@ -35,8 +35,7 @@ internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTe
         return Result.ExitCode;
     }
 
-    private MutantsResult Result =>
-        new([.. _outcomes.OfType<DefectOutcome>()], Interrupted: _outcomes.Contains(null) && terminal.Interrupted.IsCancellationRequested);
+    private MutantsResult Result => new([.. _outcomes.OfType<DefectOutcome>()], Interrupted: _outcomes.Contains(null));
 
     private Task TryAllAsync(MutantsProgress progress)
     {

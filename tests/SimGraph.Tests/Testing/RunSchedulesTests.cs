@@ -56,9 +56,8 @@ public sealed class RunSchedulesTests
 
     [Theory]
     [InlineData(StrategyCatalog.DepthFirst, 300, false)]
-    [InlineData(StrategyCatalog.Portfolio, 210, false)]
-    [InlineData(StrategyCatalog.Portfolio, 300, true)]
-    public void The_schedules_of_dfs_count_as_one_run_for_required_probes(string strategy, long runs, bool isInconclusive)
+    [InlineData(StrategyCatalog.Portfolio, 200, true)]
+    public void Only_dfs_alone_need_not_hit_the_required_probes(string strategy, long runs, bool isInconclusive)
     {
         var options = new StrategyCampaignOptions { Strategy = strategy, Seeds = runs, Profile = Profiles.Swarm };
         StrategyCampaignReport report = new StrategyCampaign(new NeedsACrash(), options).Run(TestContext.Current.CancellationToken);
