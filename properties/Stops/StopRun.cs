@@ -98,8 +98,8 @@ internal sealed class StopRun
         Assert.Equal(1, _lab.Machine.Process!.Ledger.Count);
     }
 
-    // The start has a task of its own, so that it shows if that task goes on during a closing. The task stays until the stop, because the
-    // start of some components leaves a call running in it.
+    // The start runs in its own task, so the checks can notice a close that it does not await. The task lives until the stop, because
+    // some components leave a call running in it.
     private async Task<Task> BeginStartAsync(TaskScope starter)
     {
         var begun = new TaskCompletionSource<Task>();

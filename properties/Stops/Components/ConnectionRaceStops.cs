@@ -75,7 +75,7 @@ internal sealed class ConnectionRaceStops : StopSubject
                 IConnection connection = await platform.Network.ConnectAsync(Address with { Host = host }, cancellationToken);
                 if (AnswersLate(lab))
                 {
-                    // The attempt succeeds just as it is cancelled, so the race must close a connection that nobody wants.
+                    // Returns the connection only after the attempt is cancelled, so ConnectionRace must close it.
                     await cancellationToken.WhenCancelledAsync(out _);
                 }
 

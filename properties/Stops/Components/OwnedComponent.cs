@@ -52,7 +52,7 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
     // Never both, because either stop would hide what the other leaves.
     public override Task StopAsync(int way) => way % 2 == 0 ? StopOpenedAsync() : _owner.StopAsync(bound);
 
-    // An opening that meets a stopped owner fails late, and must close what it has opened until then.
+    // With a stopped owner, the open call fails late, and must close what it has already opened.
     public override async Task CloseAsync()
     {
         await _owner.StopAsync(bound);

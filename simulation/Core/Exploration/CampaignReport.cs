@@ -97,7 +97,7 @@ public sealed record CampaignReport
     /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or hosted
     /// programs have exercised nothing or skipped a scripted step, or no history could have failed, or a required probe was not hit in
     /// <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
-    /// So does <c>dfs</c> alone, with its one seed. A campaign that was given a bound on preemptions must also finish it.
+    /// A campaign of only <c>dfs</c> has one seed, and may miss probes too. A campaign with a bound on preemptions must also finish it.
     /// </summary>
     public string? Shortcoming => this switch
     {

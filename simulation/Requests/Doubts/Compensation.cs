@@ -45,7 +45,7 @@ internal sealed class Compensation : Doubt
         return fault.MarksFailure && !refundsArrivedCall ? "what the error handler has written cancels the other changes" : null;
     }
 
-    // A stored value must tell the attempt from its retry, as 17 does in "payment-17". The 1 in "user-1-<random>" is in both keys.
+    // A stored value must distinguish the attempt from its retry, as 17 does in "payment-17". The 1 in "user-1-<random>" is in both keys.
     private static bool HasStoredKey(ObservedCall call, Evidence evidence)
     {
         // The key of a PUT is only its address.

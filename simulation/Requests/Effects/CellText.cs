@@ -90,9 +90,9 @@ internal sealed class CellText(Cell cell, IReadOnlyList<Cell> others, SecretScop
 
     private string SecretUpdate()
     {
-        // Even the growth of a PIN would reveal the new one to whoever knows the old one.
-        bool isNamedAfterSecret = !SecretColumns.IsSecret(cell.Name) || Secrets.IsNameOfSecret(cell.Name);
-        if (isNamedAfterSecret && !Values.IsFlag(cell.New))
+        // A difference such as "pin +5165" would reveal the new PIN to anyone who knows the old one.
+        bool onlyMentionsSecret = SecretColumns.IsSecret(cell.Name) && !Secrets.IsNameOfSecret(cell.Name);
+        if (!onlyMentionsSecret && !Values.IsFlag(cell.New))
         {
             return cell.New is null ? "cleared" : "set";
         }

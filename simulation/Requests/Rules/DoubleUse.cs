@@ -130,7 +130,7 @@ internal sealed class DoubleUse : RequestRule
             return true;
         }
 
-        // Half of all random letters are capitals, but few of those in a name such as NewYork or PasswordResetRequested.
+        // About half of the letters of a random code are capitals. A name such as NewYork or PasswordResetRequested has fewer.
         int capitals = value.Count(char.IsUpper);
         if (value.Any(char.IsLower))
         {

@@ -4,8 +4,8 @@ using Mono.Cecil.Cil;
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
 /// <summary>
-/// Plants a mistake behind a switch, so that one process can try many. The code asks the predicate that <see cref="AppContext"/> has under
-/// <see cref="StopTrialProtocol.Name"/>. The method's short instruction forms must be expanded.
+/// Inserts a mutation that can be turned on at run time, so that one process can test many. The inserted code calls the predicate stored in
+/// <see cref="AppContext"/> under <see cref="StopTrialProtocol.Name"/>. The caller must expand the method's short instruction forms first.
 /// </summary>
 internal static class StopSwitch
 {

@@ -3,8 +3,8 @@ using SimGraph.Soak.Processes;
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
 /// <summary>
-/// Tries mistakes in stop paths with the FsCheck properties. All are planted at once, each behind a switch, so a sample costs little more
-/// than one run of the properties.
+/// Runs the FsCheck properties against mutations of stop paths. One build contains all mutations of a sample, and each can be turned on at
+/// run time.
 /// </summary>
 internal sealed class StopTester(IReadOnlyList<PlantedDefect> defects, Workspace workspace) : IDefectTester
 {

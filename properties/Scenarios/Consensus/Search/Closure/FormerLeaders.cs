@@ -38,7 +38,7 @@ internal sealed class FormerLeaders
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "BecomeLeader")]
     private static extern void BecomeLeader(ConsensusCore core);
 
-    // The election is only imagined, so an invariant that it breaks is no alarm. Such a state is merged with no other.
+    // This election is hypothetical, so a broken invariant is not an alarm. Such a state is never merged with another.
     private ulong? HashAsLeader(ConsensusCore core)
     {
         ConsensusCore elected = _copy.Of(core);

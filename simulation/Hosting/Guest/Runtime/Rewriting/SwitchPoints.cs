@@ -128,7 +128,8 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         {
             Instruction[] code = memory.Of(Instruction.Create(OpCodes.Ldnull), MemoryEvent.FinePoint, labels.GetValueOrDefault(operation));
 
-            // ActivityPoints has noted this call, and later adds code behind it. Code in front would take over the call's identity.
+            // ActivityPoints keeps a reference to this call, in order to insert code after it. Inserting before the call would reuse its
+            // Instruction object for the new code, so the code goes after the previous instruction instead.
             bool isNoted = operation.Operand is MethodReference { Name: "get_IsCancellationRequested" }
                 && CodeInsertion.StartOf(operation) == operation;
             yield return isNoted ? new Insertion(operation.Previous, Before: [], code) : new Insertion(operation, code);

@@ -118,7 +118,7 @@ internal sealed class TestChoices : IChoiceSource
             return null;
         }
 
-        // A timer may have added work behind the preempted thread.
+        // The preempted thread is usually last in the queue, but a timer may have queued work after it.
         int preempted = ready.Count - 1;
         while (preempted > 0 && ready.TaskAt(preempted) != SwitchedOut!.Number)
         {
