@@ -186,7 +186,7 @@ internal static class SuiteView
     /// <summary>One object that is never disposed can outlive every test of a class.</summary>
     public static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
         .GroupBy(
-            static one => (one.Item.Assembly, one.Item.Result.Signature, one.Item.Result.Verdict == TestVerdict.Leak ? -1 : one.Index),
+            static one => (one.Item.Assembly, one.Item.Rank, one.Item.Result.Signature, one.Item.Result.IsOfLateWork ? -1 : one.Index),
             static one => one.Item)
         .Select(static same => same.First() with { OtherTests = [.. same.First().OtherTests, .. same.Skip(1).Select(NameOf)] });
 

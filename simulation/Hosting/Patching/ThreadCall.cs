@@ -177,8 +177,8 @@ internal enum ThreadCall
     /// <summary>A method that stops its object begins: the object.</summary>
     EnterStop = 131,
 
-    /// <summary>Follows <see cref="EnterStop"/>: the token or the time that limits the stop.</summary>
-    LimitStop = 132,
+    /// <summary>Follows <see cref="EnterStop"/>: an array of the arguments. The object stands for one that cannot be boxed.</summary>
+    PassArguments = 132,
 
     /// <summary>Such a method returns without an exception: its result, if that is an object or a <see cref="ValueTask"/>.</summary>
     ReturnResult = 133,
@@ -209,6 +209,15 @@ internal enum ThreadCall
 
     /// <summary>The request pipeline of a host is created, or begins a request: the pipeline.</summary>
     EnterPipeline = 142,
+
+    /// <summary>In place of <see cref="CallBack"/>, if the delegate gets only text, as that of a log does.</summary>
+    PassText = 150,
+
+    /// <summary>After the delegate of <see cref="CallBack"/> or <see cref="PassText"/> has returned.</summary>
+    EndCallBack = 151,
+
+    /// <summary>Follows <see cref="EnterStop"/> if the class offers another way to wait for its work.</summary>
+    MayOnlySignal = 152,
 
     /// <summary>A test is about to call a method: its object. The answer is 1 if the simulator wants to see the call.</summary>
     AskService = 160,

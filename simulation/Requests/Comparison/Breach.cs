@@ -30,6 +30,9 @@ internal sealed record Breach(Harm Harm, Effect Difference)
     /// <summary>Begins the title, in place of the route.</summary>
     public string? Subject { get; init; }
 
+    /// <summary>Replaces the whole title, if another judge has written it.</summary>
+    public string? Title { get; init; }
+
     /// <summary>Whether the title names the second request of an overlap first, because that one has failed.</summary>
     public bool BlamesPartner { get; init; }
 

@@ -127,6 +127,11 @@ internal static class CheckLimits
 
     public static CheckLimit WaitsOfOwner => new(12, "An object is stopped early at only the first 12 waits of its work.", SmallerTest);
 
+    public static CheckLimit StopArguments => new(
+        100,
+        "An object is not stopped early, because an argument of its stop has more than 100 values, a delegate or a disposable object.",
+        "Add a test that stops it with plain values.");
+
     public static CheckLimit FailedTasks =>
         new(10_000, "A test with more than 10,000 failed tasks is not checked for unobserved exceptions.", SmallerTest);
 }

@@ -40,7 +40,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             NeedsTime = NeedsTime(),
             NeedsRetry = ruling.Pending == Experiment.Retry && !evidence.IsDirect,
             MayRise = MayRise(),
-            Title = Title(),
+            Title = Breach.Title ?? Title(),
             ExceptionFrames = Breach.Exception?.Frames ?? [],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
             Repair = Breach.Repair ?? ruling.Rule.Repair,

@@ -1,11 +1,10 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Hosting.Requests.Stops.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
-/// <summary>
-/// A graceful stop has waited for some work until its time limit, which is an error. Or it has returned while that work was still running,
-/// which the end of the process then cuts off. For example, a worker waits without its stopping token.
-/// </summary>
+/// <summary>Lets <see cref="StopJudge"/> judge the graceful stop of a restart, and takes its rank and its words.</summary>
 internal sealed class UncleanStop : RequestRule
 {
     public override string Name => "unclean-stop";
@@ -18,23 +17,19 @@ internal sealed class UncleanStop : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Trial.Stop is not { } stop)
+        if (evidence.Trial.Stop is not { } stop || StopJudge.Judge(stop) is not { } ruling)
         {
             return null;
         }
 
-        string work = stop.Class ?? "Background work";
-        var breach = new Breach { Subject = work, SharedCause = $"{Name} {work}" };
-        if (stop.HasTimedOut)
+        // The doubt abrupt-end applies to every interruption.
+        return new Breach(ruling.IsError ? Harm.Defect : Harm.Interruption)
         {
-            return breach with { Observation = "The stop waits for it until its time limit." };
-        }
-
-        return breach with
-        {
-            Harm = Harm.Interruption,
-            Observation = $"{work} runs again after the host has stopped.",
-            WiderCause = LostWork.CauseOf(evidence),
+            Title = ruling.Title,
+            Observation = $"The restart of the host breaks the rule {ruling.Rule.Name} for stops.",
+            Repair = ruling.Breach.Repair,
+            SharedCause = $"{Name} {ruling.Breach.Work?.Class ?? "Background work"}",
+            WiderCause = stop.Outcome == StopOutcome.Returned ? LostWork.CauseOf(evidence) : null,
         };
     }
 }

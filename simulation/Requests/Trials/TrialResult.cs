@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
@@ -41,7 +42,7 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     public string? EndedWorker { get; init; }
 
     /// <summary>Null unless a graceful stop has left something running.</summary>
-    public UnfinishedStop? Stop { get; init; }
+    public StopEvidence? Stop { get; init; }
 
     /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
     public RequestOutcome? Fresh { get; init; }

@@ -79,6 +79,8 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
         Assert.All(
             ["PollAsync", "TickAsync", "AcceptAsync", "StartThread", "StartTimer"],
             place => Assert.Contains($"Leftovers.{place}", message, StringComparison.Ordinal));
+        Assert.Contains("Leftovers.PollAsync does not end after Main", message, StringComparison.Ordinal);
+        Assert.Contains("a timer of Leftovers.StartTimer does not end after Main", message, StringComparison.Ordinal);
         Assert.Equal(
             ["delay of Leftovers.AbandonDelay on me", "socket of Leftovers.OpenIdleSocket on me", "timer of Leftovers.SetTimeLimit on me"],
             HostedChecks.LeftoversIn(result.Counters).Select(static one => Regex.Replace(one.Key, "SimGraph.HostedServices.", "")));

@@ -27,6 +27,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
             ("Work.Within_all_limits", null, []),
             ("Work.Many_waits", null, [CheckLimits.WaitsOfOwner]),
             ("Work.Many_moments", null, [CheckLimits.EarlyStops]),
+            ("Work.Large_argument_of_a_stop", null, [CheckLimits.StopArguments]),
             ("Work.Many_owners", null, [CheckLimits.Owners]),
             ("Work.Many_stops_that_leave_work", null, [CheckLimits.OpenStops, CheckLimits.LateActions]),
             ("Work.Many_tasks", null, [CheckLimits.LivingWork]),

@@ -25,8 +25,14 @@ public sealed class StopCheckTests(PatchingFixture fixture)
                 .Order(StringComparer.Ordinal));
         TestFinding early = report.Findings.Single(static found => found.Test == "Workers.Leaky.Lease_is_acquired");
         Assert.Matches(@"(?s)earlier than in the test.*changes `_renewals` +Lease\.cs:29", early.Result.Message);
-        ReplayReport replay = Replay.Run(HostedScenario.Of(early.Artifact!.Plan!, fixture.Runtime), early.Artifact, new() { Seed = 0 });
-        Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
+        TestFinding gone = report.Findings.Single(static found => found.Test == "StopTests.Peers.Dials_again_without_its_token");
+        Assert.Matches(@"Link\.DialAsync still waits for a Task\.Delay, without a token +Peers\.cs:82", gone.Result.Message);
+        TestFinding withOptions = report.Findings.Single(static found => found.Test == "StopTests.Arguments.Options");
+        foreach (TestFinding found in new[] { early, gone, withOptions })
+        {
+            ReplayReport replay = Replay.Run(HostedScenario.Of(found.Artifact!.Plan!, fixture.Runtime), found.Artifact, new() { Seed = 0 });
+            Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
+        }
 
         // A baseline that lists the leak of the test still accepts it.
         Assert.Contains(report.Findings, static found => found.Signatures is [_, "leak task Workers.Cleaner.ExecuteAsync"]);

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
 using Xunit;
@@ -67,10 +68,14 @@ public sealed class LaterVerdictTests
         Assert.Equal(verdict, Job.VerdictOf(Then(Trial("502", "409", new CrashTrial()), later)));
 
     [Theory]
-    [InlineData("unclean-stop", true)]
-    [InlineData("unclean-stop? abrupt-end", false)]
-    public void A_stop_that_times_out_is_an_error(string verdict, bool timesOut) =>
-        Assert.Equal(verdict, Job.VerdictOf(Trial(Job.Once, kind: new RestartTrial()) with { Stop = new("Worker", timesOut) }));
+    [InlineData("unclean-stop", false)]
+    [InlineData("unclean-stop? abrupt-end", true)]
+    public void A_restart_has_the_rank_that_the_judge_of_stops_gives_it(string verdict, bool isOwnerUncertain)
+    {
+        var stop = new StopEvidence(OwnerKind.Host, "Host.StopAsync") { Active = new("Job.Run"), IsOwnerUncertain = isOwnerUncertain };
+
+        Assert.Equal(verdict, Job.VerdictOf(Trial(Job.Once, kind: new RestartTrial()) with { Stop = stop }));
+    }
 
     [Theory]
     [InlineData("slow-call", true)]

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Tests.Requests.Judging;
@@ -58,7 +59,8 @@ public sealed class RuleTests
             Throwing(new([], "Save", "timeout"), new DelayTrial())),
         ["host-stops"] = new(Job, Stopping(At(Trial(Job.Once), Claim)), At(Trial(Job.Once), Claim)),
         ["worker-ends"] = new(Job, At(Trial(Job.Once), Claim) with { EndedWorker = "Worker" }, At(Trial(Job.Once), Claim)),
-        ["unclean-stop"] = new(Job, Restart(Job.Once) with { Stop = new("Worker", HasTimedOut: true) }, Restart(Job.Once)),
+        ["unclean-stop"] = new(
+            Job, Restart(Job.Once) with { Stop = new(OwnerKind.Host, "Host.StopAsync") { Active = new("Job.Run") } }, Restart(Job.Once)),
         ["lost-work"] = new(
             Job, Then(Restart("200 +jobs:state=new"), "200 +jobs:state=new"), Then(Restart("200 +jobs:state=new"), Job.Once)),
         ["stuck-work"] = new(Job, Then(CrashAfterClaim(), "200 +jobs:state=running"), Then(CrashAfterClaim(), Job.Once)),

@@ -11,6 +11,9 @@ internal sealed class HostLife
     /// <summary>When that process has exited or crashed; null while it runs.</summary>
     public TimeSpan? Ended { get; set; }
 
+    /// <summary>Called on the thread of its work that is about to be halted.</summary>
+    public Action? Halting { get; set; }
+
     /// <summary>Called by the work of the host. After the end, it does not return, so that no <c>finally</c> runs.</summary>
     public void Continue()
     {
@@ -19,6 +22,7 @@ internal sealed class HostLife
             return;
         }
 
+        Halting?.Invoke();
         if (self.Work is not null)
         {
             process.Pool.Replace();

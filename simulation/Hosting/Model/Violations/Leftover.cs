@@ -9,8 +9,8 @@ internal sealed record Leftover(string Type, string Text)
 {
     public static IReadOnlyList<string> Types { get; } = ["thread", "timer", "delay", "socket", "file", "view", "watcher", "work"];
 
-    /// <summary>Whether the user's own code still runs or waits on it. The exit of a process releases anything else without harm.</summary>
-    public bool IsOwnWork { get; init; }
+    /// <summary>False if a doubt applies, such as that the exit of the process releases it without harm.</summary>
+    public bool IsError { get; init; }
 
     /// <summary>The method that has created it, if that is known.</summary>
     public string? Place { get; init; }

@@ -20,6 +20,14 @@ public sealed class Work
     }
 
     [Fact]
+    public void Large_argument_of_a_stop()
+    {
+        var worker = new Worker<int>();
+        worker.Start();
+        worker.Close(new int[100]);
+    }
+
+    [Fact]
     public void Many_owners()
     {
         Worker<int>[] workers = [.. Enumerable.Range(0, 513).Select(static _ => new Worker<int>())];

@@ -14,6 +14,8 @@ public sealed class Worker<T>
 
     public void Stop() => _stopped.TrySetResult();
 
+    public void Close(int[] codes) => _ = codes.Length > 0 && _stopped.TrySetResult();
+
     private async Task RunAsync(int delays, Task end)
     {
         for (int milliseconds = 1; milliseconds <= delays; milliseconds++)

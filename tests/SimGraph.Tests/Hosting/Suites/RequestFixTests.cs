@@ -6,6 +6,7 @@ using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
@@ -94,7 +95,7 @@ public sealed class RequestFixTests
         request = request with
         {
             Verdict = request.Verdict with { Rule = new UncleanStop() },
-            Result = request.Result with { Stop = new("Worker", HasTimedOut: true) },
+            Result = request.Result with { Stop = new(OwnerKind.Host, "Host.StopAsync") { Active = new("Job") { Class = "Worker" } } },
         };
         var stop = new StopVerdict($"{stopped}.Run does not end after Host.StopAsync", "Host.StopAsync", true) { Classes = [stopped] };
         TestFinding ofTest = Found with { Result = new() { Verdict = TestVerdict.Leak, Stop = stop } };

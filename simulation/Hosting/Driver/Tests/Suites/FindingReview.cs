@@ -167,7 +167,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
     private IEnumerable<int> Flaky(TestFinding[] findings) => Enumerable.Range(0, findings.Length).Except(OfRequests(findings))
         .Where(index => findings[index] is { Rank: FindingRank.Error or FindingRank.Warning, Result.Verdict: not TestVerdict.DataRace })
         .Where(index => !findings[index].Result.IsHarmless || options.FailOn.Leaks)
-        .DistinctBy(index => findings[index].Result is { Verdict: TestVerdict.Leak } leak ? (-1, leak.Signature) : (index, string.Empty));
+        .DistinctBy(index => findings[index].Result is { IsOfLateWork: true } leak ? (-1, leak.Signature) : (index, string.Empty));
 
     private static bool IsSame(TestRunResult expected, TestRunResult actual) =>
         (expected.Verdict, expected.Signature) == (actual.Verdict, actual.Signature) && (actual.Test ?? expected.Test) == expected.Test;

@@ -75,6 +75,12 @@ internal static class SuiteFindings
         }
 
         TestFinding always = Finding(assembly, test.Failures[0], test.Runs) with { Failures = test.Runs };
+        if (always.Result.Stop is not null)
+        {
+            // The test is right to fail: a stop hangs, and its cause is known.
+            return [always with { Rank = FindingRank.Error }];
+        }
+
         string[] differences = test.PassesAbroad ? [KnownDifferences.Region] : [];
         prerequisites ??= test.Predecessors is [_, ..] ? test.Predecessors : null;
         return prerequisites is null ? [always with { Rank = FindingRank.AlwaysFails, Differences = differences }]

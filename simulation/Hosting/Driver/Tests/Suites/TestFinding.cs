@@ -115,12 +115,12 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>Whether it shows the same late work as the finding of a restart. The stop at the end of a test has more detail.</summary>
     public bool ShowsStopOf(TestFinding searched)
     {
-        if (searched.Request is not { Verdict.Rule: UncleanStop, Result.Stop.Class: { } work } || Result.Stop is not { } stop)
+        if (searched.Request is not { Verdict.Rule: UncleanStop, Result.Stop: { } restart } || Result.Stop is not { } stop)
         {
             return false;
         }
 
-        return Rank <= searched.Rank && stop.Classes.Contains(work);
+        return Rank <= searched.Rank && stop.Classes.Contains((restart.Awaited ?? restart.Active)?.Class);
     }
 
     /// <summary>Adds its <see cref="Context"/>.</summary>

@@ -78,6 +78,9 @@ internal sealed class HostedProcess : MachineProgram
         Stops = checksLeaks ? new StopWatcher(this, new OwnCode(command.Program, assemblies), new AsyncLocal<object?>()) : null;
     }
 
+    /// <summary>Raised on the calling thread before it writes to a file.</summary>
+    public Action? WritingFile { get; set; }
+
     public int Processor { get; }
 
     public ProcessDescriptors Descriptors { get; }
@@ -175,6 +178,12 @@ internal sealed class HostedProcess : MachineProgram
         _started.Add(started);
         Stops?.OnThread(started);
         Observer?.OnCreated(started);
+        if (Stops?.DelayOfNewWork is { } delay)
+        {
+            StartTimer(delay, () => Wake(started));
+            return started;
+        }
+
         Wake(started);
         return started;
     }
@@ -292,7 +301,7 @@ internal sealed class HostedProcess : MachineProgram
     {
         Descriptors.FlushConsole();
         HostedExit exit = _exit!;
-        _ended(_checksLeaks && _hasReturned && exit.Code == 0 ? exit with { Leftovers = Leftovers.Of(this, _started) } : exit);
+        _ended(_checksLeaks && _hasReturned && exit.Code == 0 ? exit with { Leftovers = ProgramRemains.Of(this, _started) } : exit);
         Machine.ExitHosted(_exit!.Failure);
     }
 

@@ -12,7 +12,7 @@ internal sealed class ActivityPoints(HookType hook)
     public IEnumerable<Action> Plan(TypeDefinition type) =>
         from method in MethodsOf(type)
         where method is { HasBody: true, IsConstructor: false }
-        let points = (Point[])[.. CleanUpsOf(method.Body), .. method.Body.Instructions.Select(PointAt).OfType<Point>()]
+        let points = (Point[])[.. CleanUpsOf(method.Body), .. method.Body.Instructions.Select(one => PointAt(one, type)).OfType<Point>()]
         where points is not []
         select (Action)(() => Insert(method.Body, points));
 
@@ -53,28 +53,57 @@ internal sealed class ActivityPoints(HookType hook)
         !method.Module.HasSymbols || method.DebugInformation.SequencePoints.Any(point =>
             !point.IsHidden && point.Offset >= handler.HandlerStart.Offset && point.Offset < (handler.HandlerEnd?.Offset ?? int.MaxValue));
 
-    private static Point? PointAt(Instruction instruction) => instruction.Operand switch
+    private static Point? PointAt(Instruction instruction, TypeDefinition type) => instruction.Operand switch
     {
         FieldReference { DeclaringType: { IsValueType: false, Name: not ['<', ..] } } field when KindOf(instruction, field) is { } kind =>
             new(CodeInsertion.StartOf(instruction), kind, field.Name.TrimStart('<').Split('>')[0]),
+        FieldReference { Name: not ['<', ..] } variable when ChangesCapturedVariable(instruction, variable) =>
+            new(CodeInsertion.StartOf(instruction), ThreadCall.ResetState, variable.Name),
         MethodReference called when instruction.OpCode.Code is Code.Call or Code.Callvirt
-            && CodeInsertion.StartOf(instruction) == instruction => PointAt(instruction, called),
+            && CodeInsertion.StartOf(instruction) == instruction => PointAt(instruction, called, type),
         _ => null,
     };
 
-    private static Point? PointAt(Instruction call, MethodReference called) => (called.DeclaringType.Namespace, called.Name) switch
+    private static Point? PointAt(Instruction call, MethodReference called, TypeDefinition type) => NameOf(called) switch
     {
         ("System.Threading", "get_IsCancellationRequested") => new(call, ThreadCall.CleanUp) { NeedsTrue = true },
         ("System.Collections.Concurrent" or "System.Threading.Channels", "Add" or "TryAdd" or "Enqueue" or "TryWrite" or "WriteAsync") =>
             new(call, ThreadCall.ChangeState, called.DeclaringType.Name.Split('`')[0]),
+        ("System.Threading", "Set" or "Signal") or ("System.Threading.Tasks", "SetResult" or "TrySetResult") =>
+            new(call, ThreadCall.ResetState, called.DeclaringType.Name),
         (_, "Invoke" or nameof(IObserver<>.OnNext)) when called.HasThis => StackTypes.Close(called.ReturnType, called).Name switch
         {
-            "Void" => new(call, ThreadCall.CallBack, called.Name),
-            nameof(Task) or nameof(ValueTask) => new(call, ThreadCall.CallBack),
+            "Void" => new(call, KindOfCallBack(called, type), called.Name),
+            nameof(Task) or nameof(ValueTask) => new(call, KindOfCallBack(called, type)),
             _ => null,
         },
         _ => null,
     };
+
+    private static (string Namespace, string Name) NameOf(MethodReference called) => (called.DeclaringType.Namespace, called.Name);
+
+    // The handlers of a test usually count their calls in a captured variable.
+    private static bool ChangesCapturedVariable(Instruction access, FieldReference field) =>
+        field.DeclaringType.Name.StartsWith("<>c__DisplayClass", StringComparison.Ordinal) && access is { OpCode.Code: Code.Stfld }
+            or { OpCode.Code: Code.Ldflda, Next.Operand: MethodReference { Name: "Increment" } };
+
+    // A delegate of a log gets a text, perhaps with a level, an exception or the values for the text; or it gets the logger itself.
+    // An event with a text, such as LineReceived, delivers data instead.
+    private static ThreadCall KindOfCallBack(MethodReference invoke, TypeDefinition caller)
+    {
+        TypeReference[] types = [.. invoke.Parameters.Select(parameter => StackTypes.Close(parameter.ParameterType, invoke))];
+        bool getsLogger = types is [{ FullName: "Microsoft.Extensions.Logging.ILogger" }, ..];
+        bool getsOnlyText = Array.Exists(types, IsText) && Array.TrueForAll(types, static type => IsText(type) || GoesWithText(type));
+        bool isEvent = invoke.Name != "Invoke" || caller.Events.Any(one => one.EventType.FullName == invoke.DeclaringType.FullName);
+        return getsLogger || (getsOnlyText && !isEvent) ? ThreadCall.PassText : ThreadCall.CallBack;
+    }
+
+    private static bool IsText(TypeReference type) =>
+        type.FullName is "System.String" or "System.FormattableString" or "System.Func`1<System.String>";
+
+    private static bool GoesWithText(TypeReference type) =>
+        type.FullName is "System.Exception" or "System.Object[]"
+        || (type.IsValueType && StackTypes.Resolve(type.Resolve) is { IsEnum: true });
 
     // Work that ends resets its flags and counts itself down.
     private static ThreadCall? KindOf(Instruction access, FieldReference field) => access.OpCode.Code switch
@@ -103,6 +132,11 @@ internal sealed class ActivityPoints(HookType hook)
     {
         Instruction subject = point.Name is null ? il.Create(OpCodes.Ldnull) : il.Create(OpCodes.Ldstr, point.Name);
         Instruction[] notification = il.Notify(hook, point.Call, subject);
+        if (point.Call is ThreadCall.CallBack or ThreadCall.PassText)
+        {
+            return new Insertion(point.At, notification, il.Notify(hook, ThreadCall.EndCallBack, il.Create(OpCodes.Ldnull)));
+        }
+
         Instruction end = il.Create(OpCodes.Nop);
         return point.NeedsTrue
             ? new Insertion(point.At, [], [il.Create(OpCodes.Dup), il.Create(OpCodes.Brfalse, end), .. notification, end])

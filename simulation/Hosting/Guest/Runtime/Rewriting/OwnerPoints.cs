@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
@@ -20,12 +21,13 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         ILookup<bool, TypeDefinition> byStop = classes.Where(static type => !UsagePoints.IsGenerated(type)).ToLookup(CanBeStopped);
         TypeDefinition[] parts = [.. byStop[false].Where(MayStartWork)];
         MethodDefinition[] entries = [.. byStop[true].SelectMany(EntriesOf).Where(static one => !AsyncStubs.HasAsyncFlag(one))];
+        Action[] surroundings = [.. entries.Select(PlanEntry)];
         var activity = new ActivityPoints(hook);
         Action[] marks = [.. byStop[true].Concat(byStop[false]).SelectMany(activity.Plan)];
         return () =>
         {
             Array.ForEach(marks, static mark => mark());
-            Array.ForEach(entries, Surround);
+            Array.ForEach(surroundings, static surround => surround());
             Array.ForEach(parts, ShowCreation);
         };
     }
@@ -40,15 +42,9 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
             .. EntriesOf(module.GetType(WebHooks.Pipeline.Type)).Intersect(HookedMethods.In(module, WebHooks.PipelineEntries)),
         ];
         AsyncStubs.Insert(entries);
-        Array.ForEach(entries, Surround);
+        Array.ForEach([.. entries.Select(PlanEntry)], static surround => surround());
         return entries is not [];
     }
-
-    // Another parameter would select a part of the work, or permit an early return.
-    private static bool IsStop(MethodDefinition method) =>
-        method is { IsStatic: false, HasGenericParameters: false } && (method.IsPublic || method.IsAssembly || method.HasOverrides)
-        && NameOf(method).Replace("Async", null, StringComparison.Ordinal) is "Dispose" or "Stop" or "Shutdown" or "Close"
-        && method.Parameters.All(static parameter => parameter.ParameterType.Name is nameof(CancellationToken) or nameof(TimeSpan));
 
     private static bool IsFactory(MethodDefinition method)
     {
@@ -59,13 +55,11 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
             || method.DeclaringType.Interfaces.Any(one => one.InterfaceType.FullName == result.FullName);
     }
 
-    private static string NameOf(MethodDefinition method) => method.IsConstructor ? method.Name : method.Name.Split('.')[^1];
-
     private static bool CanBeStopped(TypeDefinition type)
     {
         try
         {
-            return type.Methods.Any(IsStop) || (type.BaseType?.Resolve() is { } parent && CanBeStopped(parent));
+            return type.Methods.Any(StopMethods.IsStop) || (type.BaseType?.Resolve() is { } parent && CanBeStopped(parent));
         }
         catch (AssemblyResolutionException)
         {
@@ -85,7 +79,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         where method is { HasBody: true, IsGetter: false, Name: not CollectorStubs.Finalizer }
         where !method.IsStatic || method.IsConstructor || IsFactory(method)
         where !Has(method, Code.Tail, Code.Jmp)
-        where IsStop(method) || method.ReturnType.Name == nameof(Task) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
+        where StopMethods.IsStop(method) || method.ReturnType.Name == nameof(Task) || Has(method, Code.Call, Code.Callvirt, Code.Newobj)
         select method;
 
     private static Instruction[] AsObject(VariableDefinition? result) => result?.VariableType switch
@@ -97,6 +91,24 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         _ => [Instruction.Create(OpCodes.Ldnull)],
     };
 
+    private static Instruction[] AsObject(ParameterDefinition parameter)
+    {
+        TypeReference type = parameter.ParameterType;
+        TypeDefinition? value = type.IsValueType ? StackTypes.Resolve(type.Resolve) : null;
+        bool isRefStruct = value?.CustomAttributes.Any(static one => one.AttributeType.Name == nameof(IsByRefLikeAttribute)) == true;
+        bool canBeBoxed = !isRefStruct && type is not (ByReferenceType or IModifierType or PointerType or FunctionPointerType);
+        return canBeBoxed
+            ? [Instruction.Create(OpCodes.Ldarg, parameter), Instruction.Create(OpCodes.Box, type)]
+            : [Instruction.Create(OpCodes.Ldarg_0)];
+    }
+
+    // The kind of a stop depends on the code of other methods, so it is read before any of them is changed.
+    private Action PlanEntry(MethodDefinition method)
+    {
+        StopKind kind = StopMethods.KindOf(method);
+        return () => Surround(method, kind);
+    }
+
     private void ShowCreation(TypeDefinition type)
     {
         foreach (MethodDefinition method in type.GetConstructors().Where(static one => one is { IsStatic: false, HasBody: true }))
@@ -107,7 +119,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
     }
 
     /// <summary>Puts the body into a try block, whose finally block reports the end.</summary>
-    private void Surround(MethodDefinition method)
+    private void Surround(MethodDefinition method, StopKind kind)
     {
         MethodBody body = method.Body;
         body.SimplifyMacros();
@@ -137,21 +149,27 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         Instruction start = il.Create(OpCodes.Nop);
         body.ExceptionHandlers.Add(
             new(ExceptionHandlerType.Finally) { TryStart = start, TryEnd = leave[0], HandlerStart = leave[0], HandlerEnd = end });
-        CodeInsertion.InsertFirst(method, _ => [.. Entry(il, method), start]);
+        CodeInsertion.InsertFirst(method, _ => [.. Entry(il, method, kind), start]);
     }
 
-    private Instruction[] Entry(ILProcessor il, MethodDefinition method) =>
+    private Instruction[] Entry(ILProcessor il, MethodDefinition method, StopKind kind) =>
     [
-        .. il.Notify(hook, ThreadCall.NameMethod, il.Create(OpCodes.Ldstr, NameOf(method))),
+        .. il.Notify(hook, ThreadCall.NameMethod, il.Create(OpCodes.Ldstr, StopMethods.NameOf(method))),
         .. method switch
         {
             { IsStatic: true, IsConstructor: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldnull)),
             { IsStatic: true } => il.Notify(hook, ThreadCall.EnterStatic, il.Create(OpCodes.Ldstr, method.DeclaringType.Name)),
             _ when method.DeclaringType.FullName == WebHooks.Pipeline.Type =>
                 il.Notify(hook, ThreadCall.EnterPipeline, il.Create(OpCodes.Ldarg_0)),
-            _ => il.Notify(hook, IsStop(method) ? ThreadCall.EnterStop : ThreadCall.EnterObject, il.Create(OpCodes.Ldarg_0)),
+            _ when kind == StopKind.None => il.Notify(hook, ThreadCall.EnterObject, il.Create(OpCodes.Ldarg_0)),
+            _ => EntryOfStop(il, method, kind),
         },
-        .. method.Parameters.Where(_ => IsStop(method)).SelectMany(limit =>
-            il.Notify(hook, ThreadCall.LimitStop, il.Create(OpCodes.Ldarg, limit), il.Create(OpCodes.Box, limit.ParameterType))),
+    ];
+
+    private Instruction[] EntryOfStop(ILProcessor il, MethodDefinition method, StopKind kind) =>
+    [
+        .. il.Notify(hook, ThreadCall.EnterStop, il.Create(OpCodes.Ldarg_0)),
+        .. kind == StopKind.MayOnlySignal ? il.Notify(hook, ThreadCall.MayOnlySignal, il.Create(OpCodes.Ldnull)) : [],
+        .. il.Notify(hook, ThreadCall.PassArguments, il.NewArray([.. method.Parameters.Select(AsObject)])),
     ];
 }

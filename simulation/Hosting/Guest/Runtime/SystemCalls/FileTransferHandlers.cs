@@ -240,7 +240,7 @@ internal static unsafe partial class FileTransferHandlers
             return Errno.Fail(invalid);
         }
 
-        Caller.Process!.Stops?.OnOutput(isFile: true);
+        Caller.Process!.WritingFile?.Invoke();
         byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
         return CallerFiles.Run(Caller.Process.Files.Write(open, offset, bytes, mayBeShort: false));
     }

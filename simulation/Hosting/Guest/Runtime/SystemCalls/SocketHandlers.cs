@@ -102,7 +102,13 @@ internal static unsafe class SocketHandlers
 
     private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
-        Caller.Process!.Observer?.Outside.OnConnecting(socket, SocketAddress.ReadTarget(address));
+        Caller.Process!.Stops?.OnOutput("connects to a server");
+        if (Caller.Process.Stops?.OnSocket(socket) == false)
+        {
+            return ErrorNumber.ConnectionRefused;
+        }
+
+        Caller.Process.Observer?.Outside.OnConnecting(socket, SocketAddress.ReadTarget(address));
         int error = socket.Connect(address);
         Caller.Process!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
         return error == ErrorNumber.InProgress

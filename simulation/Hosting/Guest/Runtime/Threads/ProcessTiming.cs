@@ -24,6 +24,8 @@ internal sealed class ProcessTiming(Machine machine, Scheduling options)
     /// <summary>The monotonic time of the kernel's last tick.</summary>
     public long CoarseTicks => options.Tick > TimeSpan.Zero ? TickAtOrBefore(Now) : Now;
 
+    public bool HasStalled => _stalls > 0;
+
     private long Now => machine.Clock.MonotonicTicks;
 
     /// <summary>Returns the time after which a sleep or timeout ends.</summary>

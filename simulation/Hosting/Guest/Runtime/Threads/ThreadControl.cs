@@ -28,7 +28,7 @@ internal sealed class ThreadControl(World world, int[] processor)
     private HostedThread? _running;
     private Thread? _ending;
     private int _workers;
-    private Action? _inspection;
+    private (Action Examine, NativeSemaphore Inspector)? _inspection;
 
     public Scheduling Scheduling { get; set; } = new();
 
@@ -178,6 +178,10 @@ internal sealed class ThreadControl(World world, int[] processor)
     public string Describe(HostedThread thread) => $"{thread.Name} waits for {thread.WaitsFor}{HolderFor(thread)}{Environment.NewLine}"
         + Inspect(thread, static () => StackText.OfProgram(new StackTrace(fNeedFileInfo: true)));
 
+    /// <summary>Returns the stack of a blocked thread.</summary>
+    public StackTrace StackOf(HostedThread thread, bool hasLines) =>
+        Inspect(thread, () => Caller.Unsimulated(() => new StackTrace(hasLines)));
+
     /// <summary>Names the blocked thread that holds the lock for which a thread waits; empty if there is none.</summary>
     public string HolderFor(HostedThread thread) =>
         thread.HoldsAwaitedLock is { } holds && thread.Process!.Waiting.FirstOrDefault(other => Inspect(other, holds)) is { } holder
@@ -227,9 +231,10 @@ internal sealed class ThreadControl(World world, int[] processor)
     private T Inspect<T>(HostedThread thread, Func<T> examine)
     {
         T result = default!;
-        _inspection = () => result = examine();
+        NativeSemaphore inspector = t_self?.NativeSemaphore ?? _owner;
+        _inspection = (() => result = examine(), inspector);
         thread.NativeSemaphore.Pass();
-        _owner.Wait();
+        inspector.Wait();
         _inspection = null;
         return result;
     }
@@ -266,10 +271,10 @@ internal sealed class ThreadControl(World world, int[] processor)
     {
         PassToScheduler();
         self.NativeSemaphore.Wait();
-        while (_inspection is { } inspect)
+        while (_inspection is var (examine, inspector))
         {
-            inspect();
-            _owner.Pass();
+            examine();
+            inspector.Pass();
             self.NativeSemaphore.Wait();
         }
     }

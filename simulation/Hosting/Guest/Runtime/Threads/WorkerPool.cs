@@ -69,7 +69,14 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         }
 
         Pending++;
-        NextLane().Post(static state => ((WorkItem)state!).Arrive(), item);
+        SimulatedTask lane = NextLane();
+        if (process.Stops?.DelayOfNewWork is { } delay)
+        {
+            process.StartTimer(delay, () => lane.Post(static state => ((WorkItem)state!).Arrive(), item));
+            return;
+        }
+
+        lane.Post(static state => ((WorkItem)state!).Arrive(), item);
     }
 
     /// <summary>For signal handlers, which the runtime gives a thread of their own. They run even if the pool is starved.</summary>

@@ -99,7 +99,7 @@ internal sealed class RunVerdicts
     {
         string name = process.Machine.Name;
         ILookup<bool, Leftover> byError = exit.Leftovers.Where(leak => IsOn(HostedChecks.Leak) && !_plan.AllowedLeaks.Any(leak.Matches))
-            .ToLookup(leak => leak.IsOwnWork || !_plan.NotesIdleLeaks);
+            .ToLookup(leak => leak.IsError || !_plan.NotesIdleLeaks);
         foreach (Leftover idle in byError[false])
         {
             Count(HostedChecks.LeftoverPrefix, $"{idle.Type}{(idle.Place is { } place ? $" of {place}" : null)} on {name}");
@@ -148,9 +148,11 @@ internal sealed class RunVerdicts
             .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
             .Where(program => deadlocked is null || program == deadlocked)
             .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
+        IEnumerable<ViolationSection> stops = _processes.Where(static process => process is { IsAlive: true, Tests: null })
+            .SelectMany(ProgramRemains.OfPendingStops).Select(static stop => new ViolationSection(SectionKind.Evidence, stop));
         return result with
         {
-            Violation = violation with { Sections = [.. violation.Sections, .. waits] },
+            Violation = violation with { Sections = [.. violation.Sections, .. stops, .. waits] },
 
             // Where the limit strikes depends on the real machine, so the hash would never repeat.
             Hash = violation.Name == UnfinishedRun.EndlessRun ? 0 : result.Hash,

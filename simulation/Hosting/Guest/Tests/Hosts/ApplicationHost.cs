@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Tests.Hosts;
 
@@ -20,6 +21,6 @@ internal sealed class ApplicationHost(HostLife life)
     /// <summary>The request that its server must answer before it stops.</summary>
     public Task? Draining { get; set; }
 
-    /// <summary>The first of the application's classes whose code was about to run after the end.</summary>
-    public string? Survivor { get; set; }
+    /// <summary>The first of the application's work that was about to act after a graceful stop.</summary>
+    public StopEvidence? Survivor { get; set; }
 }

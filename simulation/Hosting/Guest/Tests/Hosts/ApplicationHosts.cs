@@ -4,6 +4,8 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Suites.Stops;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Tests.Hosts;
 
@@ -20,11 +22,18 @@ internal sealed class ApplicationHosts(CallWatch calls, Func<Type, bool> isOfApp
 
     private readonly List<ApplicationHost> _hosts = [];
 
+    // Has a value in work that has woken after the graceful stop of its host, and has not acted yet.
+    private readonly AsyncLocal<StopEvidence?> _woken = new();
+
     private ApplicationHost? OfCaller => _hosts.FindLast(host => host.Life == calls.Host.Value);
 
     private TimeSpan Now => calls.Process.Machine.World.Now;
 
-    public void Watch() => calls.Process.Observer!.StartingApplication = thread => OfCaller?.Main ??= thread;
+    public void Watch()
+    {
+        calls.Process.Observer!.StartingApplication = thread => OfCaller?.Main ??= thread;
+        calls.Process.WritingFile += NoteAction;
+    }
 
     public ApplicationHost? Find(CancellationToken stopping) => _hosts.FindLast(host => host.Parts?.Stopping == stopping);
 
@@ -62,33 +71,68 @@ internal sealed class ApplicationHosts(CallWatch calls, Func<Type, bool> isOfApp
     public void End(ApplicationHost host)
     {
         host.Life.Ended ??= Now;
+        host.Life.Halting = NoteAction;
         calls.Process.Observer!.Gate = Halt;
     }
 
     // Libraries share threads and locks between hosts, so their own code may continue.
     private void Halt(ThreadCall call)
     {
-        if (call is not (ThreadCall.Switch or ThreadCall.CleanUp or ThreadCall.ChangeState or ThreadCall.CallBack or ThreadCall.Rethrow)
-            || calls.Host.Value is not { Ended: { } end } life)
+        if (calls.Host.Value is not { Ended: { } end } life)
         {
             return;
         }
 
-        if (Now - end > Unwinding)
+        bool acts = call is ThreadCall.ChangeState or ThreadCall.CallBack
+            || (call == ThreadCall.WriteCollection && _woken.Value is not null);
+        bool unwinds = call is ThreadCall.CleanUp or ThreadCall.Rethrow;
+        bool reads = call is ThreadCall.Switch or ThreadCall.PassText;
+        bool isWatched = Now - end > Unwinding && OfCaller is { Draining: not null, Survivor: null };
+        if (unwinds)
         {
-            OfCaller!.Survivor ??= Caller.Unsimulated(FindOutermostClass);
+            _woken.Value = null;
+        }
+        else if (isWatched && (acts || reads))
+        {
+            _woken.Value ??= Caller.Unsimulated(DescribeCaller);
+        }
+        else if (call == ThreadCall.ChangeTimer)
+        {
+            NoteAction();
         }
 
-        life.Continue();
+        // Work that has woken may only check a flag and end. So it runs on until its next step shows that.
+        bool mayRead = isWatched && _woken.Value is not null;
+        if (acts || unwinds || (reads && !mayRead))
+        {
+            life.Continue();
+        }
     }
 
-    // A library may call back into the application from a timer of its own, as a logger does.
-    private string? FindOutermostClass()
+    private void NoteAction() => OfCaller?.Survivor ??= _woken.Value;
+
+    // A library may call back into the application from a timer of its own, as a logger does. That is not the application's work.
+    private StopEvidence? DescribeCaller()
     {
-        IEnumerable<MethodBase?> stack = new StackTrace().GetFrames().Select(static frame => frame.GetMethod());
-        Type? outermost = stack.Select(static method => method?.DeclaringType).OfType<Type>()
-            .TakeWhile(static type => type != typeof(ExecutionContext))
-            .LastOrDefault(static type => !type.Module.ScopeName.StartsWith("System.", StringComparison.Ordinal));
-        return outermost is not null && isOfApplication(outermost) ? StartedWork.NameOf(StartedWork.ClassOf(outermost)) : null;
+        MethodBase[] stack = [.. BlockedThreads.MethodsIn(new StackTrace()).Where(static method => method.DeclaringType is not null)];
+        MethodBase? outermost = stack.TakeWhile(static method => method.DeclaringType != typeof(ExecutionContext))
+            .LastOrDefault(static method => !method.Module.ScopeName.StartsWith("System.", StringComparison.Ordinal));
+        if (outermost is null || !isOfApplication(outermost.DeclaringType!))
+        {
+            return null;
+        }
+
+        Type type = StartedWork.ClassOf(outermost.DeclaringType!);
+        bool isTimer = outermost.Name != "MoveNext"
+            && Array.Exists(stack, static method => method.DeclaringType!.Name == "TimerQueueTimer");
+        bool isOfProcess = type is { IsAbstract: true, IsSealed: true } || type == type.Assembly.EntryPoint?.DeclaringType
+            || StartedWork.KeepsInstance(type);
+        return new StopEvidence(OwnerKind.Host, StopEvidence.StopOfHost)
+        {
+            Active = new(StartedWork.NameOf(outermost, isTimer ? "timer" : "task")) { Class = StartedWork.NameOf(type), IsTimer = isTimer },
+
+            // Without its Main, a host is stopped but not disposed, and the disposal might have ended the work.
+            IsOwnerUncertain = (isOfProcess && calls.Owner.Value < CallOwners.Request) || OfCaller!.Main is null,
+        };
     }
 }

@@ -8,6 +8,7 @@ using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
@@ -55,7 +56,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     /// <summary>Stops the current host as SIGTERM does.</summary>
     /// <param name="request">The request that may be under way.</param>
     /// <param name="release">Lets the held call continue, if the stop waits that long.</param>
-    public UnfinishedStop? Stop(Task request, Action release)
+    public StopEvidence? Stop(Task request, Action release)
     {
         Func<bool> hasStopped = BeginStop(Current, request);
         if (!run.Wait(hasStopped, RequestTrial.HoldTime))
@@ -67,7 +68,13 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         bool hangs = !run.Wait(hasStopped, TimeLimit);
         run.Hosts.End(Current);
         string? worker = isPrompt ? null : Workers(haveEnded: false).FirstOrDefault();
-        return hangs || worker is not null ? new UnfinishedStop(worker, HasTimedOut: true) : null;
+        if (worker is not null)
+        {
+            var loop = new ObservedWork($"{worker}.ExecuteAsync") { Class = worker };
+            return new StopEvidence(OwnerKind.Object, $"{worker}.StopAsync") { Outcome = StopOutcome.ReachedLimit, Awaited = loop };
+        }
+
+        return hangs ? new StopEvidence(OwnerKind.Host, StopEvidence.StopOfHost) { Outcome = StopOutcome.Hangs } : null;
     }
 
     /// <summary>Ends the current host at once, and starts another.</summary>

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Tests.Hosts;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 
@@ -23,7 +24,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     private Task<WebAnswer>? _request;
     private Task<WebAnswer>? _other;
     private RunningCall? _faulted;
-    private UnfinishedStop? _stop;
+    private StopEvidence? _stop;
     private bool _hasStopBegun;
     private bool _answersEarly;
     private bool _repeatsSuccess;
@@ -72,7 +73,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             IsInjected = IsInjected,
             AnswersEarly = _answersEarly,
             Second = canRepeat && wantsToRepeat ? copies.Retry(trial, CallOwners.Request) : null,
-            Stop = _stop ?? FindSurvivor(),
+            Stop = _stop ?? (_hasStopBegun ? _host.Survivor : null),
         };
     }
 
@@ -150,9 +151,6 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 
     private void LoseCall() => _faulted?.Call = _faulted.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
-
-    private UnfinishedStop? FindSurvivor() =>
-        _hasStopBegun && _host.Survivor is { } work ? new UnfinishedStop(work, HasTimedOut: false) : null;
 
     // Background work, or a task that the request has started, may meet the fault only after the answer.
     private void AwaitLateFault(int status)

@@ -20,7 +20,7 @@ internal sealed class TestObserver
     private readonly StaticFields _fields = new();
     private readonly FailedTasks _failures;
     private readonly ServerExceptions _serverExceptions;
-    private readonly TestLeaks _leaks;
+    private readonly TestRemains _leaks;
     private readonly Func<bool> _hasFaults;
 
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
@@ -39,14 +39,14 @@ internal sealed class TestObserver
         var own = new OwnCode(session.Process.Command.Program, session.Process.Assemblies);
         _failures = new FailedTasks(own);
         _serverExceptions = new ServerExceptions(session, own);
-        _leaks = new TestLeaks(session, threads, own, _singleton);
+        _leaks = new TestRemains(session, threads, own, _singleton);
         if (session.Run is { Tests: [_], Requests: null or { Target: null } })
         {
             session.Process.Stops = new StopWatcher(session.Process, own, _singleton);
         }
 
         Hangs = new TestHangs(session.Process);
-        Stops?.Judge.Waiting += Hangs.Restart;
+        Stops?.Review.Waiting += Hangs.Restart;
         session.Began += _ =>
         {
             _hasBegun = true;
@@ -237,19 +237,24 @@ internal sealed class TestObserver
     // The leaks of the test are those after its grace period, however long the work of a stopped object is awaited.
     private void AwaitStoppedWork()
     {
-        if (!_session.HasFailed && Stops is { Judge.IsOpen: true })
+        // A test may fail because it has given up on a stop that hangs.
+        bool isJudged = !_session.HasFailed || _session.Run.Stop is not null || Stops is { Review.HasPendingStop: true };
+        if (isJudged && Stops is { Review.IsOpen: true })
         {
             _afterGrace = (Caller.Unsimulated(FindLeak), true);
-            Stops.Judge.AwaitWork();
+            Stops.Review.AwaitWork();
         }
     }
 
     private TestRunResult? FindLeak() => _leaks.Judge(new TestRunResult(), _fieldsAfterEnd?.Written() ?? []);
 
+    private TestRunResult? JudgeStops(TestRunResult result, bool isStuck) =>
+        Stops is null ? null : StopResults.AsLeak(Stops.Review, result, _session.Run.Tests[0].Name, isStuck);
+
     private TestRunResult JudgeLeaks(TestRunResult passed)
     {
         TestRunResult? leak = _afterGrace.IsKnown ? _afterGrace.Leak : FindLeak();
-        if (Stops?.Judge.Judge(passed) is { } late)
+        if (JudgeStops(passed, isStuck: false) is { } late)
         {
             return late with { Stop = late.Stop! with { OtherSignatures = leak is null ? [] : [leak.Signature] } };
         }
@@ -269,7 +274,7 @@ internal sealed class TestObserver
         if (_session.Run.Stop is not null)
         {
             TestRunResult excused = result with { Verdict = TestVerdict.Excused, ExceptionType = null };
-            return Stops?.Judge.Judge(excused) ?? excused;
+            return JudgeStops(excused, isStuck: result.Verdict == TestVerdict.Hung) ?? excused;
         }
 
         // The trials of a request leave failed and unfinished work.
@@ -279,7 +284,13 @@ internal sealed class TestObserver
         }
 
         result = _serverExceptions.Explain(result);
-        return (_hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result)) with
+        result = _hasFaults() ? ExcuseInjectedError(result) : Outside.Judge(result);
+        if (result.Verdict is TestVerdict.Hung or TestVerdict.Failed && Stops is { Review.HasPendingStop: true })
+        {
+            result = StopResults.ExplainFailure(Stops.Review, result);
+        }
+
+        return result with
         {
             HasFaults = _hasFaults(),
             StopMoments = _session.Run.Seed == TestRun.QuietSeed ? Stops?.Moments() ?? [] : [],

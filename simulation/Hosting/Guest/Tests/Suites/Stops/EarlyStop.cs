@@ -10,19 +10,28 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 /// <summary>Stops an object at a <see cref="StopMoment"/>, on threads that end with the process.</summary>
 internal sealed class EarlyStop
 {
+    // Long enough for the stop to begin, and shorter than any timer.
+    private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(0.5);
+
     private readonly TestSession _session;
     private readonly StopMoment _moment;
     private readonly OwnerCalls _calls;
-    private readonly StopJudge _judge;
+    private readonly StopReview _review;
     private HostedThread? _thread;
     private object? _target;
+    private object?[] _arguments = [];
 
-    public EarlyStop(TestSession session, StopMoment moment, OwnerCalls calls, StopJudge judge)
+    public EarlyStop(TestSession session, StopMoment moment, OwnerCalls calls, StopReview review)
     {
-        (_session, _moment, _calls, _judge) = (session, moment, calls, judge);
+        (_session, _moment, _calls, _review) = (session, moment, calls, review);
         session.Starting += _ => Start(Run);
         session.Finished += () => session.Process.WaitUntil(() => _target is null, "the work of a stopped object");
     }
+
+    /// <summary>Holds back the task or thread that has made the stop due, as a busy pool does. Null for all other work.</summary>
+    public TimeSpan? DelayOfNewWork =>
+        _target is null && _calls.WithNumber(_moment.Owner) is { } owner && owner.Waits >= _moment.Wait && !owner.IsHost
+        && _calls.Current?.IsWithin(owner) == true ? HeadStart : null;
 
     private WorkOwner? Owner => _calls.WithNumber(_moment.Host ?? _moment.Owner);
 
@@ -46,10 +55,12 @@ internal sealed class EarlyStop
         // block that work too, so the call throws instead.
         if (_target is not null && (isStop || Caller.Unsimulated(IsCalledByTest)))
         {
-            _judge.HasRefusedCall |= !isStop;
+            _review.HasRefusedCall |= !isStop;
             throw new OperationCanceledException("The simulator has already stopped this object.");
         }
     }
+
+    private static bool IsToken(Type type) => type == typeof(CancellationToken);
 
     private static void Start(ThreadStart action) => new Thread(action) { Name = "stop", IsBackground = true }.UnsafeStart();
 
@@ -70,7 +81,7 @@ internal sealed class EarlyStop
     {
         Start(Stop);
         _session.Process.WaitUntil(() => _thread is not null, "its stop to begin");
-        _judge.AwaitWork();
+        _review.AwaitWork();
         _session.Abandon();
     }
 
@@ -83,9 +94,11 @@ internal sealed class EarlyStop
 
         (_thread, _target) = (ThreadControl.Self, Owner!.Target);
         Type type = Owner.Type;
+        _arguments = _moment.Host is not null ? []
+            : Caller.Unsimulated(() => _moment.Arguments.Select(one => StopArguments.Read(one, _session.Process.Assemblies)).ToArray());
         MethodInfo? method = Caller.Unsimulated(() => type.GetInterfaces().Prepend(type)
             .SelectMany(static one => one.GetMethods(Members.OfInstance))
-            .FirstOrDefault(one => one.Name == Method && TakesLimits(one)));
+            .FirstOrDefault(one => one.Name == Method && TakesArguments(one)));
         Invoke(method);
         if (Owner is { IsHost: true, Stops: [var stop] })
         {
@@ -106,15 +119,21 @@ internal sealed class EarlyStop
         Invoke(Caller.Unsimulated(static () => typeof(IAsyncDisposable).GetMethod(nameof(IAsyncDisposable.DisposeAsync))));
     }
 
-    private bool TakesLimits(MethodInfo method) => method.GetParameters().Select(static parameter => parameter.ParameterType)
-        .Where(static type => type != typeof(CancellationToken)).SequenceEqual(_moment.TimeLimit is null ? [] : [typeof(TimeSpan)]);
+    private bool TakesArguments(MethodInfo method)
+    {
+        Type[] types = [.. method.GetParameters().Select(static one => one.ParameterType).Where(static type => !IsToken(type))];
+        return types.Length == _arguments.Length && types.Zip(_arguments).All(static pair => Accepts(pair.First, pair.Second));
+
+        static bool Accepts(Type type, object? value) =>
+            value is null ? !type.IsValueType || Nullable.GetUnderlyingType(type) is not null : type.IsInstanceOfType(value);
+    }
 
     private void Invoke(MethodInfo? method)
     {
+        int next = 0;
         try
         {
-            method?.Invoke(
-                _target, [.. method.GetParameters().Select(one => one.ParameterType == typeof(TimeSpan) ? _moment.TimeLimit : null)]);
+            method?.Invoke(_target, [.. method.GetParameters().Select(one => IsToken(one.ParameterType) ? null : _arguments[next++])]);
         }
         catch (TargetInvocationException)
         {

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 
@@ -21,6 +23,9 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     private readonly bool _hasNoStart = owner.Starts is [".ctor"] && !Caller.Unsimulated(() =>
         owner.Type.GetMethods(Members.OfInstance).Any(static one => one.Name.Contains("Start", StringComparison.Ordinal)));
 
+    private object?[]? _passed;
+    private TimeSpan? _timeLimit;
+    private bool _takesLimit;
     private bool _isCutShort;
 
     public WorkOwner Owner => owner;
@@ -35,9 +40,37 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Null unless the run is described.</summary>
     public StackTrace? Stack { get; init; }
 
-    public CancellationToken Limit { get; set; }
+    /// <summary>The thread that has called it.</summary>
+    public required HostedThread Thread { get; init; }
 
-    public TimeSpan? TimeLimit { get; set; }
+    /// <summary>Its arguments for another run; null if they cannot be copied, or if the run has no moments.</summary>
+    public StopArgument?[]? Arguments { get; set; }
+
+    /// <summary>Whether its first method has passed its entry.</summary>
+    public bool HasArguments => _passed is not null;
+
+    public CancellationToken Limit { get; private set; }
+
+    /// <summary>Whether it takes a token or a time, and its caller has passed one without an end.</summary>
+    public bool HasUnusedLimit => _takesLimit && !Limit.CanBeCanceled && !(_timeLimit >= TimeSpan.Zero);
+
+    /// <summary>Whether its class offers another way to wait for the work.</summary>
+    public bool MayOnlySignal { get; set; }
+
+    /// <summary>Whether it has blocked, or awaited something that was not complete.</summary>
+    public bool HasWaited { get; set; }
+
+    /// <summary>Whether its object had open connections when it began.</summary>
+    public bool HasPeers { get; init; }
+
+    /// <summary>Null unless it has waited in vain.</summary>
+    public StopTimeout? Timeout { get; set; }
+
+    /// <summary>Whether a wait of its own has timed out because the test keeps the work busy. It then promises nothing.</summary>
+    public bool IsHeldByTest { get; set; }
+
+    /// <summary>The tasks that were queued, and had not begun, when it began.</summary>
+    public StartedWork[] Queued { get; set; } = [];
 
     /// <summary>The later calls that count as part of it, such as the second stop and the disposal of a host.</summary>
     public List<OwnerCall> Followers { get; } = [];
@@ -65,14 +98,15 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     public StartedWork[] Left { get; set; } = [];
 
     /// <summary>The first sign that the work continues its job.</summary>
-    public (StartedWork Work, string Action, TimeSpan At, string? Place)? Activity { get; set; }
+    public (StartedWork Work, StopStep Action)? Activity { get; set; }
 
     /// <summary>Whether its caller awaits the remaining work separately.</summary>
     public bool IsWorkAwaited { get; set; }
 
     /// <summary>Whether it can no longer lead to a finding. Read it unsimulated.</summary>
     public bool HasEndedCleanly =>
-        this is { Ended: not null, Activity: null, HasTimedOut: false, Owner.IsHost: false } && !Left.Any(static work => work.IsAlive);
+        this is { Ended: not null, Activity: null, HasTimedOut: false, Timeout: null, Owner.IsHost: false }
+        && !Left.Any(static work => work.IsAlive);
 
     public bool IsAwaited => call.Result is not null;
 
@@ -83,16 +117,42 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public string FullName => $"{owner.Type.Namespace}.{Name}".TrimStart('.');
 
+    /// <summary>Receives its arguments, and then those of the overloads that it calls.</summary>
+    public void OnArguments(object?[] arguments)
+    {
+        foreach (object? argument in arguments)
+        {
+            _timeLimit ??= argument as TimeSpan?;
+            _takesLimit |= _passed is null && argument is TimeSpan or CancellationToken;
+            Limit = !Limit.CanBeCanceled && argument is CancellationToken token ? token : Limit;
+        }
+
+        _passed ??= arguments;
+    }
+
+    /// <summary>Whether a wait of this length is one that the caller has chosen in order to test the time limit.</summary>
+    public bool IsShortLimitOfCaller(int milliseconds)
+    {
+        // A number is a time limit if the stop waits that long, as in Stop(500).
+        if (_passed?.OfType<int>().Contains(milliseconds) == true)
+        {
+            _timeLimit ??= TimeSpan.FromMilliseconds(milliseconds);
+        }
+
+        return _timeLimit >= TimeSpan.Zero && _timeLimit < TimeoutMin;
+    }
+
     public void End(TimeSpan now)
     {
         if (Ended is null)
         {
-            _isCutShort = Limit.IsCancellationRequested || (TimeLimit >= TimeSpan.Zero && now - began >= TimeLimit - TimerSlack);
+            _isCutShort = Limit.IsCancellationRequested || (_timeLimit >= TimeSpan.Zero && now - began >= _timeLimit - TimerSlack);
             HasTimedOut = Limit.IsCancellationRequested && now - began >= TimeoutMin;
 
             // A long time limit is a grace period: after StopAsync(30 s), the work must have ended. But a stop that can answer "not stopped
             // yet", as a Task<bool> can, makes no such promise.
             _isCutShort &= now - began < TimeoutMin || call.Result is null or Task<bool>;
+            _isCutShort |= IsHeldByTest;
         }
 
         Ended = Activity is null ? now : Ended;
@@ -109,6 +169,14 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public IEnumerable<StopMoment> Moments()
     {
+        IEnumerable<PeerFault> faults = IsInForce && HasPeers && !owner.IsHost ? [PeerFault.Gone, PeerFault.Silent] : [];
+        return EarlyMoments().Concat(faults.Select(fault => new StopMoment(owner.Number, call.Method, Wait: null) { Peer = fault }));
+    }
+
+    private static bool IsDisposal(OwnerCall call) => call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
+
+    private IEnumerable<StopMoment> EarlyMoments()
+    {
         // If the test ends the work in another way, as by cancelling its token before Dispose, the object may require that order. An early
         // stop would then misuse it.
         if (!IsInForce || IsWorkAwaited || Successor is not null || (Found is [] && _followsUnwinding))
@@ -116,7 +184,13 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield break;
         }
 
-        var asInTest = new StopMoment(owner.Number, call.Method, Wait: null) { TimeLimit = TimeLimit };
+        if (Arguments is null)
+        {
+            NotedGaps.Add(CheckLimits.StopArguments.Gap);
+            yield break;
+        }
+
+        var asInTest = new StopMoment(owner.Number, call.Method, Wait: null) { Arguments = Arguments };
         if (Left is not [] && !owner.IsHost && Followers is [])
         {
             yield return asInTest;
@@ -137,6 +211,4 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             yield return asInTest with { IsDoubled = true };
         }
     }
-
-    private static bool IsDisposal(OwnerCall call) => call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
 }

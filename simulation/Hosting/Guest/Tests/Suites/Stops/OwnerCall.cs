@@ -52,6 +52,9 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>Whether its work has raised an event, whose handlers may have started work of their own.</summary>
     public bool HasRaisedEvent { get; set; }
 
+    /// <summary>The thread on which its work is inside a callback that counts as an action if it changes something.</summary>
+    public object? CallbackThread { get; set; }
+
     public bool HasFailed => !IsPending && (!HasReturned || Result is { IsCompletedSuccessfully: false });
 
     public bool IsPending => IsRunning || Result is { IsCompleted: false };
@@ -60,6 +63,8 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     public OwnerCall? Origin => HandsWorkOver ? null : IsPending ? Caller?.Origin : this;
 
     public bool IsWithin(WorkOwner owner) => Owner == owner || Caller?.IsWithin(owner) == true;
+
+    public bool IsPartOf(OwnerCall outer) => this == outer || Caller?.IsPartOf(outer) == true;
 
     /// <summary>Until the call completes, all its waits lead to the same moment for a stop.</summary>
     public void OnWait(string place)

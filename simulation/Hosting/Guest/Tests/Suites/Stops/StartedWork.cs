@@ -42,16 +42,11 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
         {
             // With runtime-async, MoveNext is static: see AsyncStubs.
             MethodBase method = code as MethodBase ?? ((Type)code).GetMethod("MoveNext", Members.OfInstance | BindingFlags.Static)!;
-            string name = CallSites.NameOf(method).Split('.', '-')[^1];
-            string full = name == "ctor" ? NameOf(Class) : $"{NameOf(Class)}.{name}";
-            bool isLambda = code.Name.Contains(">b__", StringComparison.Ordinal) || name == "ctor";
-            return IsTimer ? $"a timer of {full}" : handle is HostedThread ? $"a thread of {full}" : isLambda ? $"a task of {full}" : full;
+            return NameOf(method, IsTimer ? "timer" : handle is HostedThread ? "thread" : "task");
         }
     }
 
-    /// <summary>Whether its class keeps an instance for the whole process.</summary>
-    public bool IsOfSingleton => _isOfSingleton ??= Caller.Unsimulated(() =>
-        Class.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == Class));
+    public bool IsOfSingleton => _isOfSingleton ??= Caller.Unsimulated(() => KeepsInstance(Class));
 
     /// <summary>The call of a host that must end it. Null if the stop of a nearer owner was responsible.</summary>
     public OwnerCall? HostCall => call.Origin is var origin && origin?.Owner is { WasStopped: true } owner && owner.HasCodeOf(this)
@@ -63,6 +58,26 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
     private Type Class { get; } = ClassOf(code as Type ?? code.DeclaringType!);
 
     public static string NameOf(Type type) => type.Name.Split('`')[0];
+
+    /// <summary>Whether a class keeps an instance for the whole process.</summary>
+    public static bool KeepsInstance(Type type) =>
+        type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Any(one => one.FieldType == type);
+
+    /// <summary>Returns a name such as <c>Poller.PollAsync</c> or "a timer of Heartbeat".</summary>
+    /// <param name="method">The code of a task, or the method that has created a timer or a thread.</param>
+    /// <param name="kind">"task", "timer" or "thread".</param>
+    public static string NameOf(MethodBase method, string kind)
+    {
+        string name = CallSites.NameOf(method).Split('.', '-')[^1];
+        string type = NameOf(ClassOf(method.DeclaringType!));
+        bool isLambda = $"{method.DeclaringType!.Name}{method.Name}".Contains(">b__", StringComparison.Ordinal);
+        if (name == "ctor")
+        {
+            return $"a {kind} of {type}";
+        }
+
+        return kind == "task" && !isLambda ? $"{type}.{name}" : $"a {kind} of {type}.{name}";
+    }
 
     /// <summary>Ignores the arguments of generic types.</summary>
     public static bool Inherits(Type? type, Type parent) =>

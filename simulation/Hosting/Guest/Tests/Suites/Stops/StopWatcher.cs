@@ -1,10 +1,12 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 
@@ -13,8 +15,10 @@ internal sealed class StopWatcher
 {
     private readonly HostedProcess _process;
     private readonly OwnerCalls _calls;
-    private readonly WorkLedger _ledger;
-    private readonly LateWork _late;
+    private readonly LateActions _late;
+    private readonly StopTimeouts _timeouts;
+    private readonly PendingStopCalls _inside;
+    private readonly StopPeers? _peers;
     private readonly EarlyStop? _early;
     private readonly List<ObservedStop> _stops = [];
     private readonly List<ObservedStop> _pending = [];
@@ -24,14 +28,29 @@ internal sealed class StopWatcher
 
     public StopWatcher(HostedProcess process, OwnCode own, AsyncLocal<object?> singleton)
     {
-        (_process, _ledger) = (process, new WorkLedger(process, own));
-        _calls = new OwnerCalls(singleton, _ledger);
-        _late = new LateWork(process, own, _ledger);
-        Judge = new StopJudge(process, own, _ledger, _stops, EndStops);
-        _early = process.Tests is { Run.Stop: { } moment } session ? new EarlyStop(session, moment, _calls, Judge) : null;
+        (_process, Ledger) = (process, new WorkLedger(process, own));
+        _calls = new OwnerCalls(singleton, Ledger);
+        _late = new LateActions(process, own, Ledger);
+        _timeouts = new StopTimeouts(process, own, Ledger);
+        _inside = new PendingStopCalls(_pending, _calls, _timeouts) { KeepsArguments = HasMoments };
+        Review = new StopReview(process, own, Ledger, _stops, EndStops);
+        _peers = HasMoments ? new StopPeers(process, process.Tests!.Run.Stop) : null;
+        _early = process.Tests is { Run.Stop: { Peer: PeerFault.None } moment } tests ? new EarlyStop(tests, moment, _calls, Review) : null;
+        process.WritingFile += OnFileWrite;
     }
 
-    public StopJudge Judge { get; }
+    public StopReview Review { get; }
+
+    public WorkLedger Ledger { get; }
+
+    /// <summary>The fault of the peers in this run, if it has occurred.</summary>
+    public StopStep? PeerStep => _peers?.Step;
+
+    /// <summary>The time for which a task or a thread that the calling thread starts must wait; usually null.</summary>
+    public TimeSpan? DelayOfNewWork => _early is null || Caller.Process is null ? null : _early.DelayOfNewWork;
+
+    /// <summary>Only the quiet run lists moments, and only its variants have one.</summary>
+    private bool HasMoments => _process.Tests is { Run.Seed: TestRun.QuietSeed };
 
     private TimeSpan Now => _process.Machine.World.Now;
 
@@ -46,6 +65,11 @@ internal sealed class StopWatcher
 
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
+        if (_pending.Count > 0)
+        {
+            _inside.OnCall(self, call, subject, milliseconds);
+        }
+
         switch (call)
         {
             case ThreadCall.Switch or ThreadCall.SwitchInPackage:
@@ -67,9 +91,8 @@ internal sealed class StopWatcher
             case ThreadCall.CreatePart when _calls.Current is null:
                 NoteStranger(subject!);
                 return;
-            case ThreadCall.LimitStop when _pending is [.., var stop] && stop.Call == _calls.Current:
-                stop.TimeLimit ??= subject as TimeSpan?;
-                stop.Limit = !stop.Limit.CanBeCanceled && subject is CancellationToken token ? token : stop.Limit;
+            case ThreadCall.EndCallBack when _stops.Count == 0:
+            case ThreadCall.PassArguments or ThreadCall.MayOnlySignal:
                 return;
             case ThreadCall.ReturnResult:
                 _calls.Return(self, subject);
@@ -83,14 +106,14 @@ internal sealed class StopWatcher
         if (call == ThreadCall.Resume && subject is Task { Status: not TaskStatus.Created } method)
         {
             // The method does not have its own context yet.
-            if (_hasLeftWork && _ledger.Find(method) is { } work)
+            if (_hasLeftWork && Ledger.Find(method) is { } work)
             {
                 _late.OnResume(work);
             }
         }
         else if (self.Initializers == 0 && _calls.Current is { } current)
         {
-            _late.OnCall(current, call, subject);
+            _late.OnCall(self, current, call, subject);
             NoteWork(current, call, subject, milliseconds);
         }
     }
@@ -105,26 +128,31 @@ internal sealed class StopWatcher
         if (!isOfRuntime && Caller.Process is not null && _calls.Current is { } current)
         {
             _calls.Retain(current);
-            _ledger.AddResource(thread, current);
+            Ledger.AddResource(thread, current);
             current.OnWait(nameof(Thread));
         }
     }
 
-    public void OnOutput(bool isFile)
+    /// <param name="action">Continues the name of the work, such as "sends on a socket".</param>
+    public void OnOutput(string action)
     {
         EndStops();
-        if (_calls.Current?.Origin is not { } origin)
+        if (_calls.Current?.Origin is { } origin)
         {
-            return;
+            _late.OnEffect(origin, action);
         }
+    }
 
-        if (isFile)
+    /// <summary>Called before a send, a receive or a connect. Returns false if a connection must be refused.</summary>
+    public bool OnSocket(StreamSocket socket) =>
+        _peers is null || socket is not TcpSocket tcp || _calls.Current is not { } user || _peers.OnUse(tcp, user);
+
+    private void OnFileWrite()
+    {
+        EndStops();
+        if (_calls.Current?.Origin is { } origin)
         {
             _late.OnFileWrite(origin);
-        }
-        else
-        {
-            _late.OnEffect(origin, "sends on a socket");
         }
     }
 
@@ -156,7 +184,7 @@ internal sealed class StopWatcher
         _calls.Retain(call);
         if (call.Method == "StartAsync" && _process.Tests?.Assembly!.ManifestModule is { } tests)
         {
-            call.Owner!.Fakes = _ledger.ModuleOfCaller() is { } starter && starter != tests ? tests : null;
+            call.Owner!.Fakes = Ledger.ModuleOfCaller() is { } starter && starter != tests ? tests : null;
         }
 
         if (isStop && call.Owner!.Stops is [var first])
@@ -165,7 +193,7 @@ internal sealed class StopWatcher
         }
         else if (call.Method == "StopAsync")
         {
-            Observe(new ObservedStop(call.Owner!, call, Now) { Stack = _ledger.Describe() });
+            Observe(new ObservedStop(call.Owner!, call, Now) { Thread = ThreadControl.Self!, Stack = Ledger.Describe() });
         }
         else if (!isStop && _process.Tests is not null && CheckLimits.EarlyStops.Allows(_hostCalls.Count + 1, NotedGaps.Add))
         {
@@ -176,6 +204,10 @@ internal sealed class StopWatcher
     private void Enter(HostedThread self, object target, string method, bool isStop)
     {
         _early?.BeforeCall(self, target, isStop);
+        if (isStop && _calls.Current is null or { IsOfHost: true })
+        {
+            _peers?.BeforeStop(_calls.Find(target), method);
+        }
 
         // The disposal of a test class does not promise to end what its tests have started.
         bool isTest = _calls.Current is null && IsTest(target);
@@ -234,7 +266,13 @@ internal sealed class StopWatcher
             return;
         }
 
-        Observe(new ObservedStop(owner, call, Now) { Stack = _ledger.Describe(), Children = _calls.ChildrenOf(owner, target) });
+        Observe(new ObservedStop(owner, call, Now)
+        {
+            Thread = ThreadControl.Self!,
+            Stack = Ledger.Describe(),
+            Children = _calls.ChildrenOf(owner, target),
+            HasPeers = _peers?.HasPeers(owner) == true,
+        });
     }
 
     private void Prolong(ObservedStop stop, OwnerCall follower)
@@ -247,7 +285,8 @@ internal sealed class StopWatcher
 
     private void Observe(ObservedStop stop)
     {
-        stop.Found = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        stop.Found = Caller.Unsimulated(() => Ledger.AliveAfter(stop));
+        stop.Queued = Array.FindAll(stop.Found, static work => work.Handle is Task { Status: TaskStatus.WaitingToRun });
         Array.ForEach([stop.Owner.Stops, _stops, _pending], list => list.Add(stop));
     }
 
@@ -270,7 +309,7 @@ internal sealed class StopWatcher
     private void NoteMoment(OwnerCall hostCall)
     {
         WorkOwner host = hostCall.Owner!;
-        if (Caller.Unsimulated(() => _ledger.LeftBy(hostCall).FirstOrDefault(host.HasCodeOf)) is { } work)
+        if (Caller.Unsimulated(() => Ledger.LeftBy(hostCall).FirstOrDefault(host.HasCodeOf)) is { } work)
         {
             host.LatestWork = work;
             host.OnWait(Caller.Unsimulated(() => work.Code.Name));
@@ -280,8 +319,9 @@ internal sealed class StopWatcher
     private void End(ObservedStop stop)
     {
         stop.End(Now);
-        stop.Left = Caller.Unsimulated(() => _ledger.AliveAfter(stop));
+        stop.Left = Caller.Unsimulated(() => Ledger.AliveAfter(stop));
         _hasLeftWork |= stop.Left is not [];
+        _timeouts.OnEnd(stop);
     }
 
     private void NoteWork(OwnerCall current, ThreadCall call, object? subject, int milliseconds)
@@ -297,15 +337,15 @@ internal sealed class StopWatcher
                 owner.Parts.Add(subject.GetType());
                 break;
             case ThreadCall.Resume when subject is Task method && AsyncFrame.TypeOfNew(method) is { } code:
-                _ledger.AddAsyncMethod(method, code, current);
+                Ledger.AddAsyncMethod(method, code, current);
                 current.OnWait(code.Name);
                 break;
             case ThreadCall.QueueWork when subject is Task { Status: TaskStatus.WaitingToRun } task:
-                _ledger.AddTask(task, current);
+                Ledger.AddTask(task, current);
                 current.OnWait(nameof(ThreadCall.QueueWork));
                 break;
             case ThreadCall.ChangeTimer when IsCallbackTimer(subject!):
-                _ledger.AddResource(subject!, current);
+                Ledger.AddResource(subject!, current);
                 current.OnWait(nameof(Timer));
                 if (milliseconds >= 0 && current is { IsPending: true, IsOfHost: false, Owner.Stops: [.., var last] }
                     && current.Number > last.Call.Number)

@@ -42,6 +42,9 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
     public StartedWork[] LeftBy(OwnerCall call) =>
         [.. _work.Where(work => (work.Call.Origin == call || work.HostCall == call) && work.IsAlive)];
 
+    /// <summary>Returns all living work that a call of an object has led to, also that of pending calls. Call it unsimulated.</summary>
+    public StartedWork[] AliveWithin(WorkOwner owner) => [.. _work.Where(work => work.Call.IsWithin(owner) && work.IsAlive)];
+
     /// <summary>Call it unsimulated.</summary>
     public bool HasLivingWork(WorkOwner owner) => _work.Exists(work => work.Call.Owner == owner && work.IsAlive);
 

@@ -4,21 +4,24 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 
 /// <summary>Decides whether work that runs after a stop continues its job, or only unwinds.</summary>
-internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger ledger)
+internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger ledger)
 {
+    /// <summary>The time that work gets to clean up after it has noticed the stop. A retry after a second exceeds it.</summary>
+    public static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
+
+    private const string Callback = "invokes a callback";
+
     // The time that work gets to notice a stop. A loop that the cancellation wakes, for example, may still set a field on its way out.
     private static readonly TimeSpan Reaction = TimeSpan.FromMilliseconds(2);
 
-    // The time that work gets to clean up after it has noticed the stop. A catch block that sleeps a second and retries exceeds it.
-    private static readonly TimeSpan Unwinding = TimeSpan.FromMilliseconds(50);
-
     private readonly AsyncLocal<(WorkOwner? Owner, TimeSpan Since)> _unwinds = new();
-    private readonly StopText _text = new(process, own);
+    private readonly WorkDescriptions _text = new(process, own);
 
     // A value of an AsyncLocal does not reach the method that awaits the current one.
     private long _unwindingStep = -1;
@@ -26,7 +29,7 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
 
     private World World => process.Machine.World;
 
-    public void OnCall(OwnerCall current, ThreadCall call, object? subject)
+    public void OnCall(HostedThread self, OwnerCall current, ThreadCall call, object? subject)
     {
         if (call is ThreadCall.ChangeState or ThreadCall.ResetState)
         {
@@ -39,18 +42,20 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         }
 
         // Cleaning up also changes fields and collections, as in "_running = false". So such actions count only after the reaction time.
-        if ((StopOf(origin) ?? StopOf(origin.HostCall)) is { } stop && World.Now - stop.Ended > Reaction
-            && ActionOf(call, subject) is { } action)
+        ObservedStop? stop = StopOf(origin) ?? StopOf(origin.HostCall);
+        bool isLate = World.Now - stop?.Ended > Reaction;
+        if (isLate && ActionOf(call, subject) is { } action)
         {
             OnEffect(origin, action);
         }
 
-        if (call == ThreadCall.CallBack)
+        origin.HasRaisedEvent |= call is ThreadCall.CallBack or ThreadCall.PassText && subject is not null;
+        if (stop is not null)
         {
-            origin.HasRaisedEvent |= subject is not null;
-            OnEffect(origin, "invokes a callback");
+            FollowCallback(self, origin, call, isLate);
         }
-        else if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
+
+        if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
             || (call is ThreadCall.ReadFlag or ThreadCall.ResetState && IsFlag(origin, (string)subject!)))
         {
             origin.Owner?.HasUnwound = true;
@@ -82,7 +87,7 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         if (work.Call.Origin is { HasRaisedEvent: false, IsOfHost: false } origin && StopOf(origin) is { } stop
             && World.Now - stop.Ended > Reaction && Caller.Unsimulated(() => IsCallback(work)))
         {
-            stop.Activity = (work, "continues as a callback", World.Now, Caller.Unsimulated(() => _text.AwaitOf(work)));
+            stop.Activity = (work, Caller.Unsimulated(() => StepOf(work, "continues as a callback", place: null)));
         }
     }
 
@@ -114,6 +119,29 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
         ? null
         : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
 
+    // A delegate may deliver a result, or only write a log line. It counts as an action if it has two of three signs: it comes after the
+    // reaction time, it gets more than text, and it changes something.
+    private void FollowCallback(HostedThread self, OwnerCall origin, ThreadCall call, bool isLate)
+    {
+        switch (call)
+        {
+            case ThreadCall.CallBack when isLate:
+            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.WriteCollection when origin.CallbackThread == self:
+                OnEffect(origin, Callback);
+                break;
+            case ThreadCall.CallBack:
+            case ThreadCall.PassText when isLate:
+                origin.CallbackThread = self;
+                break;
+            case ThreadCall.EndCallBack or ThreadCall.CleanUp when origin.CallbackThread == self:
+                origin.CallbackThread = null;
+                break;
+        }
+    }
+
+    private StopStep StepOf(StartedWork work, string action, string? place) =>
+        new(World.Now, $"{work.Name} {action}", place ?? _text.AwaitOf(work.Handle));
+
     private bool IsCallback(StartedWork work) => process.Tests is { } tests && work.IsCodeOf(tests.Assembly!.GetType(tests.Current!.Class));
 
     private void Examine(OwnerCall origin, string action, bool needsOwnFrame)
@@ -136,10 +164,11 @@ internal sealed class LateWork(HostedProcess process, OwnCode own, WorkLedger le
             return;
         }
 
-        StackTrace stack = Caller.Unsimulated(() => new StackTrace(_text.HasLines));
+        StackTrace stack = Caller.Unsimulated(() => new StackTrace(WorkDescriptions.HasLines(process)));
         if (Caller.Unsimulated(FindWork) is { } work)
         {
-            stop.Activity = (work, action, World.Now, Caller.Unsimulated(() => _text.PlaceIn(stack) ?? _text.AwaitOf(work)));
+            WorkOwner? caller = action == Callback && !stop.Owner.IsHost ? stop.Owner : null;
+            stop.Activity = (work, Caller.Unsimulated(() => StepOf(work, action, _text.PlaceIn(stack, caller))));
         }
 
         StartedWork? FindWork()

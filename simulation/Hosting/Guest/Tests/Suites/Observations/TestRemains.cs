@@ -2,15 +2,19 @@
 // An async method is attributed by its type, and gets a stack only in a described run.
 
 using System.Diagnostics;
+using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
+using SimGraph.Hosting.Guest.Tests.Suites.Stops;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Hosting.Requests.Stops.Judging;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Tests.Suites.Observations;
@@ -20,7 +24,7 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Observations;
 /// <param name="threads">Describes blocked threads.</param>
 /// <param name="own">The user's code.</param>
 /// <param name="singleton">Has a value in work that a class constructor has started.</param>
-internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnCode own, AsyncLocal<object?> singleton)
+internal sealed class TestRemains(TestSession session, ThreadControl threads, OwnCode own, AsyncLocal<object?> singleton)
 {
     private const int StacksMax = 1000;
     private const int ReportedMax = 5;
@@ -93,21 +97,29 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
             return null;
         }
 
+        StopRuling RulingOf(Leak leak)
+        {
+            ObservedWork work = leak.Work with { IsShared = leak.Work.IsShared || changedFields is not [] };
+            return StopJudge.Judge(new StopEvidence(OwnerKind.Test, "the test") { Remaining = work })!;
+        }
+
+        StopRuling gravest = leaks.Select(RulingOf).MinBy(static ruling => ruling.Order)!;
         IEnumerable<string> lines = leaks.GroupBy(static leak => leak.Signature, StringComparer.Ordinal).Take(ReportedMax)
-            .SelectMany(static same => LinesOf(same.First(), same.Count()))
-            .Concat(changedFields.Take(ReportedMax).Select(static field => $"- The static field {field} has changed since."));
+            .SelectMany(same => LinesOf(RulingOf(same.First()), same.First(), same.Count()))
+            .Concat(changedFields.Take(ReportedMax).Select(static field => $"- The static field {field} has changed since."))
+            .Concat(gravest.Advice());
         return result with
         {
             Verdict = TestVerdict.Leak,
             Test = session.Run.Tests[0].Name,
-            IsHarmless = changedFields is [] && !Array.Exists(leaks, static leak => leak.IsShared),
+            IsHarmless = gravest.IsMinor,
             Signature = $"leak {leaks.Select(static leak => leak.Signature).Min(StringComparer.Ordinal)}",
-            Message = string.Join('\n', lines.Prepend("One second after the test has ended:")),
+            Message = string.Join('\n', lines),
         };
     }
 
-    private static IEnumerable<string> LinesOf(Leak leak, int count) =>
-        leak.Frames.Prepend(count > 1 ? $"- {leak.Text} There are {count} of these." : $"- {leak.Text}");
+    private static IEnumerable<string> LinesOf(StopRuling ruling, Leak leak, int count) =>
+        leak.Frames.Prepend($"- {ruling.Title}{leak.Detail}.{(count > 1 ? $" There are {count} of these." : null)}");
 
     private static string[] FramesOf(StackTrace? stack) => TestFailureText.UserFrames(stack?.ToString());
 
@@ -123,24 +135,35 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     private IEnumerable<Leak> Resources() =>
         from created in _created
-        let state = created.Stack is null ? null : StateOf(created.Resource)
-        where state is not null
+        let kind = created.Stack is null ? null : KindOf(created.Resource)
+        where kind is not null
         let creator = own.CreatorIn(created.Stack!)
         where creator is not null
-        select new Leak(
-            $"{state.Value.Kind} {CallSites.NameOf(creator)}", $"{state.Value.Text}. It was created by {CallSites.NameOf(creator)}.",
-            session.Run.IsDescribed ? FramesOf(created.Stack) : [], IsShared: created.Resource is nint);
+        select Describe(created.Resource, kind, creator) with { Frames = session.Run.IsDescribed ? FramesOf(created.Stack) : [] };
+
+    private Leak Describe(object resource, string kind, MethodBase creator)
+    {
+        string signature = $"{kind} {CallSites.NameOf(creator)}";
+        if (resource is nint number)
+        {
+            var open = new ObservedWork($"the {Array.Find(_open, one => one.Number == number).What}") { State = WorkState.IsOpen };
+            return new Leak(signature, open with { IsShared = true }, $". It was created by {CallSites.NameOf(creator)}");
+        }
+
+        string? detail = resource is HostedThread { Name: not "thread" } thread && kind == "thread" ? $" (thread '{thread.Name}')" : null;
+        return new Leak(signature, new ObservedWork(StartedWork.NameOf(creator, kind)), detail);
+    }
 
     /// <summary>Returns null for a resource that has ended.</summary>
-    private (string Kind, string Text)? StateOf(object resource) => resource switch
+    private string? KindOf(object resource) => resource switch
     {
         HostedThread { HasEnded: true } => null,
-        HostedThread task when CoreHooks.LongRunningThread.Names.Contains(task.Name) => ("task", "A long-running task has not ended"),
+        HostedThread task when CoreHooks.LongRunningThread.Names.Contains(task.Name) => "task",
         HostedThread runtime when runtime.Name.StartsWith(".NET ", StringComparison.Ordinal) => null,
-        HostedThread thread => ("thread", thread.Name == "thread" ? "A thread has not ended" : $"Thread '{thread.Name}' has not ended"),
-        nint number => Array.Find(_open, open => open.Number == number).What is not { } what ? null
-            : (session.Process.Descriptors.Socket(number) is null ? "file" : "socket", $"The {what} is still open"),
-        _ => Members.Read(resource, "_dueTime") is uint.MaxValue ? null : ("timer", "A timer is still set"),
+        HostedThread => "thread",
+        nint number when !Array.Exists(_open, open => open.Number == number) => null,
+        nint number => session.Process.Descriptors.Socket(number) is null ? "file" : "socket",
+        _ => Members.Read(resource, "_dueTime") is uint.MaxValue ? null : "timer",
     };
 
     private List<Leak> Tasks()
@@ -153,9 +176,10 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
             .. from method in suspended
                where !AsyncStack.ContinuationsOf(method.Task).Any(all.Contains)
                    && !(AsyncFrame.AwaitedIn(method.Task) is Task awaited && _ready.Contains(awaited))
-               let name = OwnFrameOf(method.Task)!.Name
-               let line = session.Run.IsDescribed ? source.Of(OwnFrameOf(method.Task)!) : string.Empty
-               select new Leak($"task {name}", $"The task of {name} still waits{line}.", FramesOf(method.Stack)),
+               let frame = OwnFrameOf(method.Task)!
+               let line = session.Run.IsDescribed ? source.Of(frame) : string.Empty
+               let work = new ObservedWork(StartedWork.NameOf(frame.Method, "task"))
+               select new Leak($"task {frame.Name}", work, $". It still waits{line}") { Frames = FramesOf(method.Stack) },
         ];
     }
 
@@ -163,11 +187,11 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         from worker in session.Process.Waiting.ToArray()
         let action = Members.Read(worker.Work, "m_action") as Delegate
         where action is not null && own.Contains(action.Method) && !IsOfSingleton(worker.Work!)
-        let name = CallSites.NameOf(action.Method)
-        select new Leak(
-            $"task {name}", $"The task of {name} still blocks a thread of the pool.",
-            session.Run.IsDescribed && ThreadControl.Self is null ? TestFailureText.UserFrames(threads.Describe(worker)) : [],
-            IsShared: true);
+        let work = new ObservedWork(StartedWork.NameOf(action.Method, "task")) { IsShared = true }
+        select new Leak($"task {CallSites.NameOf(action.Method)}", work, ". It still blocks a thread of the pool")
+        {
+            Frames = session.Run.IsDescribed && ThreadControl.Self is null ? TestFailureText.UserFrames(threads.Describe(worker)) : [],
+        };
 
     private bool IsOfSingleton(object task)
     {
@@ -180,6 +204,9 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         return isMarked;
     }
 
-    // Ports, files and the threads of the pool are shared with other tests.
-    private sealed record Leak(string Signature, string Text, string[] Frames, bool IsShared = false);
+    // The detail continues the title. Baselines contain the signature.
+    private sealed record Leak(string Signature, ObservedWork Work, string? Detail)
+    {
+        public string[] Frames { get; init; } = [];
+    }
 }

@@ -3,16 +3,19 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Hosting.Guest.Tests.Suites.Stops;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Hosting.Requests.Stops.Judging;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 
 /// <summary>Finds the resources that a program still holds when <c>Main</c> returns. They would leak in a longer-lived process.</summary>
-internal static partial class Leftovers
+internal static partial class ProgramRemains
 {
     // The runtime's thread that serves all sockets of a process. It never ends.
     private const string SocketThread = ".NET Sockets";
@@ -47,22 +50,57 @@ internal static partial class Leftovers
         return
         [
             .. started.Where(static thread => !thread.HasEnded && thread.Name is not (SocketThread or WatcherThread or WaitThread))
-                .Select(thread => With("thread", $"thread '{thread.Name}' runs", StackText.OfProgram(thread.Origin!))
-                    with { IsOwnWork = own.Contains(OwnCode.CallerIn(thread.Origin!)) }),
+                .Select(thread => Judge(
+                    With("thread", $"thread '{thread.Name}' runs", StackText.OfProgram(thread.Origin!)),
+                    WorkOf("thread", thread.Origin) with { RunsOwnCode = own.Contains(OwnCode.CallerIn(thread.Origin!)) })),
             .. process.Descriptors.Describe().Where(open => !pooled.Contains(open.Number))
-                .Select(open => With(TypeOf(process, open.Number), $"{open.What} is open", open.Origin)
-                    with { IsOwnWork = Array.Exists(awaited.Value, one => AwaitedOperation.DescriptorOf(one) == open.Number) }),
-            .. process.Mappings.Views.Select(static view => new Leftover("view", $"a view of file /{view.File.Path} is mapped")),
+                .Select(open => Judge(
+                    With(TypeOf(process, open.Number), string.Empty, open.Origin),
+                    Resource(open.What, Array.Exists(awaited.Value, one => AwaitedOperation.DescriptorOf(one) == open.Number)))),
+            .. process.Mappings.Views.Select(static view =>
+                Judge(new Leftover("view", string.Empty), Resource($"view of file /{view.File.Path}", isAwaited: false))),
             .. timers.Where(static timer => timer.State is not CancellationTokenSource)
                 .Concat(timers.Where(static timer => timer.State is CancellationTokenSource).Skip(attempts))
-                .Select(timer => Describe(timer.Callback, timer.State, PlaceIn(timer.Start?.Stack)) with
-                {
-                    IsOwnWork = CallsOwnCode(own, timer.Callback, timer.State) || (timer.State is { } state && IsAwaited(state)),
-                }),
-            .. process.Stops!.Judge.Leftovers(),
+                .Select(timer => Judge(
+                    Describe(timer.Callback, timer.State, PlaceIn(timer.Start?.Stack)),
+                    WorkOfTimer(own, timer.State, timer.Start?.Stack) with
+                    {
+                        RunsOwnCode = CallsOwnCode(own, timer.Callback, timer.State) || (timer.State is { } state && IsAwaited(state)),
+                    })),
+            .. StopResults.AsLeftovers(process.Stops!.Review, isStuck: false),
         ];
 
         bool IsAwaited(object state) => Array.Exists(awaited.Value, one => one == state);
+    }
+
+    /// <summary>Describes the stops for which a program that does not exit is waiting. Call it after the run.</summary>
+    public static IEnumerable<string> OfPendingStops(HostedProcess process) => process.Stops is { Review.HasPendingStop: true } stops
+        ? StopResults.AsLeftovers(stops.Review, isStuck: true).Take(1).Select(static stop => stop.Text)
+        : [];
+
+    // The details below the title have the full names, by which --allow-leak accepts a leak.
+    private static Leftover Judge(Leftover details, ObservedWork work)
+    {
+        StopRuling ruling = StopJudge.Judge(new StopEvidence(OwnerKind.Program, "Main") { Remaining = work })!;
+        string separator = details.Text.StartsWith('\n') || details.Text.Length == 0 ? string.Empty : ": ";
+        return details with { Text = $"{ruling.Title}{separator}{details.Text}", IsError = ruling.IsError };
+    }
+
+    private static ObservedWork Resource(string what, bool isAwaited) =>
+        new($"the {what}") { State = WorkState.IsOpen, RunsOwnCode = isAwaited };
+
+    private static ObservedWork WorkOf(string kind, StackTrace? origin) =>
+        new(origin is not null && OwnCode.CallerIn(origin) is { DeclaringType: not null } creator
+            ? StartedWork.NameOf(creator, kind)
+            : $"a {kind}");
+
+    // A delay stands for the outermost of the user's methods that awaits it.
+    private static ObservedWork WorkOfTimer(OwnCode own, object? state, StackTrace? origin)
+    {
+        IEnumerable<AsyncFrame> waiting = state is Task delay ? AsyncStack.ContinuationsOf(delay).SelectMany(AsyncFrame.In) : [];
+        return waiting.LastOrDefault(frame => own.Contains(frame.Type)) is { } method
+            ? new ObservedWork(StartedWork.NameOf(method.Method, "task"))
+            : WorkOf("timer", origin);
     }
 
     private static object?[] AwaitedByOwnCode(HostedProcess process) =>

@@ -1,0 +1,97 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
+
+/// <summary>Recognizes the stops of a class by their names, and reads from their code what they promise.</summary>
+internal static class StopMethods
+{
+    // A stop often leaves its work to a method such as Dispose(true), which calls a further one.
+    private const int CallDepthMax = 3;
+
+    /// <summary>Returns the name without the interface of an explicit implementation.</summary>
+    public static string NameOf(MethodDefinition method) => method.IsConstructor ? method.Name : method.Name.Split('.')[^1];
+
+    public static bool IsNameOfStop(string name) =>
+        name.Replace("Async", null, StringComparison.Ordinal) is "Dispose" or "Stop" or "Shutdown" or "Close";
+
+    /// <summary>A method such as <c>Stop(jobId)</c> is no stop, because it ends only what its argument selects.</summary>
+    public static bool IsStop(MethodDefinition method) => IsVisible(method) && !method.HasGenericParameters && IsNameOfStop(NameOf(method))
+        && !UsesOf(method, method.Parameters.Where(MayBeKey)).HasFlag(ArgumentUse.Selects);
+
+    public static StopKind KindOf(MethodDefinition method)
+    {
+        if (!IsStop(method))
+        {
+            return StopKind.None;
+        }
+
+        // An argument may decide whether it waits, as in Shutdown(waitForJobs).
+        bool hasAlternative = Waits(method, depth: 0)
+            ? UsesOf(method, method.Parameters.Where(static one => !IsLimit(one))).HasFlag(ArgumentUse.Branches)
+            : MethodsOf(method.DeclaringType).Any(WaitsForWork);
+        return hasAlternative ? StopKind.MayOnlySignal : StopKind.Stop;
+    }
+
+    private static bool IsVisible(MethodDefinition method) =>
+        !method.IsStatic && (method.IsPublic || method.IsAssembly || method.HasOverrides);
+
+    private static bool IsLimit(ParameterDefinition parameter) =>
+        parameter.ParameterType.Name is nameof(CancellationToken) or nameof(TimeSpan);
+
+    private static bool MayBeKey(ParameterDefinition parameter) => !IsLimit(parameter)
+        && parameter.ParameterType.MetadataType != MetadataType.Boolean
+        && StackTypes.Resolve(parameter.ParameterType.Resolve) is not { IsEnum: true };
+
+    private static ArgumentUse UsesOf(MethodDefinition method, IEnumerable<ParameterDefinition> parameters) =>
+        parameters.Aggregate(ArgumentUse.None, (all, parameter) => all | ArgumentUses.Of(method, parameter));
+
+    private static IEnumerable<MethodDefinition> MethodsOf(TypeDefinition type) =>
+        type.BaseType is { } parent && StackTypes.Resolve(parent.Resolve) is { } known
+            ? type.Methods.Concat(MethodsOf(known))
+            : type.Methods;
+
+    // Besides another stop, these are a property such as Completion, and a method such as Join that uses the task or thread of a field.
+    private static bool WaitsForWork(MethodDefinition method)
+    {
+        if (!IsVisible(method) || !method.HasBody || method.IsConstructor)
+        {
+            return false;
+        }
+
+        if (method.IsGetter)
+        {
+            return method.ReturnType.Name == nameof(Task);
+        }
+
+        Instruction[] uses = [.. MethodCode.Of(method).Where(static one => one.Operand is FieldReference field && HoldsWork(field))];
+        bool onlyReadsWork = uses is not [] && Array.TrueForAll(uses, static use => use.OpCode.Code == Code.Ldfld);
+        bool joins = onlyReadsWork && method.Parameters.All(IsLimit);
+        return (joins || IsStop(method)) && Waits(method, depth: 0);
+    }
+
+    private static bool HoldsWork(FieldReference field) =>
+        !field.DeclaringType.Name.StartsWith('<') && field.FieldType.Name is nameof(Task) or nameof(Thread) or nameof(TaskCompletionSource);
+
+    private static bool Waits(MethodDefinition method, int depth) => MethodCode.Of(method).Any(instruction => instruction.Operand switch
+    {
+        // A method may return the task of its loop without awaiting it.
+        FieldReference field => instruction.OpCode.Code == Code.Ldfld && HoldsWork(field) && IsAwaitable(method.ReturnType),
+        MethodReference called when IsWait(called) || AsyncStubs.IsAwaitOfTask(instruction) => true,
+        MethodReference called when instruction.OpCode.FlowControl == FlowControl.Call => MethodCode.OwnCallee(method, called) is { } callee
+            ? depth < CallDepthMax && Waits(callee, depth + 1)
+            : IsAwaitable(called.ReturnType) && called.Name is not ("get_CompletedTask" or "FromResult" or "get_Task"),
+        _ => false,
+    });
+
+    private static bool IsAwaitable(TypeReference type) => type.Namespace == typeof(Task).Namespace;
+
+    private static bool IsWait(MethodReference called)
+    {
+        bool isOfThreading = called.DeclaringType.Namespace.StartsWith("System.Threading", StringComparison.Ordinal);
+        bool blocks = called.Name.StartsWith("Wait", StringComparison.Ordinal)
+            || called.Name is "Join" or "Sleep" or "SpinUntil" or "get_Result";
+        return called.Name == "GetAwaiter" || (isOfThreading && blocks);
+    }
+}

@@ -1,0 +1,14 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>Work in <c>Task.Delay(1 hour)</c> outlasts the time that it is given, but may end after that delay.</summary>
+internal sealed class LongDelay : StopDoubt
+{
+    public override string Name => "long-delay";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) =>
+        work?.State == WorkState.WaitsForLongTime && stop.Active is null;
+
+    public override string Condition(StopEvidence stop) => "the work ends after its delay, and may hold its memory until then";
+}

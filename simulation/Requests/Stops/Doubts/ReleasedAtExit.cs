@@ -1,0 +1,16 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>The exit of a process releases what none of the user's code needs any more, such as an idle socket.</summary>
+internal sealed class ReleasedAtExit : StopDoubt
+{
+    public override string Name => "released-at-exit";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) =>
+        stop.Owner == OwnerKind.Program && work is { RunsOwnCode: false };
+
+    public override string Condition(StopEvidence stop) => "the process exits when Main returns";
+
+    public override bool IsMinor(StopEvidence stop, ObservedWork? work) => true;
+}

@@ -1,0 +1,13 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>A stop that returns no task could only wait by blocking its thread, which many designs avoid on purpose.</summary>
+internal sealed class SynchronousStop : StopDoubt
+{
+    public override string Name => "synchronous-stop";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) => !stop.IsAsynchronous;
+
+    public override string Condition(StopEvidence stop) => $"no caller relies on the end of the work when {stop.Method()} returns";
+}

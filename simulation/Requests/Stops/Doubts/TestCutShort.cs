@@ -1,0 +1,17 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>
+/// After an early stop, work may wait for a signal that the rest of the test would have given. A delay or a read from a socket does not
+/// depend on the test.
+/// </summary>
+internal sealed class TestCutShort : StopDoubt
+{
+    public override string Name => "test-cut-short";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) =>
+        stop.IsTestCutShort && work is { WaitsForOtherCode: true };
+
+    public override string Condition(StopEvidence stop) => "the work waits for something that only the rest of the test provides";
+}

@@ -1,0 +1,13 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>The work of <c>Main</c> or of a static class may act after a host has stopped, and a trial cannot tell it from other work.</summary>
+internal sealed class UncertainOwner : StopDoubt
+{
+    public override string Name => "abrupt-end";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) => stop.IsOwnerUncertain;
+
+    public override string Condition(StopEvidence stop) => "the process may exit in the middle of that work";
+}

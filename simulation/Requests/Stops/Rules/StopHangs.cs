@@ -1,0 +1,16 @@
+using SimGraph.Hosting.Requests.Stops.Doubts;
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Rules;
+
+/// <summary>For example, a disposal awaits a loop that reconnects without its token.</summary>
+internal sealed class StopHangs : StopRule
+{
+    public override string Name => "stop-hangs";
+
+    public override string Claim => "A stop ends.";
+
+    public override IReadOnlyList<StopDoubt> Doubts => [new TestCutShort(), new CallerLimit(), new UnseenWork()];
+
+    public override StopBreach? Check(StopEvidence stop) => stop.Outcome == StopOutcome.Hangs ? StopWords.OfWait(stop, "hangs") : null;
+}

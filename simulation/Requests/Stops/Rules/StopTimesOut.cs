@@ -1,0 +1,22 @@
+using SimGraph.Hosting.Requests.Stops.Doubts;
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Rules;
+
+/// <summary>For example, a stop joins a thread for five seconds, but has not woken it.</summary>
+internal sealed class StopTimesOut : StopRule
+{
+    public override string Name => "stop-times-out";
+
+    public override string Claim => "A stop ends because its work has ended, and not because a time limit has passed.";
+
+    public override IReadOnlyList<StopDoubt> Doubts => [new TestCutShort(), new GracePeriod(), new SuppliedTask(), new UnseenWork()];
+
+    public override StopBreach? Check(StopEvidence stop)
+    {
+        bool hasTimedOut = stop.Outcome is StopOutcome.ReachedLimit or StopOutcome.GaveUp;
+
+        // A time limit is the right answer to a peer that says nothing.
+        return hasTimedOut && stop.Peer != PeerFault.Silent ? StopWords.OfWait(stop, "times out") : null;
+    }
+}

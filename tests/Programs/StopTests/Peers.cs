@@ -1,0 +1,98 @@
+using System.Net;
+using System.Net.Sockets;
+using Xunit;
+
+namespace StopTests;
+
+/// <summary>The peer of each test answers until the end, so only a fault shows the defect.</summary>
+public sealed class Peers
+{
+    [Fact]
+    public Task Dials_again_without_its_token() => UseAsync(new Link { DialsWithToken = false });
+
+    [Fact]
+    public Task Awaits_a_farewell_for_ever() => UseAsync(new Link { FarewellLimit = Timeout.InfiniteTimeSpan });
+
+    [Fact]
+    public Task Awaits_a_farewell_for_a_while() => UseAsync(new Link());
+
+    private static async Task UseAsync(Link link)
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        await link.StartAsync((IPEndPoint)listener.LocalEndpoint);
+        using Socket peer = await listener.AcceptSocketAsync();
+        Task echo = EchoAsync(peer);
+        await Task.Delay(100);
+        await link.StopAsync();
+        await echo;
+    }
+
+    private static async Task EchoAsync(Socket peer)
+    {
+        await peer.ReceiveAsync(new byte[1]);
+        await peer.SendAsync(new byte[1]);
+    }
+}
+
+/// <summary>Dials again when its connection ends. Its stop sends a byte, and awaits the answer.</summary>
+internal sealed class Link
+{
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _farewell = new();
+    private Socket? _socket;
+    private Task _loop = Task.CompletedTask;
+
+    public bool DialsWithToken { get; init; } = true;
+
+    public TimeSpan FarewellLimit { get; init; } = TimeSpan.FromSeconds(2);
+
+    public async Task StartAsync(IPEndPoint server)
+    {
+        _socket = await DialAsync(server, _stop.Token);
+        _loop = KeepAsync(server);
+    }
+
+    public async Task StopAsync()
+    {
+        if (_socket is { } socket)
+        {
+            await socket.SendAsync(new byte[1]);
+            await Task.WhenAny(_farewell.Task, Task.Delay(FarewellLimit));
+        }
+
+        await _stop.CancelAsync();
+        await _loop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _socket?.Dispose();
+    }
+
+    private static async Task<Socket> DialAsync(IPEndPoint server, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            try
+            {
+                await socket.ConnectAsync(server, cancellation);
+                return socket;
+            }
+            catch (SocketException)
+            {
+                socket.Dispose();
+                await Task.Delay(1000, cancellation);
+            }
+        }
+    }
+
+    private async Task KeepAsync(IPEndPoint server)
+    {
+        while (await _socket!.ReceiveAsync(new byte[1], _stop.Token) == 0)
+        {
+            _socket.Dispose();
+            _socket = null;
+            _socket = await DialAsync(server, DialsWithToken ? _stop.Token : CancellationToken.None);
+        }
+
+        _farewell.SetResult();
+    }
+}
