@@ -137,7 +137,7 @@ internal static class SuiteView
         (string Label, IEnumerable<string> Tests)[] notes =
         [
             ("Leaks that touch nothing shared, which --fail-on leak shows", Harmless(TestVerdict.Leak)),
-            ("Races of lazy initialization, which --fail-on race shows", Harmless(TestVerdict.DataRace)),
+            ("Races that only publish an object, which --fail-on race shows", Harmless(TestVerdict.DataRace)),
             ("Set aside as slow", unfinished[true].Concat(Ran(static one => one.IsSetAside))),
             ("Not reached in time", unfinished[false]),
             ("No time for a second seed", Ran(static one => one.LacksSeeds)),

@@ -5,8 +5,11 @@ internal enum RaceKind
 {
     Access,
 
-    /// <summary>The only writes store a reference into a field that was null, which publishes the object safely in .NET.</summary>
-    LazyInitialization,
+    /// <summary>
+    /// The only writes store a reference, which publishes its object safely in .NET. They fill a field that was null, or they store a new
+    /// object under a lock.
+    /// </summary>
+    Publication,
 
     /// <summary>Two threads take two locks in opposite orders. It guides further runs, and is not reported itself.</summary>
     LockOrder,

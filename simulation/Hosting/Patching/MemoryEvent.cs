@@ -30,6 +30,9 @@ internal enum MemoryEvent
     /// <summary>The code uses state that belongs to its real thread.</summary>
     UseThreadLocal,
 
+    /// <summary>The framework has taken this object from a cache of its real thread.</summary>
+    UseThreadCache,
+
     /// <summary>The object comes from a field whose races are declared harmless.</summary>
     Exempt,
 
@@ -50,6 +53,9 @@ internal enum MemoryEvent
     /// <summary>Before the program's own code enters a lock without a timeout.</summary>
     RequestLock,
 
+    /// <summary>Before the store of a reference that the code has not just loaded from a field or an array.</summary>
+    StoreNewObject,
+
     /// <summary>Before a call that reads a single value, such as <c>Count</c>, of an object that may not be thread-safe.</summary>
     PeekObject,
     ReadObject,
@@ -57,4 +63,12 @@ internal enum MemoryEvent
 
     /// <summary>Before an operation at which only the search of <c>--preemptions</c> switches threads. The detector ignores it.</summary>
     FinePoint,
+
+    /// <summary>Before a call of the framework that receives a buffer. These events also carry a <see cref="BufferUse"/>.</summary>
+    PassArray,
+    PassSpan,
+    PassMemory,
+
+    /// <summary>After a call that may have changed a buffer.</summary>
+    EndCall,
 }

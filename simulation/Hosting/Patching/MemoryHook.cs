@@ -17,6 +17,9 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
     /// <summary>The store of a whole struct has its size in the bits of the event from this one on.</summary>
     public const int SizeShift = 8;
 
+    /// <summary>The index that accompanies a range has its start in the bits from this one on, and its length below them.</summary>
+    public const int StartShift = 32;
+
     private readonly Dictionary<Operands, MethodReference> _methods = [];
     private readonly Dictionary<(string Type, int Position), VariableDefinition> _locals = [];
     private MethodBody? _body;
@@ -87,6 +90,20 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
             .. Call(Operands.Element, kind, site), Instruction.Create(OpCodes.Ldloc, index),
         ];
     }
+
+    /// <summary>Reports the array that an instruction pushes, with the start and the length of a range as 32-bit numbers.</summary>
+    public Instruction[] OfRange(Instruction array, Instruction[] start, Instruction[] count, BufferUse use, string? site) =>
+    [
+        array, .. start, Instruction.Create(OpCodes.Conv_I), Instruction.Create(OpCodes.Ldc_I4, StartShift),
+        Instruction.Create(OpCodes.Shl), .. count, Instruction.Create(OpCodes.Conv_U), Instruction.Create(OpCodes.Or),
+        .. Call(Operands.Element, With(MemoryEvent.PassArray, use), site),
+    ];
+
+    public Instruction[] OfSpan(Instruction address, TypeReference element, BufferUse use, string? site) =>
+        [address, .. Call(Operands.Address, With(MemoryEvent.PassSpan, use), site, element, (int)BufferUse.ElementByte)];
+
+    public Instruction[] OfMemory(Instruction address, BufferUse use, string? site) =>
+        [address, .. Call(Operands.Address, With(MemoryEvent.PassMemory, use), site)];
 
     /// <summary>Precedes an instruction that uses a field. Returns no code for a field of a struct that is a value on the stack.</summary>
     public Instruction[] OfField(Instruction access, MemoryEvent kind, string? site = null)
@@ -160,13 +177,15 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
     private static bool HasParts(TypeReference type) => type.IsValueType
         && (type.Namespace.Split('.')[0] != "System" || type.Name.StartsWith(nameof(ValueTuple), StringComparison.Ordinal));
 
-    private static Instruction[] AddSize(TypeReference type) =>
+    private static MemoryEvent With(MemoryEvent kind, BufferUse use) => kind + ((int)use << SizeShift);
+
+    private static Instruction[] AddSize(TypeReference type, int unit) =>
     [
-        Instruction.Create(OpCodes.Sizeof, type), Instruction.Create(OpCodes.Ldc_I4, SizeShift),
-        Instruction.Create(OpCodes.Shl), Instruction.Create(OpCodes.Or),
+        Instruction.Create(OpCodes.Sizeof, type), Instruction.Create(OpCodes.Ldc_I4, unit << SizeShift),
+        Instruction.Create(OpCodes.Mul), Instruction.Create(OpCodes.Or),
     ];
 
-    private Instruction[] Call(Operands operands, MemoryEvent kind, string? site, TypeReference? whole = null)
+    private Instruction[] Call(Operands operands, MemoryEvent kind, string? site, TypeReference? whole = null, int unit = 1)
     {
         if (!_methods.TryGetValue(operands, out MethodReference? method))
         {
@@ -179,7 +198,7 @@ internal sealed class MemoryHook(ModuleDefinition module, HookType hook)
         return
         [
             Instruction.Create(OpCodes.Ldc_I4, (int)kind),
-            .. whole is null ? [] : AddSize(whole),
+            .. whole is null ? [] : AddSize(whole, unit),
             site is null ? Instruction.Create(OpCodes.Ldnull) : Instruction.Create(OpCodes.Ldstr, site),
             Instruction.Create(OpCodes.Call, method),
         ];

@@ -10,7 +10,11 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>Reports the synchronization in a module to the race detector.</summary>
 internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
 {
+    /// <summary>Nothing else rewrites this large assembly, so the private runtime has it with order points and precompiled again.</summary>
+    public const string PrecompiledFile = "System.Text.Json.dll";
+
     private const string Threading = "System.Threading";
+    private const string SynchronizedWriter = "System.IO.TextWriter/SyncTextWriter";
 
     // Omits the thread pool, the timer queue, the console and the caches of the runtime, whose locks order unrelated work by accident.
     private static readonly string[] CoreTypes =
@@ -19,24 +23,43 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         "System.Threading.ManualResetEventSlim", "System.Threading.SpinLock", "System.Threading.LazyInitializer", "System.Lazy",
         "System.Threading.PeriodicTimer", "System.Runtime.CompilerServices.Async", "System.Runtime.CompilerServices.PoolingAsync",
         "System.Runtime.CompilerServices.TaskAwaiter", "System.Progress", "Microsoft.Win32.SafeHandles.SafeFileHandle/",
+        "System.Collections.Hashtable", "System.Collections.ArrayList/", "System.IO.Stream/SyncStream", "System.IO.TextReader/Sync",
+        SynchronizedWriter,
     ];
 
-    private static readonly string[] FrameworkAssemblies =
+    // All threads share the console, a Regex or a call site. Their locks pass no object of a program, and would only hide its races.
+    private static readonly string[] Excluded =
     [
-        Threading, "System.Collections.Concurrent", "System.Collections.Immutable", "System.Linq.Parallel", "System.IO.Pipelines",
-        "System.Net.Sockets", "System.Net.Http", "System.Diagnostics.TraceSource", "System.Diagnostics.DiagnosticSource",
-        "Microsoft.Extensions.", "Microsoft.AspNetCore.Server.", "Microsoft.AspNetCore.SignalR.",
+        "System.Console.dll", "System.Text.RegularExpressions.dll", "System.Private.Uri.dll", "System.Text.Encodings.Web.dll",
+        "System.Reflection.Metadata.dll", "System.Linq.Expressions.dll",
     ];
 
     // References that are stored atomically, as those of events are. A plain read of one also sees the contents of its object.
     private readonly HashSet<(string Type, string Field)> _published = [];
 
+    // See ReflectedFields. They count as volatile.
+    private readonly HashSet<(string Type, string Field)> _reflected = [];
+    private readonly SynchronizedStructs _structs = new();
+
     /// <summary>Whether the module also reports plain accesses, for which the detector needs the object of every address.</summary>
     public bool HasAccessPoints { get; init; } = true;
 
-    /// <summary>Whether an assembly of the framework passes a program's objects between threads.</summary>
-    public static bool Applies(string path) =>
-        Array.Exists(FrameworkAssemblies, start => Path.GetFileName(path).StartsWith(start, StringComparison.Ordinal));
+    /// <summary>Whether the synchronization in an assembly of the framework counts.</summary>
+    public static bool Applies(string path) => !Excluded.Contains(Path.GetFileName(path));
+
+    /// <summary>Returns false for an assembly without synchronization, which is left as it is.</summary>
+    public static bool PatchFramework(ModuleDefinition module, HookType hook)
+    {
+        bool synchronizes = module.Assembly.Name.Name == Threading || module.GetTypeReferences().Any(static type =>
+            type is { Namespace: Threading, Name: "Monitor" or "Lock" or "Interlocked" or "Volatile" or "ReaderWriterLockSlim" }
+                or { Namespace: Threading, Name: "SpinLock" or "LazyInitializer" }
+                or { Name: "IsVolatile" or "ManualResetValueTaskSourceCore`1" or "ConditionalWeakTable`2" or "ThreadStaticAttribute" });
+        var memory = new MemoryHook(module, hook);
+        return synchronizes && new OrderPoints(module, memory) { HasAccessPoints = false }.Insert(module.GetTypes(), PlanThreadCaches);
+
+        IEnumerable<Insertion> PlanThreadCaches(MethodDefinition method) => method.Body.Instructions.Where(LoadsThreadCache)
+            .Select(load => new Insertion(load, Before: [], memory.OfObject(MemoryEvent.UseThreadCache)));
+    }
 
     public void PatchCore()
     {
@@ -71,10 +94,15 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
             from instruction in method.Body.Instructions
             where instruction is { OpCode.Code: Code.Ldflda or Code.Ldsflda, Operand: FieldReference { FieldType.IsValueType: false } }
             select NameOf((FieldReference)instruction.Operand));
+        _reflected.UnionWith(HasAccessPoints ? [] : ReflectedFields.In(methods).Select(NameOf));
         return Patch(methods, method => Plan(method).Concat(others?.Invoke(method) ?? []));
     }
 
     private static (string Type, string Field) NameOf(FieldReference field) => (field.DeclaringType.Name, field.Name);
+
+    private static bool LoadsThreadCache(Instruction load) =>
+        load is { OpCode.Code: Code.Ldsfld, Operand: FieldDefinition { FieldType.MetadataType: MetadataType.Class } field }
+        && field.CustomAttributes.Any(static one => one.AttributeType.Name == nameof(ThreadStaticAttribute));
 
     private static bool HasAtomicCall(MethodDefinition method) =>
         method.Body.Instructions.Any(static one => one.Operand is MethodReference called && IsAtomic(called));
@@ -95,8 +123,18 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         || !(type.Namespace is "System" or "System.Runtime.CompilerServices" or "System.Threading.Tasks"
             || type.Name is "CancellationToken" or "Enumerator" || type.Name.EndsWith("Awaiter", StringComparison.Ordinal));
 
-    private static Instruction OwnerOf(MethodDefinition method) =>
-        method.IsStatic ? Instruction.Create(OpCodes.Ldstr, method.DeclaringType.FullName) : Instruction.Create(OpCodes.Ldarg_0);
+    // A synchronized writer names the writer inside it, by which the detector recognizes the console.
+    private Instruction[] ReportOwner(MethodDefinition method, MemoryEvent kind)
+    {
+        TypeDefinition type = method.DeclaringType;
+        if (type.FullName == SynchronizedWriter
+            && type.Fields.FirstOrDefault(static one => one.FieldType.Name == "TextWriter") is { } inner)
+        {
+            return [Instruction.Create(OpCodes.Ldarg_0), .. hook.Of(Instruction.Create(OpCodes.Ldfld, inner), kind)];
+        }
+
+        return hook.Of(method.IsStatic ? Instruction.Create(OpCodes.Ldstr, type.FullName) : Instruction.Create(OpCodes.Ldarg_0), kind);
+    }
 
     private IEnumerable<MethodDefinition> Named(string type, string name) =>
         module.Find(type, name).DeclaringType.Methods.Where(method => method.Name == name && method.HasBody);
@@ -105,7 +143,7 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
         Patch(Named(type, name), method => [new(method.Body.Instructions[0], hook.Of(Instruction.Create(OpCodes.Ldarg_0), kind))]);
 
     private IEnumerable<Insertion> OnReturn(MethodDefinition method, MemoryEvent kind) => method.Body.Instructions
-        .Where(static one => one.OpCode.Code is Code.Ret or Code.Throw).Select(end => new Insertion(end, hook.Of(OwnerOf(method), kind)));
+        .Where(static one => one.OpCode.Code is Code.Ret or Code.Throw).Select(end => new Insertion(end, ReportOwner(method, kind)));
 
     private bool Patch(IEnumerable<MethodDefinition> methods, Func<MethodDefinition, IEnumerable<Insertion>> plan)
     {
@@ -118,12 +156,12 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
             Insertion.Apply(method.Body, insertions);
             if (method is { IsSynchronized: true, DeclaringType.IsValueType: false })
             {
-                Insertion entry = new(method.Body.Instructions[0], hook.Of(OwnerOf(method), MemoryEvent.Await));
+                Insertion entry = new(method.Body.Instructions[0], ReportOwner(method, MemoryEvent.Await));
                 Insertion.Apply(method.Body, [.. OnReturn(method, MemoryEvent.Signal), entry]);
             }
 
             method.Body.OptimizeMacros();
-            hasChanged |= insertions.Length > 0;
+            hasChanged |= insertions.Length > 0 || method.IsSynchronized;
         }
 
         return hasChanged;
@@ -145,19 +183,38 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
     };
 
     private bool IsAddressOfPlainAccess(Instruction one) =>
-        one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && IsPlainUse(one.Next);
+        one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && (IsPlainUse(one.Next) || LeadsToPlainStruct(one));
+
+    // Recognizes "_path.ToString()" and "ref _features.Cache.Request", where no part of the struct is volatile or atomic.
+    private bool LeadsToPlainStruct(Instruction address)
+    {
+        TypeReference type = address.Operand is FieldReference field ? field.FieldType : (TypeReference)address.Operand;
+        if (!SynchronizedStructs.IsStruct(type) || !MayBeSynchronized(type) || _structs.Contains(type))
+        {
+            return false;
+        }
+
+        Instruction next = address.Next;
+        while (next is { OpCode.Code: Code.Ldflda, Operand: FieldReference { FieldType.IsPrimitive: false } })
+        {
+            next = next.Next;
+        }
+
+        return next.OpCode.Code is not (Code.Ldflda or Code.Ldfld) || IsPlainUse(next);
+    }
 
     // Recognizes "array[i].Field" and "array[i] ^= value", whose address reaches no atomic operation.
     private bool IsPlainUse(Instruction use) => use.OpCode.Code switch
     {
-        Code.Ldfld => !_published.Contains(NameOf((FieldReference)use.Operand)),
+        Code.Ldfld => NameOf((FieldReference)use.Operand) is var name && !_published.Contains(name) && !_reflected.Contains(name),
         Code.Dup => use.Next.OpCode.Code is >= Code.Ldind_I1 and <= Code.Ldind_R8,
         _ => false,
     };
 
     private Insertion? OfField(Instruction access, FieldReference field, MethodDefinition method)
     {
-        bool isVolatile = access.Previous?.OpCode.Code == Code.Volatile || IsDictionaryValue(field) || IsSingleton(field);
+        bool isVolatile = access.Previous?.OpCode.Code == Code.Volatile || IsDictionaryValue(field) || IsSingleton(field)
+            || _reflected.Contains(NameOf(field));
         MemoryEvent? kind = access.OpCode.Code switch
         {
             Code.Ldsflda when MayBeSynchronized(field.FieldType) && !field.DeclaringType.Name.StartsWith('<') => MemoryEvent.TakeAddress,

@@ -83,6 +83,9 @@ internal static class CheckLimits
     public static CheckLimit ArrayElements =>
         new(1_024, "Threads or tasks share a large array, and only 1,024 of its elements are checked for data races.", SmallerTest);
 
+    public static CheckLimit ArrayRanges =>
+        new(64, "Threads or tasks pass many parts of an array to .NET, and only the last 64 are checked for data races.", SmallerTest);
+
     public static CheckLimit StructBytes =>
         new(256, "If a struct is stored as a whole, only its first 256 bytes are checked for data races.", "Store it field by field.");
 

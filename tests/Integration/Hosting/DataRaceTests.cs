@@ -34,8 +34,12 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
         Assert.True(race.HasBothStacks);
         Assert.Contains("changes it, holding no lock", reports["Corrupting.List"].Violations[0].First.Message, StringComparison.Ordinal);
 
-        Assert.Equal(RaceKind.LazyInitialization, Assert.Single(reports["Racy.LazyReference"].Races).Race.Kind);
+        Assert.Equal(RaceKind.Publication, Assert.Single(reports["Racy.LazyReference"].Races).Race.Kind);
         Assert.Equal(RaceKind.Access, Assert.Single(reports["Racy.ReplacedReference"].Races).Race.Kind);
+        Assert.Equal(RaceKind.Publication, Assert.Single(reports["Racy.PublishedUnderLock"].Races).Race.Kind);
+        Assert.All(
+            ["Racy.CopiedOutsideLock", "Racy.ClearedUnderLock", "Racy.PublishedUnderDifferentLocks"],
+            name => Assert.Equal(RaceKind.Access, Assert.Single(reports[name].Races).Race.Kind));
 
         HostedScenario strict = ScenarioOf("Racy.Field", print: null);
         HostedPlan plan = strict.Plans[0] with { System = strict.Plans[0].System with { ForbidsRaces = true } };

@@ -16,6 +16,7 @@ internal static class CacheLimits
     public const long Simulators = 128 * MiB;
     public const long Precompiled = 512 * MiB;
     public const long LoadCounts = 16 * MiB;
+    public const long Effects = 16 * MiB;
 
     private const long MiB = 1 << 20;
 }

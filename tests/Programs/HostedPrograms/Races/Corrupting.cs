@@ -4,7 +4,7 @@ using static SimGraph.HostedPrograms.Races.RaceTable;
 namespace SimGraph.HostedPrograms.Races;
 
 /// <summary>Programs in which two threads can be inside an object that is not thread-safe.</summary>
-internal static class Corrupting
+internal static partial class Corrupting
 {
     public static Task List(Cell _)
     {

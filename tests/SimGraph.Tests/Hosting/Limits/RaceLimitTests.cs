@@ -1,5 +1,7 @@
+using System.Runtime.InteropServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -50,6 +52,16 @@ public sealed class RaceLimitTests
         int[] array = new int[count];
         ReadAll(detector, array, count);
         detector.OnAccess(Start(detector), array, count - 1, MemoryEvent.Write, Site);
+    });
+
+    [Fact]
+    public void Ranges_of_a_shared_array() => AssertLimit(CheckLimits.ArrayRanges, static (detector, count) =>
+    {
+        byte[] array = new byte[count];
+        for (int index = 0; index < count; index++)
+        {
+            detector.OnRange(Start(detector), array, new ArrayRange(index, index + 1), MemoryEvent.Write, Site);
+        }
     });
 
     [Fact]
@@ -159,7 +171,12 @@ public sealed class RaceLimitTests
     private static List<CoverageGap> GapsOf(Action<RaceDetector> work)
     {
         List<CoverageGap> gaps = [];
-        work(new RaceDetector(static () => string.Empty, static function => function()) { Found = static _ => { }, Limited = gaps.Add });
+        var plans = new CallPlans(new FrameworkEffects([RuntimeEnvironment.GetRuntimeDirectory()], cache: null));
+        work(new RaceDetector(static () => string.Empty, static function => function(), plans)
+        {
+            Found = static _ => { },
+            Limited = gaps.Add,
+        });
         return gaps;
     }
 

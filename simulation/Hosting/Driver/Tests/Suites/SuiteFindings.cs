@@ -28,7 +28,7 @@ internal static class SuiteFindings
 
     private static TestFinding OfRace(string assembly, TestRun run, RaceWarning race)
     {
-        var result = new TestRunResult { IsHarmless = race.Kind == RaceKind.LazyInitialization };
+        var result = new TestRunResult { IsHarmless = race.Kind == RaceKind.Publication };
         return new TestFinding(FindingRank.Warning, assembly, run, result.WithRace(race, run.Tests[^1].Name));
     }
 

@@ -5,6 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
@@ -49,6 +50,8 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     /// <summary>Null if the assemblies cannot be reused.</summary>
     public UsedStatics? Statics { get; }
+
+    public CallPlans CallPlans => _rewritten.CallPlans;
 
     public SqliteLibraries Sqlite { get; } = new();
 

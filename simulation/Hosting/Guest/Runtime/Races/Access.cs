@@ -9,6 +9,9 @@ internal readonly record struct Access(int Slot, int Time, MemoryEvent Kind, str
 {
     public bool Writes => Kind is MemoryEvent.Write or MemoryEvent.WriteReference or MemoryEvent.WriteObject;
 
+    /// <summary>Whether it stores a new object under a lock, and that object does not derive from a value read outside the lock.</summary>
+    public bool Publishes { get; init; }
+
     public bool Overwrites => Writes && !AccessSite.Initializes(Site);
 
     /// <summary>Null unless the access names a field.</summary>

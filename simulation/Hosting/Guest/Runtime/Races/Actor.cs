@@ -25,6 +25,15 @@ internal sealed class Actor(string? name, long number, VectorClock known)
 
     public bool UsesThreadLocals { get; set; }
 
+    /// <summary>Whether its next access stores a new object while it holds a lock.</summary>
+    public bool StoresNewObject { get; set; }
+
+    /// <summary>The receiver of the call whose accesses are being recorded.</summary>
+    public object? Called { get; set; }
+
+    /// <summary>What its current call of the framework may change.</summary>
+    public PassedBuffer[] Buffers { get; set; } = [];
+
     public bool Follows(in Access access) => access.Slot == Slot || access.Time <= Known[access.Slot];
 
     public void Acquire(VectorClock clock) => Known = Known.Join(clock);
@@ -36,5 +45,5 @@ internal sealed class Actor(string? name, long number, VectorClock known)
     }
 
     /// <summary>Frees the clock, because recorded accesses keep their actors.</summary>
-    public void End() => Known = default;
+    public void End() => (Known, Buffers) = (default, []);
 }

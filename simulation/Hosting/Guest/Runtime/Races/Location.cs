@@ -42,6 +42,20 @@ internal sealed class Location(nint offset, Location? next)
         return true;
     }
 
+    /// <summary>Whether the actor's latest read was outside the locks that it holds now, and so may be outdated.</summary>
+    public bool WasReadWithoutLock(Actor writer)
+    {
+        foreach (ref readonly Access read in Reads)
+        {
+            if (read.Actor == writer)
+            {
+                return !Array.Exists(read.Locks, writer.Locks.Contains);
+            }
+        }
+
+        return false;
+    }
+
     public void Add(in Access access)
     {
         if (access.Writes)

@@ -7,6 +7,9 @@ internal readonly record struct PendingAccess(object? Owner, (Shadow Object, nin
 {
     public string[] Locks { get; init; } = [];
 
+    /// <summary>For a call: its receiver, which is the <see cref="Owner"/> or contains it.</summary>
+    public object? Called { get; init; }
+
     /// <summary>Whether it requests a lock whose holder has earlier requested one of the <see cref="Locks"/>.</summary>
     public bool InvertsLockOrder { get; init; }
 

@@ -1,6 +1,7 @@
 // As in FastTrack (Flanagan and Freund, 2009), a location keeps the slot and time of its last write and of its concurrent reads. An access
 // races with those that its vector clock does not cover. The detector only observes: it makes no choice and takes no step.
 
+using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Kernel;
@@ -10,7 +11,8 @@ namespace SimGraph.Hosting.Guest.Runtime.Races;
 /// <summary>Finds the data races of one process.</summary>
 /// <param name="captureStack">Returns the stack of the calling thread.</param>
 /// <param name="unsimulated">Runs a function outside the simulation.</param>
-internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>, object?> unsimulated)
+/// <param name="plans">Knows what the methods of the framework do with their objects.</param>
+internal sealed partial class RaceDetector(Func<string> captureStack, Func<Func<object?>, object?> unsimulated, CallPlans plans)
 {
     private const int StacksMax = 2_000;
     private const int CreatedMax = 5_000;
@@ -46,8 +48,6 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
 
     private ClockSlots Slots => field ??= new ClockSlots(NoteGap);
 
-    private UnsafeObjects Unsafe => field ??= new UnsafeObjects(unsimulated, NoteGap);
-
     private LockOrders LockOrders => field ??= new LockOrders(NoteGap);
 
     /// <param name="parent">Null if the simulator starts the actor.</param>
@@ -63,19 +63,8 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
     /// <summary>Called when an array returns to its pool, which orders its users.</summary>
     public void Forget(Array array) => Memory.Find(array)?.Clear();
 
-    public void Exempt(object subject) => Memory.Of(subject).IsExempt = subject is Array || Unsafe.Behind(subject) == subject;
-
-    public void OnCall(Actor actor, object subject, MemoryEvent kind, string? site)
-    {
-        if (Unsafe.Behind(subject) is { } used)
-        {
-            OnAccess(actor, used, HappensBefore.Contents, kind, site);
-        }
-        else if (AccessSite.IsOfTests(site))
-        {
-            Guide?.OnUseByTest(subject);
-        }
-    }
+    /// <summary>Concerns the elements of an array and the calls on an object, but not the fields of the program's own classes.</summary>
+    public void Exempt(object subject) => Memory.Of(subject).IsExempt = true;
 
     public void OnCreationByTest(object subject)
     {
@@ -121,8 +110,8 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         }
 
         Shadow shadow = Memory.Of(owner);
-        site = shadow.IsExempt ? null : Reportable(site);
-        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, site) { Locks = actor.Locks });
+        site = shadow.IsExempt && (owner is Array || offset == HappensBefore.Contents) ? null : Reportable(site);
+        Reaching?.Invoke(new PendingAccess(owner, (shadow, offset), kind, site) { Locks = actor.Locks, Called = actor.Called });
         if (kind is MemoryEvent.Update or MemoryEvent.AtomicUpdate)
         {
             // The updates of a field have a location of their own, at which atomic ones do not conflict with each other.
@@ -143,6 +132,11 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
 
     private void Record(Actor actor, object? owner, Shadow shadow, nint offset, MemoryEvent kind, string? site)
     {
+        if (shadow.Ranges is not null)
+        {
+            CheckRanges(owner, shadow, new ArrayRange(offset, offset + 1), Stamp(actor, kind, site));
+        }
+
         if (shadow.Count >= CheckLimits.ArrayElements.Max && owner is Array && shadow.Find(offset) is null)
         {
             RecordInRest(actor, shadow, kind, site);
@@ -151,6 +145,12 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
 
         Location location = Memory.At(shadow, offset);
         Access access = Stamp(actor, kind, site);
+        if (actor.StoresNewObject)
+        {
+            access = access with { Publishes = kind == MemoryEvent.WriteReference && !location.WasReadWithoutLock(actor) };
+            actor.StoresNewObject = false;
+        }
+
         if (kind == MemoryEvent.ReadReference)
         {
             actor.Acquire(location.Released);
@@ -273,7 +273,7 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
         }
 
         _pairs.Add(pair);
-        if (Guide?.Blames(owner) == false)
+        if (Guide?.Blames(owner) == false || (second.Actor.Called is { } outer && Guide?.Blames(outer) == false))
         {
             return;
         }
@@ -301,6 +301,13 @@ internal sealed class RaceDetector(Func<string> captureStack, Func<Func<object?>
             return RaceKind.LockOrder;
         }
 
-        return first.Overwrites || second.Overwrites ? RaceKind.Access : RaceKind.LazyInitialization;
+        // Two writers that publish under different locks can lose an update.
+        bool hasOneWriter = first.Writes != second.Writes;
+        if (hasOneWriter && (first.Publishes || second.Publishes))
+        {
+            return RaceKind.Publication;
+        }
+
+        return first.Overwrites || second.Overwrites ? RaceKind.Access : RaceKind.Publication;
     }
 }

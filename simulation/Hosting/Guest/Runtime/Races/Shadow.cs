@@ -18,6 +18,41 @@ internal sealed class Shadow
     /// <summary>For a large array: one history for all elements that have no location of their own.</summary>
     public Location? Rest { get; set; }
 
+    /// <summary>For an array that the program has passed to the framework.</summary>
+    public RangeHistory? Ranges { get; set; }
+
+    /// <summary>Returns the locations in a range of an array. It looks at the elements or at the locations, whichever are fewer.</summary>
+    public IEnumerable<Location> Within(ArrayRange range, nint elementBytes)
+    {
+        // The fields of a struct in an array have locations of their own.
+        nint stride = elementBytes > sizeof(int) ? 1 : elementBytes;
+        if ((range.End - range.Start) / stride < Count)
+        {
+            for (nint offset = range.Start / stride * stride; offset < range.End; offset += stride)
+            {
+                if (Find(offset) is { } element)
+                {
+                    yield return element;
+                }
+            }
+
+            yield break;
+        }
+
+        for (Location? location = _listed; location is not null; location = location.Next)
+        {
+            if (location.Offset >= range.Start && location.Offset < range.End)
+            {
+                yield return location;
+            }
+        }
+
+        foreach (Location other in _others?.Values.Where(one => one.Offset >= range.Start && one.Offset < range.End) ?? [])
+        {
+            yield return other;
+        }
+    }
+
     public Location? Find(nint offset)
     {
         for (Location? location = _listed; location is not null; location = location.Next)
@@ -34,5 +69,5 @@ internal sealed class Shadow
     public Location Add(nint offset) =>
         ++Count <= ListedMax ? _listed = new Location(offset, _listed) : (_others ??= [])[offset] = new Location(offset, next: null);
 
-    public void Clear() => (_listed, _others, Rest, Count) = (null, null, null, 0);
+    public void Clear() => (_listed, _others, Rest, Ranges, Count) = (null, null, null, null, 0);
 }

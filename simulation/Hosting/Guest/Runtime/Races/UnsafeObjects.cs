@@ -1,75 +1,100 @@
-using System.Collections;
 using System.Reflection;
-using System.Text;
+using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Coverage;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 
-/// <summary>Recognizes the objects that are not thread-safe, also through views such as <c>Values</c> or a LINQ query.</summary>
-/// <param name="unsimulated">Runs reflection, whose caches a program must not notice.</param>
+/// <summary>Finds the objects that a call of the framework uses without synchronization: its receiver, and objects inside that.</summary>
+/// <param name="plans">Knows what each method does.</param>
+/// <param name="unsimulated">Runs a function outside the simulation.</param>
 /// <param name="noteGap">Is called for a collection that is wrapped in too many views.</param>
-internal sealed class UnsafeObjects(Func<Func<object?>, object?> unsimulated, Action<CoverageGap> noteGap)
+internal sealed class UnsafeObjects(CallPlans plans, Func<Func<object?>, object?> unsimulated, Action<CoverageGap> noteGap)
 {
-    private readonly Dictionary<nint, (bool IsUnsafe, FieldInfo? Source)> _types = [];
+    private readonly List<(object Subject, ObjectUse Use)> _used = [];
+    private readonly List<(object Subject, CallPlan Plan)> _visited = [];
 
     public static bool IsDbContext(object? subject) => Members.Is(subject, DataHooks.Context.Type);
 
-    /// <summary>Returns the object that a call on the subject uses; null if that may be thread-safe.</summary>
-    public object? Behind(object? subject)
+    /// <summary>Returns the first object that the call uses, or null. Most calls use no further one.</summary>
+    /// <param name="subject">The receiver.</param>
+    /// <param name="key">The <see cref="MemberKey"/> of the method.</param>
+    /// <param name="others">The further objects.</param>
+    public (object Subject, ObjectUse Use)? UsedBy(object subject, ReadOnlySpan<char> key, out (object Subject, ObjectUse Use)[] others)
     {
-        for (int views = 0; subject is not null && CheckLimits.CollectionViews.Allows(views, noteGap); views++)
+        others = [];
+        CallPlan plan = PlanOf(subject, key);
+        if (plan.Calls.Length == 0)
         {
-            nint type = subject.GetType().TypeHandle.Value;
-            if (!_types.TryGetValue(type, out (bool IsUnsafe, FieldInfo? Source) known))
-            {
-                _types[type] = known = Classify(subject);
-            }
-
-            if (known.Source is null)
-            {
-                return known.IsUnsafe ? subject : null;
-            }
-
-            subject = Read(known.Source, subject);
+            return plan.Use == ObjectUse.None ? null : (subject, plan.Use);
         }
 
-        return null;
+        Visit(subject, plan, depth: 0, mayWrite: true);
+        (object, ObjectUse)? first = _used.Count == 0 ? null : _used[0];
+        others = _used.Count > 1 ? [.. _used[1..]] : others;
+        _used.Clear();
+        _visited.Clear();
+        return first;
     }
 
-    // By the namespace of the exact type, because a subclass may synchronize itself, as those of Random.Shared and Console.Out do.
-    private static bool IsUnsafe(object subject, Type type) => type.Namespace switch
-    {
-        "System.Collections.Generic" =>
-            !type.IsNested && subject is not Array && !type.Name.StartsWith("Synchronized", StringComparison.Ordinal),
-        "System" or "System.IO" or "System.Text" or "System.Collections" => !type.IsNested
-            && subject is Random or StringBuilder or StringWriter or StreamWriter or BinaryWriter or MemoryStream or ArrayList,
-        "System.Net.Http.Headers" => Members.Is(subject, "System.Net.Http.Headers.HttpHeaders"),
-        "System.Security.Cryptography" => Members.Is(subject, "System.Security.Cryptography.HashAlgorithm"),
-        _ => IsDbContext(subject),
-    };
+    private CallPlan PlanOf(object subject, ReadOnlySpan<char> key) => plans.Find(subject, key) ?? AddPlan(subject, key.ToString());
 
-    private static FieldInfo? SourceOf(Type type)
+    private CallPlan AddPlan(object subject, string key) => (CallPlan)unsimulated(() => plans.Add(subject, key))!;
+
+    private void Visit(object subject, CallPlan plan, int depth, bool mayWrite)
     {
-        Predicate<FieldInfo>? isSource = (type.Namespace, type.Name) switch
+        if (plan.Use != ObjectUse.None)
         {
-            ("System.Collections.Generic", _) when type is { IsNested: true, IsValueType: false } => HasCollection,
-            ("System.Collections.ObjectModel", _) => HasCollection,
-            ("System.Net.Http", "HttpClient") or ("System.Net.Http.Headers", "HttpHeaderValueCollection`1") => HasCollection,
-            ("System.Linq", _) => static field => field.Name.EndsWith("_source", StringComparison.Ordinal),
-            (_, var name) when name == DataHooks.SetContext.ShortType =>
-                static field => field.FieldType.Name == DataHooks.SetContext.FieldType,
-            _ => null,
-        };
-        return isSource is null ? null
-            : Array.FindAll(type.GetFields(Members.OfInstance), isSource).MinBy(static field => field.MetadataToken);
+            Note(subject, mayWrite ? plan.Use : ObjectUse.Read);
+        }
+
+        if (plan.Calls.Length == 0 || HasVisited(subject, plan))
+        {
+            return;
+        }
+
+        _visited.Add((subject, plan));
+        foreach ((FieldInfo[] path, string key) in plan.Calls)
+        {
+            object? inner = subject;
+            foreach (FieldInfo field in path)
+            {
+                inner = inner is null ? null : field.GetValue(inner);
+            }
+
+            if (inner is not null && CheckLimits.CollectionViews.Allows(depth + 1, noteGap))
+            {
+                Visit(inner, PlanOf(inner, key), depth + 1, mayWrite && !plan.IsGetter);
+            }
+        }
     }
 
-    private static bool HasCollection(FieldInfo field) => field.FieldType.IsAssignableTo(typeof(IEnumerable));
+    // Equals of the program's objects must not run here.
+    private bool HasVisited(object subject, CallPlan plan)
+    {
+        foreach ((object known, CallPlan used) in _visited)
+        {
+            if (known == subject && ReferenceEquals(used, plan))
+            {
+                return true;
+            }
+        }
 
-    private (bool, FieldInfo?) Classify(object subject) =>
-        (IsUnsafe(subject, subject.GetType()), (FieldInfo?)unsimulated(() => SourceOf(subject.GetType())));
+        return false;
+    }
 
-    private object? Read(FieldInfo field, object view) => unsimulated(() => field.GetValue(view));
+    private void Note(object subject, ObjectUse use)
+    {
+        for (int i = 0; i < _used.Count; i++)
+        {
+            if (_used[i].Subject == subject)
+            {
+                _used[i] = use == ObjectUse.Write ? (subject, use) : _used[i];
+                return;
+            }
+        }
+
+        _used.Add((subject, use));
+    }
 }

@@ -49,8 +49,8 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         Dictionary<Instruction, string> labels = _labels.Of(method, named);
         foreach (Point point in points)
         {
-            string? site = named is [] ? null : SiteOf(point.Named, labels.GetValueOrDefault(point.Named), method);
-            yield return new Insertion(point.Access, Report(point, site));
+            string? site = named is [] ? null : SiteOf(point, labels.GetValueOrDefault(point.Named), method);
+            yield return point.Buffers?.Report(point.Access, hook, site) ?? new Insertion(point.Access, Report(point, site));
         }
 
         if (_isOfTests && method is { IsVirtual: true, HasThis: true, DeclaringType.IsValueType: false }
@@ -95,6 +95,11 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     private static bool IsReference(TypeReference type) => !type.IsValueType && type.MetadataType
         is MetadataType.Class or MetadataType.Object or MetadataType.Array or MetadataType.GenericInstance;
 
+    // The fields of closures and state machines are local variables.
+    private static bool MayStoreNewObject(Instruction store, FieldReference field) => IsReference(StackTypes.Close(field.FieldType, field))
+        && store.Previous is not ({ OpCode.Code: Code.Ldnull or Code.Ldelem_Ref }
+            or { OpCode.Code: Code.Ldfld or Code.Ldsfld, Operand: FieldReference { DeclaringType.Name: not ['<', ..] } });
+
     private static bool EntersLock(Instruction call) => call.Operand is MethodReference
     {
         Name: "Enter" or "EnterScope", DeclaringType: { Namespace: "System.Threading", Name: nameof(Monitor) or nameof(Lock) },
@@ -107,6 +112,12 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
 
     private IEnumerable<Point> PointsAt(Instruction access)
     {
+        // It comes first, and so runs last: no switch point then separates the copy of a buffer from the call.
+        if (BufferArguments.Of(access) is { } buffers)
+        {
+            yield return new Point(access, MemoryEvent.PassArray, Named: access) { Buffers = buffers };
+        }
+
         if (DeferredViews.IsCreatedBeforeLock(access))
         {
             yield break;
@@ -122,14 +133,15 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
             yield return new Point(access, update.Kind, update.Named);
         }
 
-        foreach ((int parameter, MemoryEvent use) in CallArguments.UsesOf(access))
+        foreach ((int parameter, MemoryEvent use, string? key) in FrameworkCalls.UsesOf(access))
         {
-            yield return new Point(access, use, Named: access, parameter);
+            yield return new Point(access, use, Named: access, parameter) { Key = key };
         }
     }
 
-    private string? SiteOf(Instruction access, string? label, MethodDefinition method)
+    private string? SiteOf(Point point, string? label, MethodDefinition method)
     {
+        Instruction access = point.Named;
         FieldDefinition? field = access.Operand is FieldReference reference ? resolve(reference) : null;
         if (field is not null && HarmlessRaces.Covers(field))
         {
@@ -147,7 +159,8 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
             return null;
         }
 
-        string site = AccessSite.Of(label, NameOf(method), field is null ? null : NameOf(field), LazyInitialization.Is(access), _isOfTests);
+        string? target = field is null ? null : NameOf(field);
+        string site = AccessSite.Of(label, NameOf(method), target, LazyInitialization.Is(access), _isOfTests, point.Key);
         _characters += site.Length;
         return site;
     }
@@ -158,6 +171,8 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         TypeReference[] stored = StackTypes.StoredBy(access, module.TypeSystem) is { } value ? [value] : [];
         return access switch
         {
+            { Operand: FieldReference field } when kind == MemoryEvent.WriteReference && MayStoreNewObject(access, field) =>
+                [.. hook.OfObject(MemoryEvent.StoreNewObject), .. hook.OfField(access, kind, site)],
             { Operand: FieldReference } => hook.OfField(access, kind, site),
             { Operand: MethodReference called } when point.Parameter is { } parameter =>
                 hook.AtArgument(called, parameter, hook.OfObject(kind, site)),
@@ -171,7 +186,6 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     {
         _ when CodeInsertion.StartOf(access) != access => null,
         Code.Call or Code.Callvirt when EntersLock(access) => MemoryEvent.RequestLock,
-        Code.Call or Code.Callvirt => CollectionCall.UseOf((MethodReference)access.Operand, access.OpCode.Code == Code.Callvirt),
         >= Code.Ldfld and <= Code.Stsfld => KindOf(access, (FieldReference)access.Operand),
         Code.Ldelem_Ref or Code.Ldind_Ref => MemoryEvent.ReadReference,
         Code.Ldobj => MemoryEvent.Read,
@@ -214,5 +228,12 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     }
 
     /// <summary>An event before an instruction, with the label of <c>Named</c>. For a call, it may concern an argument.</summary>
-    private sealed record Point(Instruction Access, MemoryEvent Kind, Instruction Named, int? Parameter = null);
+    private sealed record Point(Instruction Access, MemoryEvent Kind, Instruction Named, int? Parameter = null)
+    {
+        /// <summary>Names the called method for the detector.</summary>
+        public string? Key { get; init; }
+
+        /// <summary>Creates the code instead, if the point stands for the buffers of a call.</summary>
+        public BufferArguments? Buffers { get; init; }
+    }
 }

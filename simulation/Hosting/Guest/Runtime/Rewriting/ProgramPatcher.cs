@@ -34,6 +34,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     public OwnAssemblies Own { get; } = new();
 
+    public string[] Frameworks => frameworks;
+
     /// <summary>The versions of the frameworks, on which the rewritten code depends.</summary>
     public string Versions => string.Join(' ', frameworks.Select(Path.GetFileName));
 
@@ -42,7 +44,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     /// <summary>A quick test, which does not read the assembly's code.</summary>
     public bool MayChange(string path, bool isFramework) =>
-        GetsResets(path) || GetsOnlyOrderPoints(path) || GetsHostPoints(path) || (!isFramework && NeedsPatch(path));
+        GetsResets(path) || GetsOnlyOrderPoints(path, isFramework) || GetsHostPoints(path) || (!isFramework && NeedsPatch(path));
 
     /// <summary>Returns null if the assembly needs no change.</summary>
     /// <param name="path">The original file.</param>
@@ -64,7 +66,8 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     private bool GetsSwitchPoints(string path) => FindsRaces && !SwitchPoints.IsFramework(path, frameworks);
 
-    private bool GetsOnlyOrderPoints(string path) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path);
+    private bool GetsOnlyOrderPoints(string path, bool isFramework) => FindsRaces && OrderPoints.Applies(path) && !GetsSwitchPoints(path)
+        && !(isFramework && Path.GetFileName(path) == OrderPoints.PrecompiledFile);
 
     // The preview of runtime-async in .NET 10 refuses the split code. RuntimeAsyncCode reports its gap.
     private bool GetsAsyncStubs(string path) => RuntimeProfile.Current.HasRuntimeAsync && Own.Contains(path);
@@ -139,7 +142,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             new CollectorStubs(module, Hook).PatchProgram();
         }
 
-        isPatched |= GetsOnlyOrderPoints(path) && new OrderPoints(module, new MemoryHook(module, Hook)).Insert(module.GetTypes());
+        isPatched |= GetsOnlyOrderPoints(path, isFramework) && OrderPoints.PatchFramework(module, Hook);
         isPatched |= GetsHostPoints(path) && new OwnerPoints(module, Hook).PatchHost();
         isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook) { ShowsInitializers = !isFramework }.Rewrite();
         return isPatched ? Write(module) : null;

@@ -3,6 +3,7 @@
 
 using System.Reflection;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Patching;
 
@@ -23,6 +24,8 @@ internal sealed class RewrittenAssemblies
         _patcher = patcher;
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
+        var effects = new ContentCache(Path.Join(runtime, "effects"), CacheLimits.Effects);
+        CallPlans = new CallPlans(new FrameworkEffects(patcher.Frameworks, effects));
 
         // Rewritten code also depends on parts of the simulator outside the patcher. The compiler derives this id from all its inputs.
         Guid simulator = typeof(RewrittenAssemblies).Module.ModuleVersionId;
@@ -32,6 +35,9 @@ internal sealed class RewrittenAssemblies
             ShowsOwners = patcher.ShowsOwners,
         };
     }
+
+    /// <summary>What the race detector knows about the methods of these frameworks.</summary>
+    public CallPlans CallPlans { get; }
 
     public bool ResetsStatics => _patcher.ResetsStatics;
 

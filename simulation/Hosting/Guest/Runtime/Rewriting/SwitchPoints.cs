@@ -110,7 +110,8 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     {
         ILProcessor il = method.Body.GetILProcessor();
         Instruction[] accesses = FindAccesses(method.Body);
-        Dictionary<Instruction, string> labels = _labels.Of(method, accesses);
+        Instruction[] named = Array.FindAll(accesses, static one => !CollectionCall.IsNamedByDetector(one));
+        Dictionary<Instruction, string> labels = _labels.Of(method, named);
         foreach (Instruction access in accesses)
         {
             Instruction[]? checkedPoint = CollectionCall.Show(il, hook, access);

@@ -60,6 +60,11 @@ internal static unsafe class MemoryCalls
             {
                 self.Process!.Races.Schedule?.ReachFinePoint(self, site);
             }
+            else if (KindOf(kind) >= MemoryEvent.PassArray)
+            {
+                var use = (BufferUse)((int)kind >> MemoryHook.SizeShift);
+                new BufferCalls(self, actor, detector).Answer(subject, ref address, index, KindOf(kind), use, site);
+            }
             else if (!Unsafe.IsNullRef(ref address))
             {
                 bool isStatic = index == MemoryHook.StaticIndex;
@@ -86,9 +91,10 @@ internal static unsafe class MemoryCalls
         }
     }
 
-    // The store of a whole struct also carries its size.
-    private static bool IsPlainAccess(MemoryEvent kind) =>
-        (MemoryEvent)((int)kind % (1 << MemoryHook.SizeShift)) is >= MemoryEvent.Read and <= MemoryEvent.WriteReference;
+    // An event may also carry the size of a struct, or the use of a buffer.
+    private static MemoryEvent KindOf(MemoryEvent kind) => (MemoryEvent)((int)kind & ((1 << MemoryHook.SizeShift) - 1));
+
+    private static bool IsPlainAccess(MemoryEvent kind) => KindOf(kind) is >= MemoryEvent.Read and <= MemoryEvent.WriteReference;
 
     private static void OnAddress(
         RaceDetector detector, Actor actor, AddressOwners owners, object? owner, ref byte address, bool isStatic, MemoryEvent kind,
@@ -142,11 +148,18 @@ internal static unsafe class MemoryCalls
             case MemoryEvent.ExitAsReader:
                 detector.Order.ExitAsReader(actor, subject);
                 break;
+
+            // The console is such a writer behind a lock, and would order all threads that print.
+            case MemoryEvent.Await or MemoryEvent.Signal when subject is StreamWriter:
+                break;
             case MemoryEvent.Await:
                 detector.Order.Await(actor, subject);
                 break;
             case MemoryEvent.Signal:
                 detector.Order.Signal(actor, subject);
+                break;
+            case MemoryEvent.UseThreadCache:
+                detector.OnThreadCache(subject);
                 break;
             case MemoryEvent.Exempt:
                 detector.Exempt(subject);
@@ -156,6 +169,9 @@ internal static unsafe class MemoryCalls
                 break;
             case MemoryEvent.CreateInTest:
                 detector.OnCreationByTest(subject);
+                break;
+            case MemoryEvent.StoreNewObject:
+                actor.StoresNewObject = actor.Locks.Length > 0;
                 break;
             case MemoryEvent.RequestLock:
                 detector.OnLockRequest(actor, subject, site);

@@ -62,7 +62,8 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         bool pauses = access.Kind != MemoryEvent.Update && _reversal?.Reach(self, access) == true;
         IRaceGuide? guide = process.Detector!.Guide;
         Action? meet = access.Site is null ? null : guide?.Reach(access);
-        if (use is not null && FindConflict(use.Collection, writes) is { } other && guide?.Blames(use.Collection) != false)
+        if (use is not null && FindConflict(use.Collection, writes) is { } other && guide?.Blames(use.Collection) != false
+            && guide?.Blames(access.Called) != false)
         {
             other.Conflict = use.Describe();
             Schedule?.Record(self, call, use.Collection);

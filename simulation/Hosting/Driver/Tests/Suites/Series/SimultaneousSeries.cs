@@ -145,7 +145,7 @@ internal sealed class SimultaneousSeries : RunSeries
 
     private void SteerInto(IEnumerable<RaceWarning> races, TestRun run)
     {
-        foreach (RaceWarning race in races.Where(static race => race.Kind != RaceKind.LazyInitialization))
+        foreach (RaceWarning race in races.Where(static race => race.Kind != RaceKind.Publication))
         {
             if (_routesOfRaces.TryGetValue(race.Subject, out List<Route>? routes))
             {
