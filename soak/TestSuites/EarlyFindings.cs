@@ -39,6 +39,11 @@ internal sealed class EarlyFindings(FindingFiles files)
             return finding.Result.Frames.Select(static frame => frame.Place).OfType<string>().FirstOrDefault(finding.Test);
         }
 
+        if (request.BlamedFrames is [{ Place: { } place }, ..])
+        {
+            return place;
+        }
+
         CallPlaces places = request.Story().Places;
         return places.Deciding is { } call ? places.TextOf(call) : finding.Test;
     }

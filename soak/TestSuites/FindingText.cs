@@ -111,7 +111,8 @@ internal static class FindingText
     {
         if (finding.Request is { } request)
         {
-            return request.Story().Frames.Concat(request.Verdict.ExceptionFrames).Select(finding.Sources.At).OfType<SourceLocation>();
+            return request.BlamedFrames.Concat(request.Story().Frames).Concat(request.Verdict.ExceptionFrames.Except(request.BlamedFrames))
+                .Select(finding.Sources.At).OfType<SourceLocation>();
         }
 
         IEnumerable<SourceLocation> ofStacks = finding.Result.Frames.Select(finding.Sources.At).OfType<SourceLocation>();

@@ -45,6 +45,9 @@ internal sealed record Breach(Harm Harm, Effect Difference)
     /// <summary>Identifies a cause that many routes share, such as one worker; null if the cause lies in the route.</summary>
     public string? SharedCause { get; init; }
 
+    /// <summary>A further cause under which a baseline may list it.</summary>
+    public string? OtherCause { get; init; }
+
     /// <summary>A cause whose finding also explains this one.</summary>
     public string? WiderCause { get; init; }
 

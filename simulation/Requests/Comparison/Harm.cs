@@ -41,4 +41,10 @@ internal enum Harm
 
     /// <summary>A connection or a lock is not returned, even without a fault.</summary>
     ConstantLeak,
+
+    /// <summary>Requests without a fault no longer cause their work.</summary>
+    Standstill,
+
+    /// <summary>Work throws after the successful answer of its request.</summary>
+    LateException,
 }

@@ -21,18 +21,21 @@ internal sealed record RouteCoverage(Route Route)
 
     public RouteState State => !IsReached ? RouteState.NotReached : Gaps is [] ? RouteState.Checked : RouteState.PartlyChecked;
 
+    // A slow task is a trial too, but needs no call.
+    private bool HasFaultedCall => Trials > 0 && !Gaps.Contains(RequestGaps.NoCalls);
+
     /// <summary>Combines what several requests or test assemblies have shown about each route.</summary>
     public static RouteCoverage[] Merge(IEnumerable<RouteCoverage> parts) =>
     [
         .. from part in parts
            group part by part.Route into route
-           let trials = route.Sum(static one => one.Trials)
+           let hasCalls = route.Any(static one => one.HasFaultedCall)
            select new RouteCoverage(route.Key)
            {
                IsReached = route.Any(static one => one.IsReached),
-               Trials = trials,
+               Trials = route.Sum(static one => one.Trials),
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
-               Gaps = [.. route.SelectMany(static one => one.Gaps).Except(trials > 0 ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
+               Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
                Generated = [.. route.SelectMany(static one => one.Generated).Distinct().Order(StringComparer.Ordinal)],
            },
     ];

@@ -1,7 +1,9 @@
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Requests.Findings;
 
@@ -31,6 +33,9 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     /// <summary>The route of the other request of an overlap; null if that is a copy, or if there is none.</summary>
     public Route? PartnerRoute => Trial.Partner is { } index ? Plan.Partners[index].Route : null;
 
+    /// <summary>The frames of the exception if that is the defect itself, and no call is to blame; otherwise none.</summary>
+    public IReadOnlyList<SourceFrame> BlamedFrames => Verdict.Harm == Harm.LateException ? Verdict.ExceptionFrames : [];
+
     /// <summary>Selects the calls that a report shows.</summary>
     public RequestStory Story() => new(Result);
 
@@ -43,7 +48,12 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             return false;
         }
 
-        return Verdict.Cause == other.Verdict.WiderCause || ExplainsReplicas(other) || ExplainsPair(other) || LeavesSameState(other);
+        if (Verdict.Cause == other.Verdict.WiderCause || ExplainsWaitingJob(other))
+        {
+            return true;
+        }
+
+        return ExplainsReplicas(other) || ExplainsPair(other) || LeavesSameState(other);
     }
 
     /// <summary>Returns this finding as the one that stands for a group.</summary>
@@ -74,6 +84,19 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
 
     /// <summary>The message of its violation, which a recording keeps.</summary>
     public override string ToString() => string.Join('\n', [Verdict.Title, Verdict.Explanation, .. Verdict.Advice]);
+
+    // A worker that polls would find its job again if it had not ended. A job from a queue in memory is lost either way.
+    private bool ExplainsWaitingJob(RequestFinding loss)
+    {
+        if (Verdict.Harm != Harm.Standstill || loss is not { Verdict.Harm: Harm.Loss, Trial.Kind.StartsHost: false })
+        {
+            return false;
+        }
+
+        string? worker = Result.First.FaultedCall?.Worker;
+        bool polls = Result.First.Calls.Where(call => call.Worker == worker).Any(call => Result.First.Polls.Contains(call.Name));
+        return polls && loss.Result.First.FaultedCall?.Worker == worker;
+    }
 
     // A request that is wrong on one host is wrong on two.
     private bool ExplainsReplicas(RequestFinding replicas)

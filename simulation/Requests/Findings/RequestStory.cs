@@ -45,9 +45,7 @@ internal sealed partial class RequestStory
         AddGap(_calls[(previous + 1)..]);
         if (_trial.Kind is HeldCallTrial && fault < 0)
         {
-            var answer = new ObservedCall(string.Empty, string.Empty) { Step = result.First.Step };
-            _lines.Add(new(StoryEntryKind.Answer, answer, $"{result.First.Status}"));
-            _lines.Add(new(StoryEntryKind.Fault, answer, _trial.Kind.Story(_trial, answer)));
+            AddFaultAfterAnswer(result.First);
         }
         else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind is OverlapTrial || IsHeldForReplica))
         {
@@ -106,6 +104,19 @@ internal sealed partial class RequestStory
     // A poll that finds no work touches no row, and may then roll its transaction back.
     private static bool IsIdle(ObservedCall call) =>
         call is { Owner: CallOwners.Background, Fault: null } and ({ HasNoRows: true } or { Statements: ["ROLLBACK"] });
+
+    private void AddFaultAfterAnswer(RequestOutcome outcome)
+    {
+        var answer = new ObservedCall(string.Empty, string.Empty) { Step = outcome.Step };
+        int position = _trial.Kind is SlowTaskTrial ? _lines.TakeWhile(line => line.Call.Step <= outcome.AnswerStep).Count() : _lines.Count;
+        _lines.Insert(position, new(StoryEntryKind.Fault, answer, _trial.Kind.Story(_trial, answer)));
+
+        // The status of a process that has crashed is unknown.
+        if (!outcome.HasHostStopped)
+        {
+            _lines.Insert(position, new(StoryEntryKind.Answer, answer, $"{outcome.Status}"));
+        }
+    }
 
     private void MoveToArrival(ObservedCall held)
     {

@@ -32,7 +32,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             Doubts = [.. ruling.Doubts.Select(static doubt => doubt.Name)],
             IsMinor = ruling.IsMinor,
             Cause = cause,
-            OtherCauses = OtherCauses(ownCause),
+            OtherCauses = Breach.OtherCause is { } other ? [other] : OtherCauses(ownCause),
             WiderCause = Breach.WiderCause,
             Site = Breach.SharedCause is null ? Breach.Site ?? SiteOfCalls() : null,
             HalfDoneState = halfDoneState,

@@ -16,4 +16,13 @@ internal sealed record RequestError(IReadOnlyList<string> Types, string Signatur
 
     /// <summary>Whether a library reports that one of its objects is in use or disposed.</summary>
     public bool IsInvalidUse { get; init; }
+
+    /// <summary>Whether it is an <see cref="ObjectDisposedException"/>.</summary>
+    public bool IsOfDisposedObject { get; init; }
+
+    /// <summary>Whether an object that only signals has thrown it, such as a token source, a timer or a semaphore.</summary>
+    public bool IsOfSignal { get; init; }
+
+    /// <summary>Whether the last method that it has reached catches its type, and not just any exception.</summary>
+    public bool IsCaughtByType { get; init; }
 }

@@ -57,6 +57,15 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The exceptions that have left the handlers, or have stopped the host.</summary>
     public IReadOnlyList<RequestError> Errors { get; init; } = [];
 
+    /// <summary>The invalid uses and programming errors that have reached the application's code after a successful answer.</summary>
+    public IReadOnlyList<RequestError> LateErrors { get; init; } = [];
+
+    /// <summary>Whether code of the application has run that the request has not awaited. Only the first execution has it.</summary>
+    public bool HasUnawaitedWork { get; init; }
+
+    /// <summary>The names of the calls that the host repeats even without a request.</summary>
+    public IReadOnlyList<string> Polls { get; init; } = [];
+
     /// <summary>The calls in their order, with the owners in <see cref="CallOwners"/>.</summary>
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Rules;
@@ -10,13 +11,14 @@ internal static class RequestRules
 {
     private static readonly RequestRule OfReplicas = new SingleInstance();
     private static readonly RequestRule OfCaches = new StaleRead();
+    private static readonly RequestRule OfFurtherRequests = new WorkerEnds();
 
     private static readonly RequestRule[] OfOneHost =
     [
         new HostStops(),
         new Hang(),
-        new WorkerEnds(),
         new SlowCall(),
+        new LateUse(),
         new DuplicateDelivery(),
         new NoRecovery(),
         new LostUpdate(),
@@ -40,7 +42,7 @@ internal static class RequestRules
         new WrongStatus(),
     ];
 
-    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches];
+    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches, OfFurtherRequests];
 
     /// <summary>The doubts of all rules, sorted by name.</summary>
     public static IReadOnlyList<Doubt> Doubts { get; } =
@@ -60,6 +62,12 @@ internal static class RequestRules
         if (evidence.Kind is CachedReadTrial)
         {
             return Apply(OfCaches, evidence);
+        }
+
+        // The same trial without further requests is judged by all other rules.
+        if (evidence.Trial.Trial.FurtherRequest != FurtherRequest.None)
+        {
+            return Apply(OfFurtherRequests, evidence);
         }
 
         // EF Core's InMemory provider keeps a part of a save that meets a conflict, which no real database does.

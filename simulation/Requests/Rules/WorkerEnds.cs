@@ -1,34 +1,55 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A background service has met the fault, and has returned, while the host continues. For example, it takes the
-/// <c>OperationCanceledException</c> of an HTTP timeout for the shutdown.
+/// The fault is over, the host continues, and further requests do not have their effect. For example, one exception faults an
+/// <c>ActionBlock</c>, or a worker takes the <c>OperationCanceledException</c> of an HTTP timeout for the shutdown, and returns.
 /// </summary>
 internal sealed class WorkerEnds : RequestRule
 {
     public override string Name => "worker-ends";
 
-    public override string Claim => "A background service keeps running after a failed call.";
+    public override string Claim => "Background work continues after a failed call.";
 
-    public override string Predicate => "ends silently";
+    public override string Predicate => "stops working";
 
     public override string Repair =>
-        "Catch the exception inside its loop. A timeout is an OperationCanceledException too, so check the stopping token.";
+        "Catch the exception for each item or round, and reset the worker's state. A timeout is an OperationCanceledException too.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new WorkerPauses()];
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence.Trial.EndedWorker is not { } worker)
+        var work = new UsualWork(evidence.Expected);
+        TrialResult trial = evidence.Trial;
+        if (trial.Further.Any(further => LackOf(further) is null))
         {
             return null;
         }
 
-        return new Breach
+        if (trial.Further.FirstOrDefault(further => !UsualWork.IsRefused(further) || work.LacksPoll(trial, further)) is not { } shown)
         {
-            Subject = worker,
-            Observation = $"{worker}.ExecuteAsync has ended, and the host continues without it.",
-            SharedCause = $"{Name} {worker}",
-        };
+            return null;
+        }
+
+        var breach = new Breach(Harm.Standstill) { Observation = $"The fault is over, and the host continues. {LackOf(shown)}" };
+
+        // A call on the stack of a request has no worker of its own.
+        if (evidence.FaultedCall is not { Handler: null, Worker: { } worker })
+        {
+            return breach;
+        }
+
+        return breach with { Subject = ClassOf(worker), SharedCause = $"{Name} {worker}", OtherCause = $"{Name} {ClassOf(worker)}" };
+
+        string? LackOf(RequestOutcome further) => work.FindLack(trial, further, trial.Trial.FurtherRequest);
     }
+
+    // Returns Cleaner for Shop.Cleaner.ExecuteAsync.
+    private static string ClassOf(string method) =>
+        method.Split(['.', '+'], StringSplitOptions.RemoveEmptyEntries) is [.., var type, _] ? type.Split('`')[0] : method;
 }

@@ -18,6 +18,9 @@ internal abstract class HeldCallTrial : TrialKind
     /// <summary>Whether the second host is started before the request is sent.</summary>
     public virtual bool StartsWithReplica => false;
 
+    /// <summary>Whether the code that the request does not await is held too, until <see cref="Disturb"/> has returned.</summary>
+    public virtual bool HoldsTasks => false;
+
     /// <summary>Runs in the application's own thread at the moment of the call, and so must not wait.</summary>
     public virtual void OnCall(IHeldCall held)
     {

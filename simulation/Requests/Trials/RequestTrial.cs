@@ -42,6 +42,12 @@ internal sealed record RequestTrial
     /// <summary>The part of the call that is held. Only a call whose answer can be lost has an answer that can be held.</summary>
     public CallPart Part { get; init; }
 
+    /// <summary>
+    /// Whether requests without faults follow, which alone are then judged. One fault can lose its own job and also end the worker, and
+    /// these two defects have different repairs. So screening reports a standstill as a second trial, which has this value.
+    /// </summary>
+    public FurtherRequest FurtherRequest { get; init; }
+
     /// <summary>Whether it is tried for only one of the routes that share its background work.</summary>
     public bool IsShared => IsBackground && Kind.IsSharedByRoutes;
 }

@@ -24,7 +24,12 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
     public override RequestTrial Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         Recorded recorded = JsonSerializer.Deserialize<Recorded>(ref reader, options)!;
-        Recorded form = recorded with { Call = string.Empty, Occurrence = 0, IsBackground = false, Partner = null, Part = default };
+        var form = new Recorded(recorded.Kind)
+        {
+            HasReplica = recorded.HasReplica,
+            HasBacklog = recorded.HasBacklog,
+            ChecksCache = recorded.ChecksCache,
+        };
         TrialKind kind = Array.Find(FormsWithFlags, one => one.Form == form).Kind ?? TrialKinds.Named(recorded.Kind);
         return new RequestTrial(kind)
         {
@@ -33,6 +38,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             IsBackground = recorded.IsBackground,
             Partner = recorded.Partner,
             Part = recorded.Part,
+            FurtherRequest = recorded.FurtherRequest,
         };
     }
 
@@ -46,6 +52,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             IsBackground = value.IsBackground,
             Partner = value.Partner,
             Part = value.Part,
+            FurtherRequest = value.FurtherRequest,
         };
         JsonSerializer.Serialize(writer, recorded, options);
     }
@@ -62,6 +69,9 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public CallPart Part { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public FurtherRequest FurtherRequest { get; init; }
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasReplica { get; init; }

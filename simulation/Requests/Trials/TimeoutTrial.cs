@@ -28,7 +28,10 @@ internal sealed class TimeoutTrial : HeldCallTrial
     public override void Disturb(IHeldCall held)
     {
         TimeSpan limit = held.Call.Protocol.Role == ServerRole.Service ? HttpTimeout : DatabaseTimeout;
-        held.Wait(() => HasGivenUp(held), limit);
+
+        // A request that has been answered already does not wait for this call, so its answer says nothing about the caller.
+        bool isAwaited = !held.Trial.IsBackground && !held.IsAnswered;
+        held.Wait(() => HasGivenUp(held, isAwaited), limit);
         held.Sleep(IHeldCall.ExecutionTime);
     }
 
@@ -44,14 +47,13 @@ internal sealed class TimeoutTrial : HeldCallTrial
         return isNewCase && call.Faults.Contains(MachineFaultKind.AnswerLost);
     }
 
-    private static bool HasGivenUp(IHeldCall held)
+    private static bool HasGivenUp(IHeldCall held, bool isAwaited)
     {
         if (held.IsSentAgain || held.HasHostStopped)
         {
             return true;
         }
 
-        // The request was answered long before a call of background work.
-        return held.IsAnswered && !held.Trial.IsBackground;
+        return isAwaited && held.IsAnswered;
     }
 }

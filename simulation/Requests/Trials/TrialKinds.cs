@@ -11,6 +11,7 @@ internal static class TrialKinds
         Reference.Once,
         Reference.Sequence,
         Reference.PartnerFirst,
+        new SlowTaskTrial(),
         new RedeliveryTrial(),
         new OverlapTrial(),
         new RepetitionTrial(),

@@ -38,8 +38,10 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// <summary>What has not been returned, such as "connection"; null if everything has.</summary>
     public string? Leak { get; init; }
 
-    /// <summary>The class of the background service that has met the fault, if it has ended since.</summary>
-    public string? EndedWorker { get; init; }
+    /// <summary>
+    /// The states after each <see cref="RequestTrial.FurtherRequest"/> of the following hour, with all calls since the end of the trial.
+    /// </summary>
+    public IReadOnlyList<RequestOutcome> Further { get; init; } = [];
 
     /// <summary>Null unless a graceful stop has left something running.</summary>
     public StopEvidence? Stop { get; init; }

@@ -48,6 +48,10 @@ public sealed class DoubtTests
             "the additional call compensates for the others",
             (Payment, Trial($"500 {One} /refunds", $"409 {One} /refunds")),
             (Payment, Trial($"500 {One}", $"409 {One}"))),
+        ["expected-disposal"] = new(
+            "the code expects this exception, and skips nothing that matters",
+            (Sale, Late(Trial(Sale.Once), Disposed with { IsCaughtByType = true })),
+            (Sale, Late(Trial("200", kind: new SlowTaskTrial()), Disposed with { IsCaughtByType = true }))),
         ["failure-record"] = new(
             "all readers ignore rows that are left in this state",
             (new("200 +pays:state=ok"), Trial("500 +pays:state=new", "200 +pays:state=new +pays:state=ok")),
@@ -122,6 +126,10 @@ public sealed class DoubtTests
             "both values are valid",
             (new("200 orders#1:depot=none>north"), Trial("200 orders#1:depot=none>south")),
             (Sale, Trial("200 stock#1:count=50>55"))),
+        ["worker-pauses"] = new(
+            "the worker only pauses after a failure",
+            (Job, Further(Trial(Job.Once), "200") with { HasWaited = false, FrozenClock = "TimeProvider" }),
+            (Job, Further(Trial(Job.Once), "200"))),
         ["write-counter"] = new(
             "orders.n only counts or marks writes and attempts",
             (new($"200 {Paid},n=11>12"), Trial($"200 {Paid},n=11>13")),

@@ -25,6 +25,8 @@ internal sealed record JudgedRequest(string Once)
     /// <summary>The hour in which all executions end.</summary>
     public const string Now = "2030-01-01T10";
 
+    public static RequestError Disposed => new([], "Send", "disposed") { IsOfDisposedObject = true };
+
     private static Route Cancel => Hosting.Requests.Routes.Route.OfHttp("POST", "/cancel");
 
     public string Route { get; init; } = "POST /checkout";
@@ -48,6 +50,12 @@ internal sealed record JudgedRequest(string Once)
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 
+    /// <summary>The exceptions after the answer of the first execution.</summary>
+    public IReadOnlyList<RequestError> LateErrors { get; init; } = [];
+
+    /// <summary>See <see cref="RequestOutcome.Polls"/>.</summary>
+    public IReadOnlyList<string> Polls { get; init; } = [];
+
     public IReadOnlyList<TrialResult> Orders { get; init; } = [];
 
     public IReadOnlyList<string> Accepted { get; init; } = [];
@@ -57,8 +65,8 @@ internal sealed record JudgedRequest(string Once)
         get
         {
             RequestOutcome alone = Outcome(Once) with { Calls = Calls, IsAnonymous = IsAnonymous, SkippedTransaction = SkippedTransaction };
-            var once = new TrialResult(new(Reference.Once), alone);
-            var twice = new TrialResult(new(Reference.Sequence), Outcome(Again ?? Once))
+            var once = new TrialResult(new(Reference.Once), alone with { LateErrors = LateErrors, Polls = Polls });
+            var twice = new TrialResult(new(Reference.Sequence), Outcome(Again ?? Once) with { Calls = Calls })
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
             };
@@ -104,6 +112,18 @@ internal sealed record JudgedRequest(string Once)
         RequestOutcome outcome = Outcome(later);
         return trial with { Later = [outcome with { ClockTicks = outcome.ClockTicks + (5 * TimeSpan.TicksPerMinute) }], HasWaited = true };
     }
+
+    /// <summary>Adds an hour of further requests to a trial, with restored rows. They all have this outcome and these calls.</summary>
+    public static TrialResult Further(TrialResult trial, string outcome, params ObservedCall[] calls) => trial with
+    {
+        Trial = trial.Trial with { FurtherRequest = FurtherRequest.AfterRestore },
+        Further = [.. trial.Further, Outcome(outcome) with { Calls = calls }],
+        HasWaited = true,
+    };
+
+    /// <summary>Adds an exception after the answer to a trial.</summary>
+    public static TrialResult Late(TrialResult trial, RequestError error) =>
+        trial with { First = trial.First with { LateErrors = [error] } };
 
     public static TrialResult Overlap(string both) => Trial(both, kind: new OverlapTrial());
 

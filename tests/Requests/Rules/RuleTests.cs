@@ -57,8 +57,9 @@ public sealed class RuleTests
         ["slow-call"] = new(
             Sale, Throwing(new([], "Save", "in use") { IsInvalidUse = true }, new DelayTrial()),
             Throwing(new([], "Save", "timeout"), new DelayTrial())),
+        ["late-use"] = new(Sale, Late(Trial(Sale.Once), Disposed), Late(Trial(Sale.Once), Disposed with { IsOfDisposedObject = false })),
         ["host-stops"] = new(Job, Stopping(At(Trial(Job.Once), Claim)), At(Trial(Job.Once), Claim)),
-        ["worker-ends"] = new(Job, At(Trial(Job.Once), Claim) with { EndedWorker = "Worker" }, At(Trial(Job.Once), Claim)),
+        ["worker-ends"] = new(Job, Further(At(Trial(Job.Once), Claim), "200"), Further(At(Trial(Job.Once), Claim), Job.Once)),
         ["unclean-stop"] = new(
             Job, Restart(Job.Once) with { Stop = new(OwnerKind.Host, "Host.StopAsync") { Active = new("Job.Run") } }, Restart(Job.Once)),
         ["lost-work"] = new(

@@ -68,7 +68,10 @@ public sealed class TrialListTests
         ObservedCall write = new("UPDATE jobs", "UPDATE jobs") { Owner = CallOwners.Request, Writes = true, Faults = faults };
         ObservedCall post = write with { Name = "POST /runs", Protocol = HttpConversation.Traits };
         ObservedCall work = write with { Owner = CallOwners.Background };
-        var usual = new RequestOutcome(200) { Calls = [write, post, work, work], Rows = [new("jobs", "1")], Effects = [post] };
+        var usual = new RequestOutcome(200)
+        {
+            Calls = [write, post, work, work], Rows = [new("jobs", "1")], Effects = [post], HasUnawaitedWork = true,
+        };
         var selection = new TrialSelection(usual) { Plan = new() { Route = Route.Parse("PUT /jobs") } };
         var partner = new RequestOutcome(200) { Calls = [write with { Owner = CallOwners.Other }, post with { Owner = CallOwners.Other }] };
         IEnumerable<RequestTrial> trials = TrialList.WithOneHost(selection).Concat(TrialList.WithNewHosts(selection))

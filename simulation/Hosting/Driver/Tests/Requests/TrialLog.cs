@@ -43,9 +43,11 @@ internal sealed class TrialLog(Route route)
         Trials = _causes.Count,
         Outcomes =
             [.. _causes.Select(static one => new TrialOutcome(one.Key.Kind.Title, one.Key.IsBackground, one.Value)).Distinct()],
-        Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && _causes.Count == 0 ? [RequestGaps.NoCalls] : _gaps,
+        Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && !HasFaultedCall ? [RequestGaps.NoCalls] : _gaps,
         Generated = [.. _generated],
     };
+
+    private bool HasFaultedCall => Tried.Any(static trial => trial.Kind is not SlowTaskTrial);
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 

@@ -34,7 +34,9 @@ internal sealed class BackgroundWork(RequestRun run)
     public void Prepare()
     {
         run.Calls.DefaultOwner = CallOwners.Background;
+        run.Calls.FirstOpenOwner = run.NewOwner();
         run.Calls.Begin();
+        run.Errors.Clear();
         if (run.Settling == TimeSpan.Zero)
         {
             run.Settling = MeasureSettling();
@@ -50,6 +52,8 @@ internal sealed class BackgroundWork(RequestRun run)
         {
             FindIdleChanges();
         }
+
+        run.Errors.IgnoreRepeated();
     }
 
     /// <summary>Screening omits the long wait if the first execution has shown that it changes nothing.</summary>
@@ -161,6 +165,7 @@ internal sealed class BackgroundWork(RequestRun run)
         AwaitQuiet();
         RequestOutcome idle = run.Observe(RequestOutcome.Returned, step: 0);
         run.IdleChanges = Caller.Unsimulated(() => IdleChange.In(idle));
+        run.Polls = Caller.Unsimulated(() => idle.Calls.Select(static call => call.Name).Distinct().ToArray());
     }
 
     // A buffer makes no call while it is empty, so the survey has not seen its period.

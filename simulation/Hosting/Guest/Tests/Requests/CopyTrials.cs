@@ -2,7 +2,6 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Requests.Trials.Caches;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -32,7 +31,11 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         }
 
         run.Trials.Add(trial.Kind is CachedReadTrial ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
-        if (run.Plan.Waits)
+        if (trial.FurtherRequest != FurtherRequest.None)
+        {
+            run.Trials[^1] = new FurtherRequests(run, copies).Complete(run.Trials[^1]);
+        }
+        else if (run.Plan.Waits)
         {
             new Convergence(run, copies).Await();
         }
@@ -54,8 +57,12 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         run.Calls.Begin();
         run.Errors.Clear();
         run.Resources.Mark();
-        bool mayEndWorker = trial.IsBackground || trial.Kind.ReplacesHost;
-        string[] workers = mayEndWorker && !copies.HasHostStopped ? copies.Hosts.Workers(haveEnded: false) : [];
+        if (trial.Kind.ReplacesHost && !copies.HasHostStopped)
+        {
+            // A host can list its workers only before its stop.
+            _ = copies.Hosts.Workers(haveEnded: false);
+        }
+
         TrialResult result = run.Arm(trial) is { } fault ? ExecuteWith(fault, trial) : ExecuteReference(trial);
         if (copies.Hosts.HasFailed)
         {
@@ -67,7 +74,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             return result;
         }
 
-        return result with { Leak = FindLeak(), EndedWorker = Ended(workers, result) };
+        return result with { Leak = FindLeak() };
     }
 
     private TrialResult ExecuteWith(ArmedFault fault, RequestTrial trial)
@@ -79,9 +86,17 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     private TrialResult ExecuteReference(RequestTrial trial)
     {
         bool isReversed = trial.Kind == Reference.PartnerFirst;
-        RequestOutcome first = copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
+        RequestOutcome first = run.References is [] && run.Plan is { Trial: null, IsHandler: false }
+            ? CompleteFirstReference(trial)
+            : copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
         bool hasSecond = trial.Kind != Reference.Once && Statuses.IsSuccess(first.Status);
         return new(trial, first) { Second = hasSecond ? copies.Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null };
+    }
+
+    private RequestOutcome CompleteFirstReference(RequestTrial trial)
+    {
+        using var unawaited = new UnawaitedWork(run, holds: false);
+        return copies.Complete(trial, CallOwners.Request) with { HasUnawaitedWork = unawaited.Exists };
     }
 
     private string? FindLeak()
@@ -92,13 +107,5 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         }
 
         return run.Resources.FindSurplus();
-    }
-
-    // Another worker may have a single job, and end by itself.
-    private string? Ended(string[] workers, TrialResult result)
-    {
-        IReadOnlyList<SourceFrame> stack = result.First.FaultedCall?.Stack ?? [];
-        string[] ended = workers is [] ? [] : Array.FindAll(copies.Hosts.Workers(haveEnded: true), worker => workers.Contains(worker));
-        return Array.Find(ended, worker => stack.Any(frame => frame.Method.Contains(worker, StringComparison.Ordinal)));
     }
 }

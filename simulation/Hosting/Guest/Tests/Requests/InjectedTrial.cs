@@ -43,14 +43,19 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private bool IsInjected => fault.IsInjected || trial.Call is [];
 
+    private bool HoldsTasks => trial.Kind is HeldCallTrial { HoldsTasks: true };
+
     public TrialResult Execute()
     {
         long step = run.World.Scheduler.Steps;
         fault.Injected += OnInjected;
-        _request = copies.SendAsync(trial, CallOwners.Request, _cancellation.Token);
-        if (trial.Kind is HeldCallTrial kind)
+        using (HoldsTasks ? new UnawaitedWork(run, holds: true) : null)
         {
-            HoldCall(kind);
+            _request = copies.SendAsync(trial, CallOwners.Request, _cancellation.Token);
+            if (trial.Kind is HeldCallTrial kind)
+            {
+                HoldCall(kind);
+            }
         }
 
         int? otherStatus = _other is null ? null : copies.StatusOf(_other);
@@ -155,6 +160,12 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     // Background work, or a task that the request has started, may meet the fault only after the answer.
     private void AwaitLateFault(int status)
     {
+        // A task may begin with a long delay.
+        if (HoldsTasks)
+        {
+            copies.Background.Skip(TimeSpan.FromMinutes(1));
+        }
+
         MachineFaultKind? kind = trial.Kind.Fault;
         bool mayOutlastAnswer = kind == MachineFaultKind.TransientError && Statuses.IsSuccess(status);
         bool failsInBackground = trial.IsBackground && kind != MachineFaultKind.Hold;

@@ -57,7 +57,9 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     {
         RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
         ApplicationHost host = owner == CallOwners.Other && trial.Kind.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
-        return send(host == Hosts.Original ? null : host.Parts, partner, Enter, cancellation);
+        Task<WebAnswer>? answer = null;
+        run.Errors.AddRequest(() => answer is { IsCompleted: true });
+        return answer = send(host == Hosts.Original ? null : host.Parts, partner, Enter, cancellation);
 
         void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
     }
@@ -99,6 +101,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
             OtherStatus = otherStatus,
             HasHostStopped = hasStopped,
             Errors = [.. errors.OfType<RequestError>()],
+            LateErrors = Statuses.IsSuccess(status) ? run.Errors.AfterAnswer() : [],
             Calls = [.. outcome.Calls.Skip(earlierCalls)],
         };
     }

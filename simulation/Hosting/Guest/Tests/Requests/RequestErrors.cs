@@ -12,18 +12,21 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 
 /// <summary>
 /// Finds the exception that has failed a request. Applications turn exceptions into answers in many ways, so it takes the last one of the
-/// request that has passed the user's code.
+/// request that has passed the user's code. It also finds those after the answer, which no client sees.
 /// </summary>
 internal sealed class RequestErrors
 {
     private const int KeptMax = 256;
 
     private readonly HostedProcess _process;
-    private readonly List<(Exception Exception, int Owner)> _thrown = [];
+    private readonly ApplicationCode _code;
+    private readonly List<Thrown> _thrown = [];
+    private readonly List<Func<bool>> _answers = [];
+    private (Type Type, MethodBase? Method)[] _ofIdleHost = [];
 
-    public RequestErrors(HostedProcess process, AsyncLocal<int> owner)
+    public RequestErrors(HostedProcess process, AsyncLocal<int> owner, ApplicationCode code)
     {
-        _process = process;
+        (_process, _code) = (process, code);
         process.Observer!.Called += (call, subject) =>
         {
             if (call is ThreadCall.CreateException or ThreadCall.Rethrow)
@@ -33,7 +36,30 @@ internal sealed class RequestErrors
         };
     }
 
-    public void Clear() => _thrown.Clear();
+    /// <summary>Whether requests have been sent since <see cref="Clear"/>, and all have their answers.</summary>
+    public bool IsAfterAnswer => _answers is not [] && _answers.TrueForAll(static isAnswered => isAnswered());
+
+    public void Clear()
+    {
+        _thrown.Clear();
+        _answers.Clear();
+    }
+
+    public void AddRequest(Func<bool> isAnswered) => _answers.Add(isAnswered);
+
+    /// <summary>Call while the host is idle. What it has thrown several times since <see cref="Clear"/> is caused by no request.</summary>
+    public void IgnoreRepeated() => _ofIdleHost = _thrown is [] ? [] : Caller.Unsimulated(() =>
+        _thrown.CountBy(one => KindOf(one.Exception)).Where(static kind => kind.Value > 1).Select(static kind => kind.Key).ToArray());
+
+    /// <summary>See <see cref="RequestOutcome.LateErrors"/>. Libraries throw and catch such exceptions among themselves too.</summary>
+    public RequestError[] AfterAnswer() => !_thrown.Exists(static one => one.IsLate) ? [] : Caller.Unsimulated<RequestError[]>(() =>
+    [
+        .. _thrown.Where(static one => one.IsLate).Select(static one => one.Exception)
+            .Where(exception => IsInvalidUse(exception) || exception is ObjectDisposedException or NullReferenceException)
+            .DistinctBy(KindOf)
+            .Where(exception => KindOf(exception) is { Method: not null } kind && !_ofIdleHost.Contains(kind))
+            .Select(Describe),
+    ]);
 
     public RequestError? Of(int owner) => Last(one => one.Owner == owner && MethodsIn(one.Exception).Any(_process.OwnCode.Contains));
 
@@ -48,6 +74,23 @@ internal sealed class RequestErrors
     private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
 
+    // The compiler wraps each async method in a catch of Exception.
+    private static bool IsCaughtByType(Exception exception) =>
+        (MethodsIn(exception).LastOrDefault()?.GetMethodBody()?.ExceptionHandlingClauses ?? [])
+            .Where(static clause => clause.Flags == ExceptionHandlingClauseOptions.Clause)
+            .Any(clause => clause.CatchType!.IsSubclassOf(typeof(Exception)) && clause.CatchType.IsInstanceOfType(exception));
+
+    private static bool IsOfSignal(Exception exception) => MethodsIn(exception)
+        .TakeWhile(static method => method.Module == typeof(object).Module)
+        .Any(static method => method.DeclaringType?.Namespace == typeof(Timer).Namespace);
+
+    /// <summary>Returns its type, and the innermost method of the application that it has reached.</summary>
+    private (Type Type, MethodBase? Method) KindOf(Exception exception) => (
+        exception.GetType(),
+        MethodsIn(exception).FirstOrDefault(method => method.DeclaringType is { } type && _code.IsOfApplication(type)));
+
+    private bool IsInvalidUse(Exception cause) => cause is InvalidOperationException && !_process.OwnCode.Contains(cause.TargetSite);
+
     private RequestError Describe(Exception exception)
     {
         TestFailure failure = TestFailureText.Of(exception, omitsPackages: true);
@@ -56,7 +99,10 @@ internal sealed class RequestErrors
         {
             Frames = failure.Frames,
             IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()),
-            IsInvalidUse = exception.GetBaseException() is InvalidOperationException cause && !_process.OwnCode.Contains(cause.TargetSite),
+            IsInvalidUse = IsInvalidUse(exception.GetBaseException()),
+            IsOfDisposedObject = exception is ObjectDisposedException,
+            IsOfSignal = IsOfSignal(exception),
+            IsCaughtByType = IsCaughtByType(exception),
         };
     }
 
@@ -68,9 +114,11 @@ internal sealed class RequestErrors
             _thrown.RemoveAt(0);
         }
 
-        _thrown.Add((exception, owner));
+        _thrown.Add(new(exception, owner, IsAfterAnswer));
     }
 
-    private RequestError? Last(Predicate<(Exception Exception, int Owner)> matches) =>
-        Caller.Unsimulated(() => _thrown.FindLast(matches).Exception is { } exception ? Describe(exception) : null);
+    private RequestError? Last(Predicate<Thrown> matches) =>
+        Caller.Unsimulated(() => _thrown.FindLast(matches) is { } last ? Describe(last.Exception) : null);
+
+    private sealed record Thrown(Exception Exception, int Owner, bool IsLate);
 }

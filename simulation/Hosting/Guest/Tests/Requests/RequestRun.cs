@@ -40,7 +40,7 @@ internal sealed class RequestRun
         Hosts = new ApplicationHosts(Calls, Code.IsOfApplication);
         Statics = new StaticState(Calls, Code.IsOfApplication);
         Resources = new HeldResources(Calls);
-        Errors = new RequestErrors(session.Process, Calls.Owner);
+        Errors = new RequestErrors(session.Process, Calls.Owner, Code);
         session.Began += test => (_test, _counts) = (test, test == _test ? _counts : default);
     }
 
@@ -86,6 +86,9 @@ internal sealed class RequestRun
     public HostSurvey? Survey { get; set; }
 
     public IReadOnlyList<IdleChange> IdleChanges { get; set; } = [];
+
+    /// <summary>See <see cref="RequestOutcome.Polls"/>.</summary>
+    public IReadOnlyList<string> Polls { get; set; } = [];
 
     public CoverageGap? Obstacle { get; set; }
 
@@ -182,6 +185,7 @@ internal sealed class RequestRun
             SkippedTransaction = _fakes.Guard is null ? FindSkippedTransaction() : null,
             Fake = _fakes.Latest,
             SkipsPipeline = SkipsPipeline,
+            Polls = Polls,
             Calls = calls,
             Effects = [.. Caller.Unsimulated(() => CallWatch.EffectsOf([.. calls]))],
             Rows = Rows.Changes(),
@@ -204,7 +208,8 @@ internal sealed class RequestRun
     // The trial of the plan has hung the test or crashed the process.
     private TestRunResult AddUnfinishedTrial(TestRunResult result)
     {
-        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && _armed.Fault is { IsInjected: true }
+        bool isInjected = _armed.Fault is { } fault && (fault.IsInjected || Plan.Trial?.Call is []);
+        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && isInjected
             && result is { Verdict: TestVerdict.Hung } or { Verdict: TestVerdict.Failed, ExceptionType: not null })
         {
             RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)

@@ -19,6 +19,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     // A timestamp with whole seconds must differ between two references.
     private static readonly TimeSpan ReferencePause = TimeSpan.FromSeconds(1);
 
+    private readonly FurtherRequests _further = new(run, copies);
     private bool _isDamaged;
 
     private bool Repeats => run.References.TrueForAll(usual =>
@@ -82,7 +83,10 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
                 continue;
             }
 
-            TrialResult result = Try(next);
+            TrialResult result = trials.Execute(next);
+            TrialResult? standstill = _further.FindStandstill(result);
+            CleanUp(result);
+            _isDamaged |= standstill is { IsInjected: true } || copies.HasHostStopped;
 
             // The token of the request may have expired, or an earlier trial may have left a lock in a cache.
             if (IsRefusedWithoutFault(result))
@@ -90,7 +94,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
                 return;
             }
 
-            run.Trials.Add(result);
+            run.Trials.AddRange(standstill is null ? [result] : [result, standstill]);
             run.Remaining.RemoveAt(0);
         }
     }
@@ -228,18 +232,23 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     private TrialResult Try(RequestTrial trial)
     {
         TrialResult result = trials.Execute(trial);
+        CleanUp(result);
+        return result;
+    }
+
+    /// <summary>Restores the rows, unless the trial has damaged the process.</summary>
+    private void CleanUp(TrialResult result)
+    {
         bool staysBroken = Repeats
             && result is { IsInjected: true, First.Rows: [], Second: { } again } && !Statuses.IsSuccess(again.Status);
 
         // A lock of a crashed host may remain in a cache.
-        staysBroken |= trial.Kind.ReplacesHost && result.Second is { } retry && !Statuses.IsSuccess(retry.Status);
-        bool isWorn = result.EndedWorker is not null || copies.Hosts.HasFailed || copies.Hosts.Starts >= HostsMax;
+        staysBroken |= result.Trial.Kind.ReplacesHost && result.Second is { } retry && !Statuses.IsSuccess(retry.Status);
+        bool isWorn = copies.Hosts.HasFailed || copies.Hosts.Starts >= HostsMax;
         _isDamaged = result.First.IsFatal || result.Second is { IsFatal: true } || staysBroken || isWorn || !run.Rows.Restore();
         if (!_isDamaged && run.Calls.IsBusy)
         {
             copies.Background.AwaitQuiet();
         }
-
-        return result;
     }
 }

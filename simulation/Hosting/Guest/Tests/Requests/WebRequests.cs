@@ -97,7 +97,7 @@ internal sealed class WebRequests(RequestRun run)
     {
         var copies = new RequestCopies(run, SendAsync, arrival.HostStopping);
         TrialResult? result = new CopyTrials(run, copies).ExecutePlan();
-        bool isAsTestExpects = !run.Plan.Waits
+        bool isAsTestExpects = run.Plan is { Waits: false, Trial.FurtherRequest: FurtherRequest.None }
             && result is { Second: null, Trial.Kind.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
             && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested && run.Session.IsInTest;
         return isAsTestExpects ? copies.LatestAnswer : null;

@@ -1,0 +1,56 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// A request has succeeded, and work that outlives it then meets a disposed object, such as the request's <c>DbContext</c>. No client sees
+/// that exception, whether the work logs it, swallows it or leaves it in its task.
+/// </summary>
+internal sealed class LateUse : RequestRule
+{
+    public override string Name => "late-use";
+
+    public override string Claim => "Work that outlives its request uses nothing that has ended with it.";
+
+    public override string Predicate => "fails after its answer";
+
+    public override string Repair =>
+        "Await the work. Or copy the values that it needs before the answer, and give it a scope of its own from IServiceScopeFactory.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new ExpectedDisposal()];
+
+    public override Breach? Check(Evidence evidence)
+    {
+        // A host that stops disposes everything: see UncleanStop.
+        if (evidence.Kind.StartsHost || evidence.Trial.First.LateErrors.FirstOrDefault(error => Counts(error, evidence)) is not { } late)
+        {
+            return null;
+        }
+
+        string when = IsUsual(late, evidence) ? "This happens afterwards, even without a fault:" : "This happens afterwards:";
+        return new Breach(Harm.LateException)
+        {
+            Observation = $"The request has succeeded. {when}",
+            Exception = late,
+            SharedCause = $"{Name} {late.Signature}",
+        };
+    }
+
+    private static bool Counts(RequestError error, Evidence evidence)
+    {
+        // One trial reports what always happens. In the others, it would hide the rules that follow this one.
+        if (IsUsual(error, evidence))
+        {
+            return error.IsOfDisposedObject && evidence.Kind is SlowTaskTrial;
+        }
+
+        // Not all that has ended says so: IHttpContextAccessor returns null, for example. If no call has failed, the delay is the cause.
+        return error.IsOfDisposedObject || evidence.Kind is DelayTrial or SlowTaskTrial;
+    }
+
+    private static bool IsUsual(RequestError error, Evidence evidence) =>
+        evidence.Expected.Includes(usual => usual.LateErrors.Any(one => one.Signature == error.Signature));
+}
