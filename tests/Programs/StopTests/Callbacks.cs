@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using System.Threading.Tasks.Dataflow;
 using Xunit;
 
 namespace StopTests;
 
-/// <summary>Each stop returns before the queued work has begun, which then invokes a delegate.</summary>
+/// <summary>Stops that return before their work invokes a delegate.</summary>
 public sealed class Callbacks
 {
     private readonly List<string> _lines = [];
@@ -22,6 +23,24 @@ public sealed class Callbacks
     {
         int delivered = 0;
         return new Notifier { Deliver = item => delivered += item }.Start(delay: 0).StopAsync();
+    }
+
+    [Fact]
+    public async Task Callback_that_is_under_way()
+    {
+        var courier = new Courier(item => _lines.Add($"{item}"));
+        courier.Send(1);
+        await Task.Delay(100);
+        await courier.StopAsync();
+    }
+
+    [Fact]
+    public async Task Work_that_a_package_runs()
+    {
+        var pipeline = new Pipeline();
+        pipeline.Post(1);
+        await Task.Delay(1000);
+        await pipeline.CloseAsync();
     }
 
     [Fact]
@@ -52,6 +71,34 @@ internal sealed class Notifier
     }
 
     public Task StopAsync() => Task.FromResult(Log);
+}
+
+/// <summary>Checks its token, but its stop does not wait for a delivery that has passed that check.</summary>
+internal sealed class Courier(Action<int> deliver)
+{
+    private readonly CancellationTokenSource _stop = new();
+
+    public void Send(int item) => _ = Task.Run(() => deliver(item), _stop.Token);
+
+    public Task StopAsync() => _stop.CancelAsync();
+}
+
+/// <summary>Has no task, thread or timer of its own.</summary>
+internal sealed class Pipeline
+{
+    private readonly TransformBlock<int, int> _delay = new(static item => Task.Delay(200).ContinueWith(_ => item, TaskScheduler.Default));
+    private int _sum;
+
+    public Pipeline() =>
+        _delay.LinkTo(new ActionBlock<int>(item => _sum += item), new DataflowLinkOptions { PropagateCompletion = true });
+
+    public void Post(int item) => _delay.Post(item);
+
+    public Task CloseAsync()
+    {
+        _delay.Complete();
+        return Task.CompletedTask;
+    }
 }
 
 internal sealed class JoinableNotifier(Action done)

@@ -43,6 +43,9 @@ public sealed class Cases
     public void Forgotten_child() => new Session(disposesChild: false).Dispose();
 
     [Fact]
+    public void Forgotten_child_of_a_base_class() => new ControlLine().Close();
+
+    [Fact]
     public void Disposed_child() => new Session(disposesChild: true).Dispose();
 
     [Fact]

@@ -73,6 +73,17 @@ internal sealed class Session(bool disposesChild) : IDisposable
     public void Dispose() => (disposesChild ? _heartbeat : null)?.Dispose();
 }
 
+internal abstract class Line
+{
+    private readonly Heartbeat _heartbeat = new();
+
+    public override string ToString() => $"{_heartbeat}";
+
+    public void Close() => GC.KeepAlive(this);
+}
+
+internal sealed class ControlLine : Line;
+
 internal sealed class Connection : IAsyncDisposable
 {
     private MemoryStream? _stream;

@@ -10,6 +10,9 @@ public sealed class Timeouts
     public Task Task_that_never_begins() => UseAsync(new Pump(), static pump => pump.Start());
 
     [Fact]
+    public Task Part_of_a_facade() => UseAsync(new Station(), static station => station.Start());
+
+    [Fact]
     public Task Thread_that_is_not_woken() => UseAsync(new Drain(), static drain => drain.Start());
 
     [Fact]
@@ -60,6 +63,15 @@ internal sealed class Pump : IDisposable
         await Task.Delay(Timeout.Infinite, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _ended.Set();
     }
+}
+
+internal sealed class Station : IDisposable
+{
+    private readonly Pump _pump = new();
+
+    public void Start() => _pump.Start();
+
+    public void Dispose() => _pump.Dispose();
 }
 
 internal sealed class Drain : IDisposable

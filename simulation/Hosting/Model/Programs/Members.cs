@@ -21,6 +21,11 @@ internal static class Members
         return owner;
     }
 
+    /// <summary>Returns the instance fields of a type and of its base types, in a fixed order.</summary>
+    public static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null ? []
+        : type.GetFields(OfInstance | BindingFlags.DeclaredOnly).OrderBy(static field => field.MetadataToken)
+            .Concat(FieldsOf(type.BaseType));
+
     /// <summary>Whether the type of the object, or one of its base types, has this full name.</summary>
     public static bool Is(object? value, string typeName)
     {

@@ -13,12 +13,16 @@ internal sealed class EarlyStop
     // Long enough for the stop to begin, and shorter than any timer.
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(0.5);
 
+    // The end of a package's tasks is not seen, so they get a fixed time to run the object's code.
+    private static readonly TimeSpan PackageTime = TimeSpan.FromSeconds(10);
+
     private readonly TestSession _session;
     private readonly StopMoment _moment;
     private readonly OwnerCalls _calls;
     private readonly StopReview _review;
     private HostedThread? _thread;
     private object? _target;
+    private bool _hasHeldCallback;
     private object?[] _arguments = [];
 
     public EarlyStop(TestSession session, StopMoment moment, OwnerCalls calls, StopReview review)
@@ -55,8 +59,17 @@ internal sealed class EarlyStop
         // block that work too, so the call throws instead.
         if (_target is not null && (isStop || Caller.Unsimulated(IsCalledByTest)))
         {
-            _review.HasRefusedCall |= !isStop;
             throw new OperationCanceledException("The simulator has already stopped this object.");
+        }
+    }
+
+    /// <summary>Holds the work before the callback that has made the stop due, as if its thread were preempted there.</summary>
+    public void OnCallback(WorkOwner owner)
+    {
+        if (!_hasHeldCallback && owner.Number == _moment.Owner && owner.IsCallback(_moment.Wait))
+        {
+            _hasHeldCallback = true;
+            Caller.Threads.Suspend(HeadStart);
         }
     }
 
@@ -81,7 +94,7 @@ internal sealed class EarlyStop
     {
         Start(Stop);
         _session.Process.WaitUntil(() => _thread is not null, "its stop to begin");
-        _review.AwaitWork();
+        _review.AwaitWork(timeMin: Owner is { LatestWork: null, HasWorkingPart: false } ? PackageTime : TimeSpan.Zero);
         _session.Abandon();
     }
 

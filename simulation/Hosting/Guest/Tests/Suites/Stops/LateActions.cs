@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
@@ -126,8 +127,14 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
         switch (call)
         {
             case ThreadCall.CallBack when isLate:
-            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.WriteCollection when origin.CallbackThread == self:
                 OnEffect(origin, Callback);
+                break;
+            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.WriteCollection when origin.CallbackThread == self:
+                if (isLate || Caller.Unsimulated(() => IsInCodeOfUser(origin.Owner)))
+                {
+                    OnEffect(origin, Callback);
+                }
+
                 break;
             case ThreadCall.CallBack:
             case ThreadCall.PassText when isLate:
@@ -138,6 +145,11 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
                 break;
         }
     }
+
+    // A library also invokes delegates of its own, as to release a lock. Their changes count like those of any of its methods.
+    private bool IsInCodeOfUser(WorkOwner? owner) => owner is null or { IsHost: true }
+        || BlockedThreads.MethodsIn(new StackTrace()).FirstOrDefault(own.Contains) is not { } changing
+        || changing.Module != owner.Type.Module || changing.Module == process.Tests?.Assembly!.ManifestModule;
 
     private StopStep StepOf(StartedWork work, string action, string? place) =>
         new(World.Now, $"{work.Name} {action}", place ?? _text.AwaitOf(work.Handle));
@@ -189,14 +201,16 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
             }
 
             StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
-            bool isInOwner = stack.GetFrames().Any(frame => stop.Owner.HasCodeOf(frame.GetMethod()?.DeclaringType));
+            MethodBase? ofOwner = BlockedThreads.MethodsIn(stack).LastOrDefault(method => stop.Owner.HasCodeOf(method.DeclaringType));
             if (stop.Owner.IsHost)
             {
                 outermost ??= Array.Find(stop.Left, one => one.IsTimer && one.Call.Origin == origin && stop.Owner.HasCodeOf(one));
                 return outermost?.HostCall is null ? null : outermost;
             }
 
-            return outermost ?? (isInOwner ? stop.Owner.LatestWork : null);
+            // A package may run the object's code on a task of its own, as Rx and Dataflow do.
+            return outermost ?? (ofOwner is null ? null
+                : stop.Owner.LatestWork ?? new StartedWork(Task.CompletedTask, ofOwner, origin) { At = origin.At });
         }
     }
 }

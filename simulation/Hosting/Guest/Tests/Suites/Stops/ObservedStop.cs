@@ -201,7 +201,11 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
             ? ofHost.Owner.Number : null;
         for (int wait = 1; wait <= _waits && CheckLimits.WaitsOfOwner.Allows(wait, NotedGaps.Add); wait++)
         {
-            yield return asInTest with { Wait = wait, Host = host };
+            // Nearly every synchronous stop leaves a callback that has begun, so that is not worth a run.
+            if (IsAwaited || !owner.IsCallback(wait))
+            {
+                yield return asInTest with { Wait = wait, Host = host };
+            }
         }
 
         // A disposal must tolerate further calls, and a host may be stopped both by its lifetime and by its user.

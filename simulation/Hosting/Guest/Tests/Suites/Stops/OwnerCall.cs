@@ -17,6 +17,8 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>Its position among all calls of the run.</summary>
     public long Number => number;
 
+    public TimeSpan At { get; set; }
+
     public OwnerCall? Caller { get; } = caller?._depth < DepthMax ? caller : null;
 
     /// <summary>Null after the method has ended, so that the object can be collected.</summary>
@@ -62,6 +64,9 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>The completed call whose work still runs. Until a call completes, its work is that of its caller.</summary>
     public OwnerCall? Origin => HandsWorkOver ? null : IsPending ? Caller?.Origin : this;
 
+    /// <summary>The call that a test or a host has made, and that has led to this one.</summary>
+    public OwnerCall Outermost => Caller is { IsOfHost: false } ? Caller.Outermost : this;
+
     public bool IsWithin(WorkOwner owner) => Owner == owner || Caller?.IsWithin(owner) == true;
 
     public bool IsPartOf(OwnerCall outer) => this == outer || Caller?.IsPartOf(outer) == true;
@@ -75,9 +80,21 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
             return;
         }
 
-        if (Origin is { IsOfHost: false } origin)
+        OwnerCall nearest = Origin is { IsOfHost: false } origin ? origin : this;
+        nearest.Count(place);
+
+        // Only the outermost object is stopped early. It then stops the others.
+        if (Outermost.Owner != nearest.Owner)
         {
-            origin.Owner?.OnWait(place);
+            Outermost.Count(place);
+        }
+    }
+
+    private void Count(string place)
+    {
+        if (Origin == this)
+        {
+            Owner?.OnWait(place);
         }
         else if (!_hasWaited)
         {

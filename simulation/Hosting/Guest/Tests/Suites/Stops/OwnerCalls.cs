@@ -43,7 +43,7 @@ internal sealed class OwnerCalls(AsyncLocal<object?> singleton, WorkLedger ledge
 
     /// <summary>See <see cref="ObservedStop.Children"/>.</summary>
     public WorkOwner[] ChildrenOf(WorkOwner owner, object target) => owner.Parts is [] ? [] : Caller.Unsimulated(() =>
-        owner.Type.GetFields(Members.OfInstance).Where(field => owner.Parts.Exists(field.FieldType.IsAssignableFrom))
+        Members.FieldsOf(owner.Type).Where(field => owner.Parts.Exists(field.FieldType.IsAssignableFrom))
             .Select(field => field.GetValue(target)).OfType<object>().Select(Find).OfType<WorkOwner>().ToArray());
 
     /// <summary>Returns null unless the call comes from outside the object.</summary>

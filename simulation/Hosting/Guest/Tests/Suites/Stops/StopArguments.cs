@@ -49,17 +49,13 @@ internal sealed class StopArguments(object owner)
         }
 
         object value = RuntimeHelpers.GetUninitializedObject(type);
-        foreach ((FieldInfo field, object? part) in FieldsOf(type).Zip(parts).Where(static pair => pair.Second is not null))
+        foreach ((FieldInfo field, object? part) in Members.FieldsOf(type).Zip(parts).Where(static pair => pair.Second is not null))
         {
             field.SetValue(value, part);
         }
 
         return value;
     }
-
-    private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null ? []
-        : type.GetFields(Members.OfInstance | BindingFlags.DeclaredOnly).OrderBy(static field => field.MetadataToken)
-            .Concat(FieldsOf(type.BaseType));
 
     // Null also stands for the default of a value that means nothing in another run, such as a token or an address.
     private StopArgument? Write(object? value)
@@ -79,7 +75,7 @@ internal sealed class StopArguments(object owner)
         // The fields of an exception that has been thrown describe its stack, which a copy does not need.
         if (value is Exception)
         {
-            IEnumerable<object?> data = FieldsOf(type).Select(field => field.GetValue(value));
+            IEnumerable<object?> data = Members.FieldsOf(type).Select(field => field.GetValue(value));
             return new StopArgument(name) { Parts = [.. data.Select(one => one is IConvertible or Exception ? Write(one) : null)] };
         }
 
@@ -89,7 +85,7 @@ internal sealed class StopArguments(object owner)
             return null;
         }
 
-        IEnumerable<object?> parts = (value as Array)?.Cast<object?>() ?? FieldsOf(type).Select(field => field.GetValue(value));
+        IEnumerable<object?> parts = (value as Array)?.Cast<object?>() ?? Members.FieldsOf(type).Select(field => field.GetValue(value));
         return new StopArgument(name) { Parts = [.. parts.Take(Limit + 1).Select(Write)] };
     }
 }

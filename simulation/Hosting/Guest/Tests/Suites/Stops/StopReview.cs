@@ -27,9 +27,6 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
     /// <summary>Raised before each pause, which is no hang of the test.</summary>
     public event Action? Waiting;
 
-    /// <summary>Whether an early stop has ended the test before its own stop.</summary>
-    public bool HasRefusedCall { get; set; }
-
     public bool HasPendingStop => stops.Any(static stop => stop.IsPending);
 
     /// <summary>Whether more time could change the verdict. Call it on a thread of the program.</summary>
@@ -41,10 +38,12 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
 
     private World World => process.Machine.World;
 
-    public void AwaitWork()
+    /// <param name="timeMin">The time that passes even if no known work is left.</param>
+    public void AwaitWork(TimeSpan timeMin = default)
     {
         (TimeSpan start, long steps) = (World.Now, World.Scheduler.Steps);
-        while (IsOpen && World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? TimeLimit : BusyTimeLimit))
+        bool HasTime() => World.Now - start < (World.Scheduler.Steps - steps < StepsMax ? TimeLimit : BusyTimeLimit);
+        while ((IsOpen || World.Now - start < timeMin) && HasTime())
         {
             Waiting?.Invoke();
             Caller.Threads.Suspend(FirstPause + ((World.Now - start) / 4), () => stops is [.., { Ended: null, IsPending: false }]);
@@ -91,11 +90,10 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
         // later call of the same method has ended it.
         bool hasOtherUsers = stop.Successor?.Name == stop.Name;
         bool hadTime = _hasWaited || (isStuck && World.Now - stop.Ended > TimeLimit);
-        StartedWork? endless = hadTime && stop.IsInForce ? new WorkBlame(process, own, ledger, stop).FindEndless() : null;
         return WithTimeout(evidence, stop) with
         {
             Active = stop.Activity is var (work, action) && !hasOtherUsers ? text.Of(stop, work, action) : null,
-            Remaining = endless is null ? null : text.OfWaiting(stop, endless, BlockedThreads.Of(process)),
+            Remaining = hadTime && stop.IsInForce ? DescribeEndless(stop, text) : null,
         };
     }
 
@@ -111,6 +109,17 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
             IsTestCutShort = evidence.IsTestCutShort && (timeout.Work?.IsAlive != false || stop.Left.Any(static work => work.IsAlive)),
         };
 
+    private ObservedWork? DescribeEndless(ObservedStop stop, WorkDescriptions text)
+    {
+        if (ledger.AliveAfter(stop) is [])
+        {
+            return null;
+        }
+
+        BlockedThreads blocked = BlockedThreads.Of(process);
+        return new WorkBlame(process, own, ledger, stop).FindEndless(blocked) is { } work ? text.OfWaiting(stop, work, blocked) : null;
+    }
+
     private StopEvidence OfOverlap(StopEvidence evidence, ObservedStop stop, OwnerCall second)
     {
         if (second.HasFailed || stop.Call.HasFailed)
@@ -122,14 +131,14 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
     }
 
     // A test that passes although a stop is pending does not expect that stop to end. And if the simulator holds a test at its own stop,
-    // or has thrown an exception into it, the test may be blocked on the stack of the work.
+    // that test may be blocked on the stack of the work.
     private bool Hangs(ObservedStop stop, bool isStuck)
     {
         bool isExpectedToEnd = Moment switch
         {
             null => isStuck,
             { Peer: not PeerFault.None } => isStuck || _hasWaited,
-            _ => _hasWaited && Moment.Wait is not null && !HasRefusedCall && !stop.Owner.IsHost,
+            _ => _hasWaited && Moment.Wait is not null && !stop.Owner.IsHost,
         };
         return isExpectedToEnd && (World.Now - stop.Began >= HangTimeMin || process.Races.Deadlocked is not []);
     }

@@ -29,6 +29,7 @@ internal sealed class StopWatcher
     public StopWatcher(HostedProcess process, OwnCode own, AsyncLocal<object?> singleton)
     {
         (_process, Ledger) = (process, new WorkLedger(process, own));
+        HasMoments = process.Tests is { Run.Seed: TestRun.QuietSeed };
         _calls = new OwnerCalls(singleton, Ledger);
         _late = new LateActions(process, own, Ledger);
         _timeouts = new StopTimeouts(process, own, Ledger);
@@ -50,14 +51,14 @@ internal sealed class StopWatcher
     public TimeSpan? DelayOfNewWork => _early is null || Caller.Process is null ? null : _early.DelayOfNewWork;
 
     /// <summary>Only the quiet run lists moments, and only its variants have one.</summary>
-    private bool HasMoments => _process.Tests is { Run.Seed: TestRun.QuietSeed };
+    private bool HasMoments { get; }
 
     private TimeSpan Now => _process.Machine.World.Now;
 
     /// <summary>An object that another one stops may rely on that order, so it gets no moments.</summary>
     public StopMoment[] Moments() =>
     [
-        .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.LatestWork: not null })
+        .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.HasWorked: true })
             .DistinctBy(static stop => stop.Owner.Type.FullName)
             .SelectMany(static stop => stop.Moments())
             .TakeWhile(static (_, index) => CheckLimits.EarlyStops.Allows(index + 1, NotedGaps.Add)),
@@ -73,7 +74,8 @@ internal sealed class StopWatcher
         switch (call)
         {
             case ThreadCall.Switch or ThreadCall.SwitchInPackage:
-            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.ReadFlag when _stops.Count == 0:
+            case ThreadCall.ResetState or ThreadCall.ReadFlag when _stops.Count == 0:
+            case ThreadCall.ChangeState when _stops.Count == 0 && !HasMoments:
                 return;
             case ThreadCall.NameMethod:
                 _method = (string)subject!;
@@ -113,8 +115,8 @@ internal sealed class StopWatcher
         }
         else if (self.Initializers == 0 && _calls.Current is { } current)
         {
-            _late.OnCall(self, current, call, subject);
             NoteWork(current, call, subject, milliseconds);
+            _late.OnCall(self, current, call, subject);
         }
     }
 
@@ -216,6 +218,7 @@ internal sealed class StopWatcher
             return;
         }
 
+        call.At = Now;
         if (WorkOwner.IsAHost(target))
         {
             EnterHost(call, isStop);
@@ -353,6 +356,15 @@ internal sealed class StopWatcher
                     current.Owner.Restart();
                 }
 
+                break;
+            case ThreadCall.ChangeState when current.Origin?.Owner is { IsHost: false } worker:
+                worker.HasWorked = true;
+                break;
+            case ThreadCall.CallBack when current.Origin?.Owner is { IsHost: false } caller:
+                caller.HasWorked = true;
+                current.OnWait(WorkOwner.Callback);
+                _early?.OnCallback(current.Outermost.Owner ?? caller);
+                EndStops();
                 break;
             case ThreadCall.ChangeTimer or ThreadCall.Sleep or ThreadCall.WaitOne or ThreadCall.WaitForPulse:
                 current.OnWait($"{(int)call} {milliseconds}");

@@ -15,10 +15,11 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
     /// Returns the work that has not ended after the stop. A loop that awaits a fake of the test, or the worker of a shared queue, cannot
     /// end until that code answers, so it is not blamed. A timer or a read from a socket is preferred, because it is the most certain leak.
     /// </summary>
-    public StartedWork? FindEndless()
+    public StartedWork? FindEndless(BlockedThreads blocked)
     {
         StartedWork[] foreign = Array.FindAll(_alive, work => !stop.Owner.HasCodeOf(work) && !work.IsFunction());
         return _alive.Where(work => stop.Owner.HasCodeOf(work) && !foreign.Any(other => other.IsAwaitedByAny([work])))
+            .Where(work => blocked.StackOf(blocked.Find(work)) is not { } stack || !IsHeldByTest(stack))
             .Where(static work => AsyncFrame.AwaitedIn(work.Handle) is not Task { IsCompleted: true })
             .MinBy(work => (!IsCertainLeak(work), work.IsAwaitedByAny(_alive)));
     }

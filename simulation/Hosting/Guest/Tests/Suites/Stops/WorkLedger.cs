@@ -81,6 +81,7 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own)
         if (call.Owner is { IsHost: false } owner && owner.HasCodeOf(work))
         {
             owner.LatestWork = work;
+            call.Outermost.Owner?.HasWorkingPart |= call.Outermost.Owner != owner;
             if (!owner.Starts.Contains(call.Method))
             {
                 owner.Starts.Add(call.Method);

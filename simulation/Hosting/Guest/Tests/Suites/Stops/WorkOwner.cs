@@ -8,6 +8,9 @@ internal sealed class WorkOwner(object target, int number)
 {
     public const string Host = "Microsoft.Extensions.Hosting.Internal.Host";
 
+    /// <summary>The place of a wait for a callback, which takes time in production.</summary>
+    public const string Callback = nameof(Callback);
+
     private const int EqualWaitsMax = 2;
 
     private readonly WeakReference _target = new(target);
@@ -43,6 +46,12 @@ internal sealed class WorkOwner(object target, int number)
 
     public StartedWork? LatestWork { get; set; }
 
+    /// <summary>Whether its code has run after a call had ended: in its own work, or in that of a package.</summary>
+    public bool HasWorked { get => field || LatestWork is not null || HasWorkingPart; set; }
+
+    /// <summary>Whether one of its calls has let another object start work, as a facade does.</summary>
+    public bool HasWorkingPart { get; set; }
+
     /// <summary>The stops since its latest start.</summary>
     public List<ObservedStop> Stops { get; } = [];
 
@@ -64,6 +73,9 @@ internal sealed class WorkOwner(object target, int number)
         Stops.ForEach(static stop => stop.IsInForce = false);
         Stops.Clear();
     }
+
+    /// <summary>Whether a wait, counted from 1, is the invocation of a callback.</summary>
+    public bool IsCallback(int? wait) => _waits.ElementAtOrDefault(wait - 1 ?? -1) == Callback;
 
     public void OnWait(string place)
     {
