@@ -219,6 +219,9 @@ internal enum ThreadCall
     /// <summary>Follows <see cref="EnterStop"/> if the class offers another way to wait for its work.</summary>
     MayOnlySignal = 152,
 
+    /// <summary>A task is queued on a <see cref="TaskScheduler"/> of the program: the task.</summary>
+    ScheduleTask = 153,
+
     /// <summary>A test is about to call a method: its object. The answer is 1 if the simulator wants to see the call.</summary>
     AskService = 160,
 

@@ -16,6 +16,9 @@ public sealed class Peers
     [Fact]
     public Task Awaits_a_farewell_for_a_while() => UseAsync(new Link());
 
+    [Fact]
+    public void Wakes_its_thread_through_a_pair_of_sockets() => new SocketPoller().Dispose();
+
     private static async Task UseAsync(Link link)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -94,5 +97,34 @@ internal sealed class Link
         }
 
         _farewell.SetResult();
+    }
+}
+
+internal sealed class SocketPoller : IDisposable
+{
+    private readonly Socket _writer = new(SocketType.Stream, ProtocolType.Tcp);
+    private readonly Thread _thread;
+
+    public SocketPoller()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        _writer.Connect(listener.LocalEndpoint);
+        Socket reader = listener.AcceptSocket();
+        _thread = new Thread(() =>
+        {
+            using (reader)
+            {
+                reader.Receive(new byte[1]);
+            }
+        });
+        _thread.Start();
+    }
+
+    public void Dispose()
+    {
+        _writer.Send(new byte[1]);
+        _thread.Join();
+        _writer.Dispose();
     }
 }

@@ -21,7 +21,7 @@ internal sealed record StopEvidence(OwnerKind Owner, string Name)
     /// <summary>The work or resource that was still there after it had been given time to end.</summary>
     public ObservedWork? Remaining { get; init; }
 
-    /// <summary>Whether the stop returns a task.</summary>
+    /// <summary>Whether the stop, or one that has called it, returns a task.</summary>
     public bool IsAsynchronous { get; init; } = true;
 
     /// <summary>Whether the stop has not waited, although its class offers a way to wait for the work.</summary>

@@ -17,6 +17,9 @@ internal enum WorkState
     /// <summary>It waits for a delay that outlasts the time that the judge gives it, such as an hour.</summary>
     WaitsForLongTime,
 
+    /// <summary>It is a task that its scheduler has not begun, for example because that scheduler is disposed.</summary>
+    IsQueued,
+
     /// <summary>It is a task that was cancelled while it was queued, so none of its code has run.</summary>
     NeverBegan,
 

@@ -19,6 +19,8 @@ internal static class StopWords
             null when stop.Owner == OwnerKind.Host => (string.Empty, PassToken),
             null => (", although its work has ended", SignalAlways),
             { State: WorkState.HasFailed } work => ($", because an exception has ended {work.Name} early", SignalAlways),
+            { State: WorkState.IsQueued } work => (
+                $", because {work.Name} is queued and never begins", "Await the task before you dispose its scheduler."),
             { State: WorkState.NeverBegan } work => (
                 $", because {work.Name} was cancelled before it began",
                 "Await the task itself instead of its signal, or start it without the token."),

@@ -178,13 +178,11 @@ internal sealed class HostedProcess : MachineProgram
         _started.Add(started);
         Stops?.OnThread(started);
         Observer?.OnCreated(started);
-        if (Stops?.DelayOfNewWork is { } delay)
+        if (Stops?.EarlyStopOfCaller()?.TryHold(() => Wake(started)) != true)
         {
-            StartTimer(delay, () => Wake(started));
-            return started;
+            Wake(started);
         }
 
-        Wake(started);
         return started;
     }
 

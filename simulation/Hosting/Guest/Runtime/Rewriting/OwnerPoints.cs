@@ -29,6 +29,7 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
             Array.ForEach(marks, static mark => mark());
             Array.ForEach(surroundings, static surround => surround());
             Array.ForEach(parts, ShowCreation);
+            Array.ForEach([.. classes.SelectMany(static type => type.Methods).Where(QueuesTask)], ShowTask);
         };
     }
 
@@ -45,6 +46,10 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         Array.ForEach([.. entries.Select(PlanEntry)], static surround => surround());
         return entries is not [];
     }
+
+    // It overrides the method of TaskScheduler. The simulator sees the tasks of the thread pool without help.
+    private static bool QueuesTask(MethodDefinition method) =>
+        method is { Name: "QueueTask", IsVirtual: true, HasBody: true, Parameters: [{ ParameterType.Name: nameof(Task) }] };
 
     private static bool IsFactory(MethodDefinition method)
     {
@@ -108,6 +113,9 @@ internal sealed class OwnerPoints(ModuleDefinition module, HookType hook)
         StopKind kind = StopMethods.KindOf(method);
         return () => Surround(method, kind);
     }
+
+    private void ShowTask(MethodDefinition method) => CodeInsertion.InsertFirst(
+        method, _ => method.Body.GetILProcessor().Notify(hook, ThreadCall.ScheduleTask, Instruction.Create(OpCodes.Ldarg_1)));
 
     private void ShowCreation(TypeDefinition type)
     {

@@ -47,6 +47,7 @@ internal static unsafe class SocketHandlers
     public static int Listen(nint socket, int backlog, ref bool real)
     {
         Caller.Process?.OnListen();
+        Caller.Process?.Stops?.OnListen();
         return CallerSockets.Find(socket, ref real) is { } found ? Errno.SocketResult(found.Listen(backlog)) : CallerSockets.Missing(real);
     }
 

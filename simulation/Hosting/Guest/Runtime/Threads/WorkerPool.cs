@@ -70,13 +70,13 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 
         Pending++;
         SimulatedTask lane = NextLane();
-        if (process.Stops?.DelayOfNewWork is { } delay)
-        {
-            process.StartTimer(delay, () => lane.Post(static state => ((WorkItem)state!).Arrive(), item));
-            return;
-        }
 
-        lane.Post(static state => ((WorkItem)state!).Arrive(), item);
+        // The other items continue work that has begun.
+        bool isNewTask = work is Task { Status: TaskStatus.WaitingToRun };
+        if (!isNewTask || process.Stops?.EarlyStopOfCaller()?.TryHold(PosterOf(lane, item)) != true)
+        {
+            lane.Post(static state => ((WorkItem)state!).Arrive(), item);
+        }
     }
 
     /// <summary>For signal handlers, which the runtime gives a thread of their own. They run even if the pool is starved.</summary>
@@ -150,6 +150,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
     /// <summary>Describes the work that waits for a thread, if there is any.</summary>
     public IEnumerable<string> DescribeShortage() => _waiting == 0 ? []
         : [$"{_waiting} work items wait for a thread of the pool, which has {Busy} of at most {Size.Max.Workers}"];
+
+    private static Action PosterOf(SimulatedTask lane, WorkItem item) => () => lane.Post(static state => ((WorkItem)state!).Arrive(), item);
 
     /// <summary>Returns the task under which the latest work item waits for its start.</summary>
     private SimulatedTask NextLane()

@@ -27,8 +27,6 @@ internal sealed class BlockedThreads(IReadOnlyList<(HostedThread Thread, StackTr
             return StackOf(thread) is null ? null : thread;
         }
 
-        bool RunsWork(MethodBase method) => method.HasSameMetadataDefinitionAs(work.Code)
-            || method.DeclaringType?.HasSameMetadataDefinitionAs(work.Code) == true;
-        return work.IsTimer ? null : all.FirstOrDefault(one => MethodsIn(one.Stack).Any(RunsWork)).Thread;
+        return all.FirstOrDefault(one => MethodsIn(one.Stack).Any(work.Runs)).Thread;
     }
 }

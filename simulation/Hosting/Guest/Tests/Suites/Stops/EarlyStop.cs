@@ -13,6 +13,9 @@ internal sealed class EarlyStop
     // Long enough for the stop to begin, and shorter than any timer.
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(0.5);
 
+    // The stop waits for the end of the start, and the start may wait for the work that is held.
+    private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(20);
+
     // The end of a package's tasks is not seen, so they get a fixed time to run the object's code.
     private static readonly TimeSpan PackageTime = TimeSpan.FromSeconds(10);
 
@@ -31,11 +34,6 @@ internal sealed class EarlyStop
         session.Starting += _ => Start(Run);
         session.Finished += () => session.Process.WaitUntil(() => _target is null, "the work of a stopped object");
     }
-
-    /// <summary>Holds back the task or thread that has made the stop due, as a busy pool does. Null for all other work.</summary>
-    public TimeSpan? DelayOfNewWork =>
-        _target is null && _calls.WithNumber(_moment.Owner) is { } owner && owner.Waits >= _moment.Wait && !owner.IsHost
-        && _calls.Current?.IsWithin(owner) == true ? HeadStart : null;
 
     private WorkOwner? Owner => _calls.WithNumber(_moment.Host ?? _moment.Owner);
 
@@ -63,6 +61,22 @@ internal sealed class EarlyStop
         }
     }
 
+    /// <summary>
+    /// Holds back a task or a thread that the object starts once its stop is due, as a busy machine does. Returns false for other work.
+    /// </summary>
+    /// <param name="begin">Lets the work begin.</param>
+    public bool TryHold(Action begin)
+    {
+        bool isDue = _target is null && _calls.WithNumber(_moment.Owner) is { IsHost: false } owner && owner.Waits >= _moment.Wait
+            && _calls.Current?.IsWithin(owner) == true;
+        if (isDue)
+        {
+            Hold(begin, HoldTime);
+        }
+
+        return isDue;
+    }
+
     /// <summary>Holds the work before the callback that has made the stop due, as if its thread were preempted there.</summary>
     public void OnCallback(WorkOwner owner)
     {
@@ -76,6 +90,13 @@ internal sealed class EarlyStop
     private static bool IsToken(Type type) => type == typeof(CancellationToken);
 
     private static void Start(ThreadStart action) => new Thread(action) { Name = "stop", IsBackground = true }.UnsafeStart();
+
+    // The timers end with the machine.
+    private void Hold(Action begin, TimeSpan left)
+    {
+        bool isLast = _target is not null || left <= HeadStart;
+        _ = _session.Process.StartTimer(HeadStart, isLast ? begin : () => Hold(begin, left - HeadStart));
+    }
 
     // The object's own work also looks like a call from outside if it has suppressed its execution context. Only the stack tells them
     // apart.

@@ -44,7 +44,7 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
 
         // Cleaning up also changes fields and collections, as in "_running = false". So such actions count only after the reaction time.
         ObservedStop? stop = StopOf(origin) ?? StopOf(origin.HostCall);
-        bool isLate = World.Now - stop?.Ended > Reaction;
+        bool isLate = World.Now - stop?.Returned > Reaction;
         if (isLate && ActionOf(call, subject) is { } action)
         {
             OnEffect(origin, action);
@@ -86,7 +86,7 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
     public void OnResume(StartedWork work)
     {
         if (work.Call.Origin is { HasRaisedEvent: false, IsOfHost: false } origin && StopOf(origin) is { } stop
-            && World.Now - stop.Ended > Reaction && Caller.Unsimulated(() => IsCallback(work)))
+            && World.Now - stop.Returned > Reaction && Caller.Unsimulated(() => IsCallback(work)))
         {
             stop.Activity = (work, Caller.Unsimulated(() => StepOf(work, "continues as a callback", place: null)));
         }
@@ -118,7 +118,7 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
     // Main may act after its host has stopped, for example to flush a log after app.Run().
     private static ObservedStop? StopOf(OwnerCall? origin) => origin is null or { IsMain: true }
         ? null
-        : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null } && stop.Covers(origin));
+        : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null, Returned: not null } && stop.Covers(origin));
 
     // A delegate may deliver a result, or only write a log line. It counts as an action if it has two of three signs: it comes after the
     // reaction time, it gets more than text, and it changes something.
@@ -200,7 +200,9 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
                 return null;
             }
 
-            StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf).MinBy(one => (one.IsTimer, one.IsAwaitedByAny(alive)));
+            StartedWork[] running = Array.FindAll(alive, one => BlockedThreads.MethodsIn(stack).Any(one.Runs));
+            StartedWork? outermost = alive.Where(stop.Owner.HasCodeOf)
+                .MinBy(one => (!running.Any(inner => inner == one || inner.IsAwaitedByAny([one])), one.IsTimer, one.IsAwaitedByAny(alive)));
             MethodBase? ofOwner = BlockedThreads.MethodsIn(stack).LastOrDefault(method => stop.Owner.HasCodeOf(method.DeclaringType));
             if (stop.Owner.IsHost)
             {

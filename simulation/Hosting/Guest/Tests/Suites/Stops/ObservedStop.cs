@@ -54,6 +54,16 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Whether it takes a token or a time, and its caller has passed one without an end.</summary>
     public bool HasUnusedLimit => _takesLimit && !Limit.CanBeCanceled && !(_timeLimit >= TimeSpan.Zero);
 
+    /// <summary>The stop of another object that has called it, if any. A user relies only on the outermost stop.</summary>
+    public ObservedStop? Outer { get; init; }
+
+    /// <summary>When it and the stops that have called it had all returned; null until then.</summary>
+    public TimeSpan? Returned => Outer is null || Outer.Returned < Ended ? Ended : Outer.Returned;
+
+    /// <summary>Whether it has not waited although it can, or is part of a stop whose caller need not wait for all work.</summary>
+    public bool OnlySignals =>
+        this is { MayOnlySignal: true, HasWaited: false } or { Outer: { MayOnlySignal: true } or { OnlySignals: true } };
+
     /// <summary>Whether its class offers another way to wait for the work.</summary>
     public bool MayOnlySignal { get; set; }
 
@@ -109,6 +119,9 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         && !Left.Any(static work => work.IsAlive);
 
     public bool IsAwaited => call.Result is not null;
+
+    /// <summary>Whether it, or a stop that has called it, returns a task, and so could wait for the work.</summary>
+    public bool CanWait => IsAwaited || Outer is { CanWait: true };
 
     /// <summary>An object with both a stop and a disposal may keep some work between them.</summary>
     public bool IsFinal => !owner.IsDisposable || IsDisposal(call) || Followers.Exists(IsDisposal);

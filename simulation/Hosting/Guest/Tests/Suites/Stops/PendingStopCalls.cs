@@ -26,7 +26,7 @@ internal sealed class PendingStopCalls(List<ObservedStop> pending, OwnerCalls ca
         switch (call)
         {
             case ThreadCall.MayOnlySignal:
-                stop.MayOnlySignal |= isDirect && !stop.HasArguments;
+                stop.MayOnlySignal |= isDirect;
                 break;
             case ThreadCall.PassArguments when isDirect:
                 OnArguments(stop, (object?[])subject!);
@@ -37,6 +37,10 @@ internal sealed class PendingStopCalls(List<ObservedStop> pending, OwnerCalls ca
         }
     }
 
+    /// <summary>Returns the innermost stop that waits for a call.</summary>
+    public ObservedStop? Find(OwnerCall? call) =>
+        call is { IsPending: true } ? pending.Find(stop => stop.Call == call) ?? Find(call.Caller) : null;
+
     private void OnArguments(ObservedStop stop, object?[] arguments)
     {
         if (KeepsArguments && !stop.HasArguments)
@@ -46,8 +50,4 @@ internal sealed class PendingStopCalls(List<ObservedStop> pending, OwnerCalls ca
 
         stop.OnArguments(arguments);
     }
-
-    /// <summary>Returns the innermost stop that waits for a call.</summary>
-    private ObservedStop? Find(OwnerCall? call) =>
-        call is { IsPending: true } ? pending.Find(stop => stop.Call == call) ?? Find(call.Caller) : null;
 }

@@ -83,6 +83,10 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
     public static bool Inherits(Type? type, Type parent) =>
         type is not null && ((type.Module, type.MetadataToken) == (parent.Module, parent.MetadataToken) || Inherits(type.BaseType, parent));
 
+    /// <summary>Whether a method of a stack is the code of this task.</summary>
+    public bool Runs(MethodBase method) =>
+        handle is Task && (method.HasSameMetadataDefinitionAs(code) || method.DeclaringType?.HasSameMetadataDefinitionAs(code) == true);
+
     public bool IsCodeOf(Type? type) => Inherits(type, Class);
 
     /// <summary>Whether it is a function of a static class, which works for its caller.</summary>

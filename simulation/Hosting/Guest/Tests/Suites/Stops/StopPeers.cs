@@ -16,16 +16,33 @@ internal sealed class StopPeers(HostedProcess process, StopMoment? moment)
     private static readonly TimeSpan Lead = TimeSpan.FromMilliseconds(100);
 
     private readonly List<(TcpSocket Socket, OwnerCall User)> _used = [];
+
+    // One call that listens and then connects makes a pipe, with which a library wakes its own thread. A pipe has no peer.
+    private readonly List<TcpSocket> _pipes = [];
     private WorkOwner? _victim;
 
     /// <summary>The line of the fault in a story; null until it has occurred.</summary>
     public StopStep? Step { get; private set; }
 
+    /// <summary>The latest call that has begun to listen on a socket.</summary>
+    public OwnerCall? Listener { get; set; }
+
     public bool HasPeers(WorkOwner owner) => SocketsOf(owner) is not [];
 
-    /// <summary>Called when code sends, receives or connects. Returns false if a connection is refused.</summary>
+    /// <summary>Called when code connects, sends or receives. Returns false if a connection is refused.</summary>
     public bool OnUse(TcpSocket socket, OwnerCall user)
     {
+        if (user == Listener && !socket.IsConnected && _pipes.Count < SocketsMax)
+        {
+            _pipes.RemoveAll(static known => known.IsClosed);
+            _pipes.Add(socket);
+        }
+
+        if (IsPipe(socket))
+        {
+            return true;
+        }
+
         if (!_used.Exists(known => known.Socket == socket && known.User.Owner == user.Owner))
         {
             _used.RemoveAll(static known => known.Socket.IsClosed);
@@ -68,6 +85,9 @@ internal sealed class StopPeers(HostedProcess process, StopMoment? moment)
 
         Caller.Threads.Suspend(Lead);
     }
+
+    private bool IsPipe(TcpSocket socket) =>
+        _pipes.Exists(pipe => pipe == socket || (pipe.LocalPort, pipe.RemotePort) == (socket.RemotePort, socket.LocalPort));
 
     private TcpSocket[] SocketsOf(WorkOwner owner) =>
     [

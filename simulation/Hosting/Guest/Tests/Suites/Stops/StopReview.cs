@@ -67,8 +67,8 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
         var text = new WorkDescriptions(process, own);
         var evidence = new StopEvidence(stop.Owner.IsHost ? OwnerKind.Host : OwnerKind.Object, stop.Name)
         {
-            IsAsynchronous = stop.IsAwaited,
-            OnlySignals = stop is { MayOnlySignal: true, HasWaited: false },
+            IsAsynchronous = stop.CanWait,
+            OnlySignals = stop.OnlySignals,
             PrecedesDisposal = !stop.IsFinal,
             HasSuccessor = stop.Successor is not null,
             HasUnusedLimit = stop.HasUnusedLimit,

@@ -47,9 +47,6 @@ internal sealed class StopWatcher
     /// <summary>The fault of the peers in this run, if it has occurred.</summary>
     public StopStep? PeerStep => _peers?.Step;
 
-    /// <summary>The time for which a task or a thread that the calling thread starts must wait; usually null.</summary>
-    public TimeSpan? DelayOfNewWork => _early is null || Caller.Process is null ? null : _early.DelayOfNewWork;
-
     /// <summary>Only the quiet run lists moments, and only its variants have one.</summary>
     private bool HasMoments { get; }
 
@@ -120,6 +117,9 @@ internal sealed class StopWatcher
         }
     }
 
+    /// <summary>Returns the early stop that may hold back a task or a thread which the calling thread starts; usually null.</summary>
+    public EarlyStop? EarlyStopOfCaller() => Caller.Process is null ? null : _early;
+
     /// <summary>Called on the thread that runs the entry point of an application for a test.</summary>
     public void OnMain() => _calls.EnterMain();
 
@@ -144,6 +144,8 @@ internal sealed class StopWatcher
             _late.OnEffect(origin, action);
         }
     }
+
+    public void OnListen() => _peers?.Listener = _calls.Current;
 
     /// <summary>Called before a send, a receive or a connect. Returns false if a connection must be refused.</summary>
     public bool OnSocket(StreamSocket socket) =>
@@ -273,6 +275,7 @@ internal sealed class StopWatcher
         {
             Thread = ThreadControl.Self!,
             Stack = Ledger.Describe(),
+            Outer = _inside.Find(call.Caller) is { Owner.IsHost: false } outer ? outer : null,
             Children = _calls.ChildrenOf(owner, target),
             HasPeers = _peers?.HasPeers(owner) == true,
         });
@@ -329,7 +332,7 @@ internal sealed class StopWatcher
 
     private void NoteWork(OwnerCall current, ThreadCall call, object? subject, int milliseconds)
     {
-        if (call is ThreadCall.Resume or ThreadCall.QueueWork or ThreadCall.ChangeTimer or ThreadCall.CreatePart)
+        if (call is ThreadCall.Resume or ThreadCall.QueueWork or ThreadCall.ScheduleTask or ThreadCall.ChangeTimer or ThreadCall.CreatePart)
         {
             _calls.Retain(current);
         }
@@ -343,7 +346,7 @@ internal sealed class StopWatcher
                 Ledger.AddAsyncMethod(method, code, current);
                 current.OnWait(code.Name);
                 break;
-            case ThreadCall.QueueWork when subject is Task { Status: TaskStatus.WaitingToRun } task:
+            case ThreadCall.QueueWork or ThreadCall.ScheduleTask when subject is Task { Status: TaskStatus.WaitingToRun } task:
                 Ledger.AddTask(task, current);
                 current.OnWait(nameof(ThreadCall.QueueWork));
                 break;

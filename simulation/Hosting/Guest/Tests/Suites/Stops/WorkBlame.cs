@@ -20,6 +20,7 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
         StartedWork[] foreign = Array.FindAll(_alive, work => !stop.Owner.HasCodeOf(work) && !work.IsFunction());
         return _alive.Where(work => stop.Owner.HasCodeOf(work) && !foreign.Any(other => other.IsAwaitedByAny([work])))
             .Where(work => blocked.StackOf(blocked.Find(work)) is not { } stack || !IsHeldByTest(stack))
+            .Where(static work => work.Handle is not Task { Status: TaskStatus.WaitingToRun })
             .Where(static work => AsyncFrame.AwaitedIn(work.Handle) is not Task { IsCompleted: true })
             .MinBy(work => (!IsCertainLeak(work), work.IsAwaitedByAny(_alive)));
     }
@@ -31,8 +32,7 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
     {
         awaited = null;
         StartedWork[] within = ledger.AliveWithin(stop.Owner);
-        bool awaitsTest = within.Any(work => !work.IsTimer && IsOfTest(work.Code as Type ?? work.Code.DeclaringType));
-        if (awaitsTest || blocked.Stacks.Any(IsHeldByTest))
+        if (within.Any(IsOfTest) || blocked.Stacks.Any(IsHeldByTest))
         {
             return false;
         }
@@ -42,7 +42,7 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
 
         // If the stop waits for an event, any of the work may be meant to set it. Then the least certain cause counts.
         awaited = Array.Find(roots, IsAwaitedByStop)
-            ?? Array.Find(stop.Queued, static work => work.Handle is Task { IsCanceled: true })
+            ?? Array.Find(stop.Queued, static work => work.Handle is Task { Status: TaskStatus.Canceled or TaskStatus.WaitingToRun })
             ?? roots.MinBy(work => WorkWait.OfAwait(work, _alive).State is not (WorkState.WaitsForSignal or WorkState.WaitsForPromise));
         if (awaited is not null)
         {
@@ -50,9 +50,9 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
         }
 
         // Work that an exception has ended may have skipped its signal. But the stop may also wait for a call that the test has not
-        // awaited, such as a send.
+        // awaited, such as a send. Or a handler of the test has used up the time, and has just ended.
         awaited = Array.FindLast(stop.Found, static work => work.Handle is Task { IsCompleted: true, IsCompletedSuccessfully: false });
-        return within.All(work => work.IsTimer || work.Call.IsPartOf(stop.Call));
+        return !stop.Found.Any(IsOfTest) && within.All(work => work.IsTimer || work.Call.IsPartOf(stop.Call));
     }
 
     private bool IsCertainLeak(StartedWork work) => work.IsTimer || WorkWait.OfAwait(work, _alive).State == WorkState.WaitsForPeer;
@@ -67,6 +67,8 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
         return classes is [var innermost, ..] && IsOfTest(innermost) && classes.Any(stop.Owner.HasCodeOf);
     }
 
+    private bool IsOfTest(StartedWork work) => !work.IsTimer && IsOfTest(work.Code as Type ?? work.Code.DeclaringType);
+
     // Small samples have their classes and their tests in one module. A fake is then known by the test that has created it.
     private bool IsOfTest(Type? code)
     {
@@ -75,10 +77,15 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
             return false;
         }
 
+        // The base class of a test may come from a shared harness.
         Type type = StartedWork.ClassOf(code);
+        if (StartedWork.Inherits(tests.GetType(test.Class), type))
+        {
+            return true;
+        }
+
         Module module = tests.ManifestModule;
         bool isOfOtherModule = stop.Owner.IsHost ? stop.Owner.Fakes is not null : stop.Owner.Type.Module != module;
-        return type.Module == module
-            && (isOfOtherModule || stop.Owner.Strangers.Append(tests.GetType(test.Class)).Any(one => StartedWork.Inherits(one, type)));
+        return type.Module == module && (isOfOtherModule || stop.Owner.Strangers.Any(one => StartedWork.Inherits(one, type)));
     }
 }

@@ -100,6 +100,11 @@ internal sealed class WorkDescriptions(HostedProcess process, OwnCode own)
             return (WorkState.WaitsForTime, $"{work.Name} is still set", null);
         }
 
+        if (work.Handle is Task { Status: TaskStatus.WaitingToRun })
+        {
+            return (WorkState.IsQueued, $"{work.Name} is still queued on its TaskScheduler", null);
+        }
+
         if (work.Handle is Task { IsCompleted: true } ended)
         {
             return ended.IsCanceled && stop.Queued.Contains(work)
@@ -112,7 +117,7 @@ internal sealed class WorkDescriptions(HostedProcess process, OwnCode own)
             WorkState state = thread.IsInManagedWait ? WorkState.WaitsForSignal : WorkState.WaitsForPeer;
             StackTrace stack = blocked.StackOf(thread)!;
             MethodBase called = BlockedThreads.MethodsIn(stack).TakeWhile(method => !own.Contains(method)).Last();
-            string name = $"{StartedWork.NameOf(called.DeclaringType ?? typeof(Thread))}.{called.Name}";
+            string name = called.DeclaringType is null ? called.Name : StartedWork.NameOf(called, "task");
             return (state, $"{work.Name} is still blocked in {name}", PlaceIn(stack));
         }
 
