@@ -9,6 +9,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Guest.Tests.Suites.Stops;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
@@ -46,10 +47,13 @@ internal sealed class SimulatorErrors : IDisposable
         var violation = new Violation(ViolationClass.Harness, UnfinishedRun.SimulatorError, message, failed.Steps, failed.VirtualTime);
 
         // A campaign of tests continues after a test that it cannot simulate, but it must not pass.
-        KeyValuePair<string, long> unmet = Premises.Of(isMet: false, "the simulator itself failed in a run. Report that as its bug");
+        Exception cause = error.GetBaseException();
+        string place = MethodsOf(cause).FirstOrDefault() is { DeclaringType: not null } origin ? $" in {CallSites.NameOf(origin)}" : "";
+        KeyValuePair<string, long> unmet = Premises.Of(
+            isMet: false, $"the simulator itself failed in a run. Report that as its bug, with {cause.GetType().Name}{place}");
         return failed with
         {
-            Violation = violation.WithException(error.GetBaseException()),
+            Violation = violation.WithException(cause),
             Counters = failed.Counters.Append(unmet).ToDictionary(),
         };
     }
@@ -72,10 +76,12 @@ internal sealed class SimulatorErrors : IDisposable
         return origin is not null && !IsOnBehalfOfRuntime(exception, origin.DeclaringType?.Namespace);
     }
 
-    // Where the simulator replaces the runtime's waits, pools and loader, it throws what the runtime would.
+    // Where the simulator replaces the runtime's waits, pools and loader, it throws what the runtime would. An early stop throws on
+    // purpose, to end its test.
     private static bool IsOnBehalfOfRuntime(Exception exception, string? origin) => exception switch
     {
         OutOfMemoryException or DllNotFoundException or EntryPointNotFoundException => true,
+        OperationCanceledException when origin == typeof(EarlyStop).Namespace => true,
         NullReferenceException or IndexOutOfRangeException or InvalidCastException or KeyNotFoundException
             or InvariantViolationException => false,
         FileNotFoundException or FileLoadException or BadImageFormatException or TypeLoadException or MissingMemberException

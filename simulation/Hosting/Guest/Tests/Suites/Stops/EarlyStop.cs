@@ -10,10 +10,10 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Stops;
 /// <summary>Stops an object at a <see cref="StopMoment"/>, on threads that end with the process.</summary>
 internal sealed class EarlyStop
 {
-    // Long enough for the stop to begin, and shorter than any timer.
+    // Long enough for a stop that does not wait, and shorter than the time that work gets to notice it.
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(0.5);
 
-    // The stop waits for the end of the start, and the start may wait for the work that is held.
+    // Work is held until the stop has returned, but the start or the stop may wait for that work.
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(20);
 
     // The end of a package's tasks is not seen, so they get a fixed time to run the object's code.
@@ -57,6 +57,7 @@ internal sealed class EarlyStop
         // block that work too, so the call throws instead.
         if (_target is not null && (isStop || Caller.Unsimulated(IsCalledByTest)))
         {
+            _review.HasHarmedWork |= Caller.Unsimulated(() => IsCalledBack(owner));
             throw new OperationCanceledException("The simulator has already stopped this object.");
         }
     }
@@ -94,7 +95,7 @@ internal sealed class EarlyStop
     // The timers end with the machine.
     private void Hold(Action begin, TimeSpan left)
     {
-        bool isLast = _target is not null || left <= HeadStart;
+        bool isLast = Owner is { Stops: [{ IsPending: false }, ..] } || left <= HeadStart;
         _ = _session.Process.StartTimer(HeadStart, isLast ? begin : () => Hold(begin, left - HeadStart));
     }
 
@@ -106,6 +107,11 @@ internal sealed class EarlyStop
         return new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.DeclaringType)
             .Any(type => (type?.DeclaringType ?? type)?.IsAssignableFrom(test) == true);
     }
+
+    // The innermost frames of the object are those of the refused call. Further ones belong to its work, which gets the exception.
+    private static bool IsCalledBack(WorkOwner owner) =>
+        BlockedThreads.MethodsIn(new StackTrace()).Select(method => owner.HasCodeOf(method.DeclaringType))
+            .SkipWhile(static isOfOwner => !isOfOwner).SkipWhile(static isOfOwner => isOfOwner).Contains(true);
 
     // Many objects are not thread-safe, so the stop waits until no other call, such as SendAsync, is pending.
     private bool IsDue() =>

@@ -27,6 +27,9 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
     /// <summary>Raised before each pause, which is no hang of the test.</summary>
     public event Action? Waiting;
 
+    /// <summary>Whether an early stop has thrown an exception into the work, which may be why the stop then waits in vain.</summary>
+    public bool HasHarmedWork { get; set; }
+
     public bool HasPendingStop => stops.Any(static stop => stop.IsPending);
 
     /// <summary>Whether more time could change the verdict. Call it on a thread of the program.</summary>
@@ -76,6 +79,11 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
             Peer = Moment?.Peer ?? PeerFault.None,
             Steps = text.StepsOf(stop),
         };
+        if (HasHarmedWork && (stop.IsPending || stop.Timeout is not null))
+        {
+            return evidence;
+        }
+
         if (stop.Second is { } second)
         {
             return OfOverlap(evidence, stop, second);
