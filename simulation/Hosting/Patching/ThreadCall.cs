@@ -210,7 +210,7 @@ internal enum ThreadCall
     /// <summary>The request pipeline of a host is created, or begins a request: the pipeline.</summary>
     EnterPipeline = 142,
 
-    /// <summary>In place of <see cref="CallBack"/>, if the delegate gets only text, as that of a log does.</summary>
+    /// <summary>In place of <see cref="CallBack"/>, if the delegate gets only text, as that of a log does: maybe the delegate.</summary>
     PassText = 150,
 
     /// <summary>After the delegate of <see cref="CallBack"/> or <see cref="PassText"/> has returned.</summary>
@@ -221,6 +221,9 @@ internal enum ThreadCall
 
     /// <summary>A task is queued on a <see cref="TaskScheduler"/> of the program: the task.</summary>
     ScheduleTask = 153,
+
+    /// <summary>Before a method of another module gets one text and returns nothing, as <c>Console.WriteLine</c> does.</summary>
+    WriteText = 154,
 
     /// <summary>A test is about to call a method: its object. The answer is 1 if the simulator wants to see the call.</summary>
     AskService = 160,

@@ -26,7 +26,7 @@ public sealed class StopCheckTests(PatchingFixture fixture)
         TestFinding early = report.Findings.Single(static found => found.Test == "Workers.Leaky.Lease_is_acquired");
         Assert.Matches(@"(?s)earlier than in the test.*changes `_renewals` +Lease\.cs:29", early.Result.Message);
         TestFinding gone = report.Findings.Single(static found => found.Test == "StopTests.Peers.Dials_again_without_its_token");
-        Assert.Matches(@"Link\.DialAsync still waits for a Task\.Delay, without a token +Peers\.cs:85", gone.Result.Message);
+        Assert.Matches(@"Link\.DialAsync still waits for a Task\.Delay, without a token +Peers\.cs:110", gone.Result.Message);
         TestFinding withOptions = report.Findings.Single(static found => found.Test == "StopTests.Arguments.Options");
         foreach (TestFinding found in new[] { early, gone, withOptions })
         {

@@ -18,6 +18,9 @@ public sealed class Arguments
     public Task Options() => RenewAsync(static lease => lease.CloseAsync(new Farewell([new IOException("bye")], TimeSpan.FromSeconds(1))));
 
     [Fact]
+    public Task Nullable_token() => RenewAsync(static lease => lease.StopAsync(CancellationToken.None));
+
+    [Fact]
     public Task Delegate_that_cannot_be_repeated() => RenewAsync(static lease => lease.ShutdownAsync(static () => { }));
 
     [Fact]
@@ -62,6 +65,8 @@ public sealed class Arguments
 
         public Task StopAsync(Reason reason, string text, CancellationToken cancellation) =>
             EndAsync($"{reason} {text} {cancellation.CanBeCanceled}", "Done bye False");
+
+        public Task StopAsync(CancellationToken? cancellation) => EndAsync($"{cancellation?.CanBeCanceled}", "False");
 
         public Task CloseAsync(Farewell farewell) => EndAsync($"{farewell.Errors[0].Message} {farewell.Linger.Seconds}", "bye 1");
 

@@ -19,6 +19,13 @@ public sealed class Callbacks
     public Task Delegate_that_only_logs() => new Notifier { Deliver = static item => Trace.WriteLine(item) }.Start(delay: 0).StopAsync();
 
     [Fact]
+    public Task Late_delegate_that_only_logs() =>
+        new Notifier { Deliver = static item => Trace.WriteLine($"got {item}") }.Start(delay: 500).StopAsync();
+
+    [Fact]
+    public Task Late_line_in_a_list() => new Reporter(_lines.Add).StopAsync();
+
+    [Fact]
     public Task Delegate_that_counts()
     {
         int delivered = 0;
@@ -51,6 +58,22 @@ public sealed class Callbacks
         notifier.Shutdown();
         await Task.Delay(1000);
     }
+
+    [Fact]
+    public Task Awaited_signal_beside_a_completion()
+    {
+        var notifier = new JoinableNotifier(() => _lines.Add("done"));
+        notifier.Start();
+        return notifier.StopAsync();
+    }
+
+    [Fact]
+    public void Signal_beside_a_join()
+    {
+        var crew = new Crew(() => _lines.Add("done"));
+        crew.Stop();
+        crew.Join();
+    }
 }
 
 internal sealed class Notifier
@@ -71,6 +94,21 @@ internal sealed class Notifier
     }
 
     public Task StopAsync() => Task.FromResult(Log);
+}
+
+internal sealed class Reporter
+{
+    private readonly Task _report;
+
+    public Reporter(Action<string> receive) => _report = ReportAsync(receive);
+
+    public Task StopAsync() => Task.FromResult(_report.IsCompleted.ToString());
+
+    private static async Task ReportAsync(Action<string> receive)
+    {
+        await Task.Delay(500);
+        receive("line");
+    }
 }
 
 /// <summary>Checks its token, but its stop does not wait for a delivery that has passed that check.</summary>
@@ -103,6 +141,8 @@ internal sealed class Pipeline
 
 internal sealed class JoinableNotifier(Action done)
 {
+    private readonly CancellationTokenSource _stop = new();
+
     public Task Completion { get; private set; } = Task.CompletedTask;
 
     public bool IsStopped { get; private set; }
@@ -111,9 +151,32 @@ internal sealed class JoinableNotifier(Action done)
 
     public void Shutdown() => IsStopped = true;
 
+    public async Task StopAsync() => await _stop.CancelAsync().ConfigureAwait(false);
+
     private async Task NotifyAsync()
     {
         await Task.Delay(100);
         done();
     }
+}
+
+internal sealed class Crew
+{
+    private readonly List<Thread> _threads = [];
+
+    public Crew(Action done)
+    {
+        _threads.Add(new Thread(() =>
+        {
+            Thread.Sleep(100);
+            done();
+        }));
+        _threads[0].Start();
+    }
+
+    public bool IsStopped { get; private set; }
+
+    public void Stop() => IsStopped = true;
+
+    public void Join() => _threads.ForEach(static thread => thread.Join());
 }

@@ -19,6 +19,15 @@ public sealed class Peers
     [Fact]
     public void Wakes_its_thread_through_a_pair_of_sockets() => new SocketPoller().Dispose();
 
+    [Fact]
+    public async Task Farewell_that_throws()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var beacon = new Beacon((IPEndPoint)listener.LocalEndpoint);
+        await beacon.DisposeAsync();
+    }
+
     private static async Task UseAsync(Link link)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -35,6 +44,22 @@ public sealed class Peers
     {
         await peer.ReceiveAsync(new byte[1]);
         await peer.SendAsync(new byte[1]);
+    }
+}
+
+/// <summary>Its disposal skips the timer if the farewell fails.</summary>
+internal sealed class Beacon : IAsyncDisposable
+{
+    private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp);
+    private readonly Timer _timer = new(static _ => { }, null, 1000, 1000);
+
+    public Beacon(IPEndPoint server) => _socket.Connect(server);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _socket.SendAsync(new byte[1]);
+        await _timer.DisposeAsync();
+        _socket.Dispose();
     }
 }
 

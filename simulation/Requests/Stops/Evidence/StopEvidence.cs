@@ -21,6 +21,15 @@ internal sealed record StopEvidence(OwnerKind Owner, string Name)
     /// <summary>The work or resource that was still there after it had been given time to end.</summary>
     public ObservedWork? Remaining { get; init; }
 
+    /// <summary>Whether the stop has slept in a loop, in place of a wait that has timed out.</summary>
+    public bool HasPolled { get; init; }
+
+    /// <summary>Whether the stop has reported its timeout, by an exception or a <c>bool</c>, to a test that has then passed.</summary>
+    public bool IsTimeoutAccepted { get; init; }
+
+    /// <summary>Whether the stop has an argument that may be a key, and has ended some but not all work of one method.</summary>
+    public bool HasEndedOnlyPart { get; init; }
+
     /// <summary>Whether the stop, or one that has called it, returns a task.</summary>
     public bool IsAsynchronous { get; init; } = true;
 

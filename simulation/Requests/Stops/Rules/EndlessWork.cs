@@ -10,7 +10,8 @@ internal sealed class EndlessWork : StopRule
 
     public override string Claim => "After a stop, all tasks, threads and timers end.";
 
-    public override IReadOnlyList<StopDoubt> Doubts => [new NeverStopped(), new ReleasedAtExit(), new EndsAtDisposal(), new LongDelay()];
+    public override IReadOnlyList<StopDoubt> Doubts =>
+        [new NeverStopped(), new ReleasedAtExit(), new SelectedPart(), new EndsAtDisposal(), new LongDelay()];
 
     public override StopBreach? Check(StopEvidence stop)
     {

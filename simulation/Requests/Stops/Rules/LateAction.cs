@@ -11,7 +11,7 @@ internal sealed class LateAction : StopRule
     public override string Claim => "After a stop has returned, no work continues its job.";
 
     public override IReadOnlyList<StopDoubt> Doubts =>
-        [new OnlySignals(), new SynchronousStop(), new EndsAtDisposal(), new UncertainOwner()];
+        [new SelectedPart(), new OnlySignals(), new SynchronousStop(), new EndsAtDisposal(), new UncertainOwner()];
 
     public override StopBreach? Check(StopEvidence stop)
     {

@@ -10,7 +10,8 @@ internal sealed class StopTimesOut : StopRule
 
     public override string Claim => "A stop ends because its work has ended, and not because a time limit has passed.";
 
-    public override IReadOnlyList<StopDoubt> Doubts => [new TestCutShort(), new GracePeriod(), new SuppliedTask(), new UnseenWork()];
+    public override IReadOnlyList<StopDoubt> Doubts =>
+        [new TestCutShort(), new GracePeriod(), new ReportedTimeout(), new Polling(), new SuppliedTask(), new UnseenWork()];
 
     public override StopBreach? Check(StopEvidence stop)
     {

@@ -77,8 +77,14 @@ internal sealed class ActivityPoints(HookType hook)
             nameof(Task) or nameof(ValueTask) => new(call, KindOfCallBack(called, type)),
             _ => null,
         },
-        _ => null,
+
+        // The handler of a log writes what it gets. A fixed text only shows that the handler has run.
+        _ => WritesText(called, type) && call.Previous?.OpCode.Code != Code.Ldstr ? new(call, ThreadCall.WriteText) : null,
     };
+
+    private static bool WritesText(MethodReference called, TypeDefinition caller) =>
+        called is { ReturnType.MetadataType: MetadataType.Void, Name: not ".ctor" } && called.DeclaringType.Scope != caller.Module
+        && called.Parameters.Count(static parameter => IsText(parameter.ParameterType)) == 1;
 
     private static (string Namespace, string Name) NameOf(MethodReference called) => (called.DeclaringType.Namespace, called.Name);
 
@@ -128,10 +134,24 @@ internal sealed class ActivityPoints(HookType hook)
         body.OptimizeMacros();
     }
 
+    // A delegate such as lines.Add runs none of the user's code, so only its target shows that it collects the text.
+    private Instruction[] NotifyWithDelegate(ILProcessor il)
+    {
+        TypeSystem types = il.Body.Method.Module.TypeSystem;
+        (VariableDefinition text, VariableDefinition handler) = (new(types.String), new(types.Object));
+        il.Body.Variables.Add(text);
+        il.Body.Variables.Add(handler);
+        return
+        [
+            il.Create(OpCodes.Stloc, text), il.Create(OpCodes.Dup), il.Create(OpCodes.Stloc, handler), il.Create(OpCodes.Ldloc, text),
+            .. il.Notify(hook, ThreadCall.PassText, il.Create(OpCodes.Ldloc, handler)),
+        ];
+    }
+
     private Insertion InsertionOf(ILProcessor il, Point point)
     {
         Instruction subject = point.Name is null ? il.Create(OpCodes.Ldnull) : il.Create(OpCodes.Ldstr, point.Name);
-        Instruction[] notification = il.Notify(hook, point.Call, subject);
+        Instruction[] notification = point.PassesOneString ? NotifyWithDelegate(il) : il.Notify(hook, point.Call, subject);
         if (point.Call is ThreadCall.CallBack or ThreadCall.PassText)
         {
             return new Insertion(point.At, notification, il.Notify(hook, ThreadCall.EndCallBack, il.Create(OpCodes.Ldnull)));
@@ -147,5 +167,10 @@ internal sealed class ActivityPoints(HookType hook)
     {
         /// <summary>Whether it follows a call, and only if that has returned true.</summary>
         public bool NeedsTrue { get; init; }
+
+        /// <summary>Whether it invokes a delegate like <c>Action&lt;string&gt;</c>.</summary>
+        public bool PassesOneString => this is { Call: ThreadCall.PassText, Name: not null }
+            && At.Operand is MethodReference { Parameters: [var only] } invoke
+            && StackTypes.Close(only.ParameterType, invoke).FullName == "System.String";
     }
 }

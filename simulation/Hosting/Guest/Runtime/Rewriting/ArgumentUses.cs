@@ -20,7 +20,8 @@ internal static class ArgumentUses
         return uses.Aggregate(ArgumentUse.None, static (all, use) => all | use);
     }
 
-    // A state machine or a closure keeps an argument in a field of the same name. The MoveNext of AsyncStubs keeps its position.
+    // A state machine or a closure keeps an argument in a field of the same name. With runtime-async, AsyncStubs moves the body into a
+    // static MoveNext, which has the argument at the same position.
     private static bool Loads(Instruction load, MethodDefinition part, MethodDefinition method, ParameterDefinition parameter)
     {
         int? position = load.OpCode.Code switch
@@ -47,7 +48,7 @@ internal static class ArgumentUses
 
         return (consumer.OpCode.Code, consumer.Operand) switch
         {
-            (_, MethodReference called) => OfCall(consumer, called, above, part, hops),
+            (_, MethodReference) => OfCall(source, consumer, above, part, hops),
             (Code.Ldfld, FieldReference field) => OfValue(consumer, part, field.FieldType, hops + 1),
             (Code.Box or Code.Conv_I8, _) => OfValue(consumer, part, type, hops + 1),
             (Code.Ldelem_Ref or Code.Ldelem_Any or Code.Ldelema, _) when above == 0 => ArgumentUse.Selects,
@@ -79,13 +80,26 @@ internal static class ArgumentUses
         };
     }
 
-    private static ArgumentUse OfCall(Instruction call, MethodReference called, int above, MethodDefinition part, int hops)
+    private static bool IsConstant(Instruction? load) => load?.OpCode.Code is Code.Ldstr or Code.Ldnull or Code.Ldsfld;
+
+    // A state machine loads an argument with two instructions: itself, and then its field.
+    private static Instruction? OperandBefore(Instruction source) =>
+        source.OpCode.Code == Code.Ldfld ? source.Previous.Previous : source.Previous;
+
+    private static ArgumentUse OfCall(Instruction source, Instruction call, int above, MethodDefinition part, int hops)
     {
+        var called = (MethodReference)call.Operand;
         int index = called.Parameters.Count - 1 - above;
         if (called.Name is "op_Equality" or "op_Inequality" or nameof(Equals) or nameof(ReferenceEquals))
         {
-            bool hasLiteral = call.Previous.OpCode.Code is Code.Ldstr or Code.Ldnull or Code.Ldsfld;
-            return hasLiteral ? ArgumentUse.None : ArgumentUse.Selects;
+            bool hasConstant = IsConstant(source.Next) || IsConstant(OperandBefore(source));
+            return hasConstant ? ArgumentUse.None : ArgumentUse.Selects;
+        }
+
+        // A time of zero skips the wait, as in Stop(0).
+        if (index >= 0 && StopMethods.IsWait(called))
+        {
+            return ArgumentUse.Branches;
         }
 
         // The argument is the object of the call, as in options.Drain or connection.Close().
@@ -99,13 +113,16 @@ internal static class ArgumentUses
         {
             // Adding a reason to a list looks nothing up.
             bool adds = called.Name is "Add" or "TryAdd" or "Enqueue" or "Push" or "set_Item";
-            return index == 0 && !adds ? ArgumentUse.Selects : ArgumentUse.None;
+            return index == 0 && !adds && !IsStaticTable(OperandBefore(source)) ? ArgumentUse.Selects : ArgumentUse.None;
         }
 
         return MethodCode.OwnCallee(part, called) is { IsConstructor: false } callee
             ? Of(callee, callee.Parameters[index], hops + 1)
             : ArgumentUse.None;
     }
+
+    // A static table, such as that of the valid status codes, holds no work of one object.
+    private static bool IsStaticTable(Instruction? load) => load?.OpCode.Code == Code.Ldsfld;
 
     /// <summary>Returns the instruction that pops the result of another, and how many of its operands lie above that value.</summary>
     private static (Instruction Consumer, int Above)? FindConsumer(Instruction source)

@@ -27,18 +27,34 @@ internal static class StopMethods
             return StopKind.None;
         }
 
+        if (!Waits(method, depth: 0))
+        {
+            return MethodsOf(method.DeclaringType).Any(WaitsForWork) ? StopKind.MayOnlySignal : StopKind.Stop;
+        }
+
         // An argument may decide whether it waits, as in Shutdown(waitForJobs).
-        bool hasAlternative = Waits(method, depth: 0)
-            ? UsesOf(method, method.Parameters.Where(static one => !IsLimit(one))).HasFlag(ArgumentUse.Branches)
-            : MethodsOf(method.DeclaringType).Any(WaitsForWork);
-        return hasAlternative ? StopKind.MayOnlySignal : StopKind.Stop;
+        ArgumentUse uses = UsesOf(method, method.Parameters.Where(static one => !IsLimit(one)));
+        return uses.HasFlag(ArgumentUse.Branches) ? StopKind.MayOnlySignal : StopKind.Stop;
+    }
+
+    public static bool IsWait(MethodReference called)
+    {
+        bool isOfThreading = called.DeclaringType.Namespace.StartsWith("System.Threading", StringComparison.Ordinal);
+        bool blocks = called.Name.StartsWith("Wait", StringComparison.Ordinal)
+            || called.Name is "Join" or "Sleep" or "SpinUntil" or "get_Result";
+        return called.Name == "GetAwaiter" || (isOfThreading && blocks);
     }
 
     private static bool IsVisible(MethodDefinition method) =>
         !method.IsStatic && (method.IsPublic || method.IsAssembly || method.HasOverrides);
 
-    private static bool IsLimit(ParameterDefinition parameter) =>
-        parameter.ParameterType.Name is nameof(CancellationToken) or nameof(TimeSpan);
+    private static bool IsLimit(ParameterDefinition parameter)
+    {
+        TypeReference type = parameter.ParameterType is GenericInstanceType { Name: "Nullable`1" } nullable
+            ? nullable.GenericArguments[0]
+            : parameter.ParameterType;
+        return type.Name is nameof(CancellationToken) or nameof(TimeSpan);
+    }
 
     private static bool MayBeKey(ParameterDefinition parameter) => !IsLimit(parameter)
         && parameter.ParameterType.MetadataType != MetadataType.Boolean
@@ -52,10 +68,12 @@ internal static class StopMethods
             ? type.Methods.Concat(MethodsOf(known))
             : type.Methods;
 
-    // Besides another stop, these are a property such as Completion, and a method such as Join that uses the task or thread of a field.
-    private static bool WaitsForWork(MethodDefinition method)
+    private static bool WaitsForWork(MethodDefinition method) => OffersWork(method) || (IsStop(method) && Waits(method, depth: 0));
+
+    // It is a property such as Completion, or a method such as Join, which waits for work that it does not start.
+    private static bool OffersWork(MethodDefinition method)
     {
-        if (!IsVisible(method) || !method.HasBody || method.IsConstructor)
+        if (!IsVisible(method) || !method.HasBody || method.IsConstructor || IsStop(method))
         {
             return false;
         }
@@ -65,10 +83,11 @@ internal static class StopMethods
             return method.ReturnType.Name == nameof(Task);
         }
 
-        Instruction[] uses = [.. MethodCode.Of(method).Where(static one => one.Operand is FieldReference field && HoldsWork(field))];
-        bool onlyReadsWork = uses is not [] && Array.TrueForAll(uses, static use => use.OpCode.Code == Code.Ldfld);
-        bool joins = onlyReadsWork && method.Parameters.All(IsLimit);
-        return (joins || IsStop(method)) && Waits(method, depth: 0);
+        Instruction[] code = [.. MethodCode.Of(method)];
+        Instruction[] uses = Array.FindAll(code, static one => one.Operand is FieldReference field && HoldsWork(field));
+        bool joinsThread = Array.Exists(code, static one => one.Operand is MethodReference { DeclaringType.Name: "Thread", Name: "Join" });
+        bool onlyReadsWork = (uses is not [] || joinsThread) && Array.TrueForAll(uses, static use => use.OpCode.Code == Code.Ldfld);
+        return onlyReadsWork && method.Parameters.All(IsLimit) && Waits(method, depth: 0);
     }
 
     private static bool HoldsWork(FieldReference field) =>
@@ -78,20 +97,27 @@ internal static class StopMethods
     {
         // A method may return the task of its loop without awaiting it.
         FieldReference field => instruction.OpCode.Code == Code.Ldfld && HoldsWork(field) && IsAwaitable(method.ReturnType),
-        MethodReference called when IsWait(called) || AsyncStubs.IsAwaitOfTask(instruction) => true,
+        MethodReference called when IsWait(called) || AsyncStubs.IsAwaitOfTask(instruction) => !AwaitsNoWork(instruction),
         MethodReference called when instruction.OpCode.FlowControl == FlowControl.Call => MethodCode.OwnCallee(method, called) is { } callee
             ? depth < CallDepthMax && Waits(callee, depth + 1)
-            : IsAwaitable(called.ReturnType) && called.Name is not ("get_CompletedTask" or "FromResult" or "get_Task"),
+            : IsAwaitable(called.ReturnType) && !ReturnsNoWork(called) && called.Name != "get_Task",
         _ => false,
     });
 
-    private static bool IsAwaitable(TypeReference type) => type.Namespace == typeof(Task).Namespace;
+    // Such a task is complete, or ends as soon as the signal has been given.
+    private static bool ReturnsNoWork(MethodReference called) =>
+        called.DeclaringType.Name == nameof(CancellationTokenSource) || called.Name is "get_CompletedTask" or "FromResult";
 
-    private static bool IsWait(MethodReference called)
+    private static bool AwaitsNoWork(Instruction wait)
     {
-        bool isOfThreading = called.DeclaringType.Namespace.StartsWith("System.Threading", StringComparison.Ordinal);
-        bool blocks = called.Name.StartsWith("Wait", StringComparison.Ordinal)
-            || called.Name is "Join" or "Sleep" or "SpinUntil" or "get_Result";
-        return called.Name == "GetAwaiter" || (isOfThreading && blocks);
+        Instruction? source = wait.Previous;
+        while (source is { Operand: not MemberReference or MethodReference { Name: nameof(Task.ConfigureAwait) } })
+        {
+            source = source.Previous;
+        }
+
+        return source?.Operand is MethodReference called && IsAwaitable(called.ReturnType) && ReturnsNoWork(called);
     }
+
+    private static bool IsAwaitable(TypeReference type) => type.Namespace == typeof(Task).Namespace;
 }

@@ -88,8 +88,6 @@ internal sealed class EarlyStop
         }
     }
 
-    private static bool IsToken(Type type) => type == typeof(CancellationToken);
-
     private static void Start(ThreadStart action) => new Thread(action) { Name = "stop", IsBackground = true }.UnsafeStart();
 
     // The timers end with the machine.
@@ -159,9 +157,13 @@ internal sealed class EarlyStop
         Invoke(Caller.Unsimulated(static () => typeof(IAsyncDisposable).GetMethod(nameof(IAsyncDisposable.DisposeAsync))));
     }
 
+    // The moment lists no tokens. But it lists a null that the test has passed for a nullable token.
+    private bool IsToken(ParameterInfo parameter, MethodInfo method) => parameter.ParameterType == typeof(CancellationToken)
+        || (parameter.ParameterType == typeof(CancellationToken?) && method.GetParameters().Length > _arguments.Length);
+
     private bool TakesArguments(MethodInfo method)
     {
-        Type[] types = [.. method.GetParameters().Select(static one => one.ParameterType).Where(static type => !IsToken(type))];
+        Type[] types = [.. method.GetParameters().Where(one => !IsToken(one, method)).Select(static one => one.ParameterType)];
         return types.Length == _arguments.Length && types.Zip(_arguments).All(static pair => Accepts(pair.First, pair.Second));
 
         static bool Accepts(Type type, object? value) =>
@@ -171,9 +173,10 @@ internal sealed class EarlyStop
     private void Invoke(MethodInfo? method)
     {
         int next = 0;
+        object none = CancellationToken.None;
         try
         {
-            method?.Invoke(_target, [.. method.GetParameters().Select(one => IsToken(one.ParameterType) ? null : _arguments[next++])]);
+            method?.Invoke(_target, [.. method.GetParameters().Select(one => IsToken(one, method) ? none : _arguments[next++])]);
         }
         catch (TargetInvocationException)
         {

@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
@@ -45,15 +46,15 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
         // Cleaning up also changes fields and collections, as in "_running = false". So such actions count only after the reaction time.
         ObservedStop? stop = StopOf(origin) ?? StopOf(origin.HostCall);
         bool isLate = World.Now - stop?.Returned > Reaction;
-        if (isLate && ActionOf(call, subject) is { } action)
-        {
-            OnEffect(origin, action);
-        }
-
         origin.HasRaisedEvent |= call is ThreadCall.CallBack or ThreadCall.PassText && subject is not null;
         if (stop is not null)
         {
-            FollowCallback(self, origin, call, isLate);
+            FollowCallback(self, origin, call, subject, isLate);
+        }
+
+        if (isLate && ActionOf(call, subject) is { } action)
+        {
+            OnEffect(origin, action);
         }
 
         if (call is ThreadCall.CleanUp or ThreadCall.CreateException or ThreadCall.Rethrow
@@ -88,7 +89,7 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
         if (work.Call.Origin is { HasRaisedEvent: false, IsOfHost: false } origin && StopOf(origin) is { } stop
             && World.Now - stop.Returned > Reaction && Caller.Unsimulated(() => IsCallback(work)))
         {
-            stop.Activity = (work, Caller.Unsimulated(() => StepOf(work, "continues as a callback", place: null)));
+            stop.OnActivity(work, Caller.Unsimulated(() => StepOf(work, "continues as a callback", place: null)));
         }
     }
 
@@ -118,30 +119,40 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
     // Main may act after its host has stopped, for example to flush a log after app.Run().
     private static ObservedStop? StopOf(OwnerCall? origin) => origin is null or { IsMain: true }
         ? null
-        : origin.Owner?.Stops.Find(stop => stop is { IsInForce: true, Activity: null, Returned: not null } && stop.Covers(origin));
+        : origin.Owner?.Stops.Find(stop =>
+            stop is { IsInForce: true, Activity: null, Returned: not null, HasFailedForPeer: false } && stop.Covers(origin));
 
     // A delegate may deliver a result, or only write a log line. It counts as an action if it has two of three signs: it comes after the
-    // reaction time, it gets more than text, and it changes something.
-    private void FollowCallback(HostedThread self, OwnerCall origin, ThreadCall call, bool isLate)
+    // reaction time, it gets more than text, and it changes something. A handler that only writes a text is a log, whatever it gets.
+    private void FollowCallback(HostedThread self, OwnerCall origin, ThreadCall call, object? subject, bool isLate)
     {
+        bool isInCallback = origin.CallbackThread == self;
         switch (call)
         {
-            case ThreadCall.CallBack when isLate:
+            case ThreadCall.PassText when isLate && subject is Delegate { Target: IEnumerable }:
                 OnEffect(origin, Callback);
                 break;
-            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.WriteCollection when origin.CallbackThread == self:
+            case ThreadCall.WriteText or ThreadCall.PassText when isInCallback:
+                origin.IsCallbackDelivery = false;
+                break;
+            case ThreadCall.CallBack:
+            case ThreadCall.PassText when isLate:
+                (origin.CallbackThread, origin.IsCallbackDelivery) = (self, isLate && call == ThreadCall.CallBack);
+                break;
+            case ThreadCall.ChangeState or ThreadCall.ResetState or ThreadCall.WriteCollection when isInCallback:
                 if (isLate || Caller.Unsimulated(() => IsInCodeOfUser(origin.Owner)))
                 {
                     OnEffect(origin, Callback);
                 }
 
                 break;
-            case ThreadCall.CallBack:
-            case ThreadCall.PassText when isLate:
-                origin.CallbackThread = self;
-                break;
-            case ThreadCall.EndCallBack or ThreadCall.CleanUp when origin.CallbackThread == self:
+            case ThreadCall.EndCallBack or ThreadCall.CleanUp or ThreadCall.CreateException when isInCallback:
                 origin.CallbackThread = null;
+                if (origin.IsCallbackDelivery)
+                {
+                    OnEffect(origin, Callback);
+                }
+
                 break;
         }
     }
@@ -180,7 +191,7 @@ internal sealed class LateActions(HostedProcess process, OwnCode own, WorkLedger
         if (Caller.Unsimulated(FindWork) is { } work)
         {
             WorkOwner? caller = action == Callback && !stop.Owner.IsHost ? stop.Owner : null;
-            stop.Activity = (work, Caller.Unsimulated(() => StepOf(work, action, _text.PlaceIn(stack, caller))));
+            stop.OnActivity(work, Caller.Unsimulated(() => StepOf(work, action, _text.PlaceIn(stack, caller))));
         }
 
         StartedWork? FindWork()

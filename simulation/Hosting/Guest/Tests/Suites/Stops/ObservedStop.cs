@@ -27,6 +27,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     private TimeSpan? _timeLimit;
     private bool _takesLimit;
     private bool _isCutShort;
+    private bool? _hadEndedOnlyPart;
 
     public WorkOwner Owner => owner;
 
@@ -46,13 +47,16 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Its arguments for another run; null if they cannot be copied, or if the run has no moments.</summary>
     public StopArgument?[]? Arguments { get; set; }
 
-    /// <summary>Whether its first method has passed its entry.</summary>
+    /// <summary>Whether its arguments are known. Any further ones are those of an overload that it calls.</summary>
     public bool HasArguments => _passed is not null;
 
     public CancellationToken Limit { get; private set; }
 
     /// <summary>Whether it takes a token or a time, and its caller has passed one without an end.</summary>
     public bool HasUnusedLimit => _takesLimit && !Limit.CanBeCanceled && !(_timeLimit >= TimeSpan.Zero);
+
+    /// <summary>Whether its caller has chosen a time limit so short that it tests that limit.</summary>
+    public bool HasShortLimit => _timeLimit >= TimeSpan.Zero && _timeLimit < TimeoutMin;
 
     /// <summary>The stop of another object that has called it, if any. A user relies only on the outermost stop.</summary>
     public ObservedStop? Outer { get; init; }
@@ -79,6 +83,12 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Whether a wait of its own has timed out because the test keeps the work busy. It then promises nothing.</summary>
     public bool IsHeldByTest { get; set; }
 
+    /// <summary>Whether it has thrown after a fault of its peer. It need not wait then, but its work must still end.</summary>
+    public bool HasFailedForPeer { get; set; }
+
+    /// <summary>How often it has slept, or begun a delay.</summary>
+    public int Pauses { get; set; }
+
     /// <summary>The tasks that were queued, and had not begun, when it began.</summary>
     public StartedWork[] Queued { get; set; } = [];
 
@@ -91,7 +101,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     public bool HasTimedOut { get; private set; }
 
-    /// <summary>False until it has returned, if it has failed, and after a new start.</summary>
+    /// <summary>Whether its work must have ended. False until it has returned, after most failures, and after a new start.</summary>
     public bool IsInForce { get; set; }
 
     /// <summary>The work that was alive when it began.</summary>
@@ -118,6 +128,13 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         this is { Ended: not null, Activity: null, HasTimedOut: false, Timeout: null, Owner.IsHost: false }
         && !Left.Any(static work => work.IsAlive);
 
+    /// <summary>Whether an argument may have selected a part of the work: of two equal tasks, one has ended. Read it unsimulated.</summary>
+    public bool HasEndedOnlyPart => _hadEndedOnlyPart ?? (MayHaveKey && Found.GroupBy(static work => work.Code).Any(HasPartlyEnded));
+
+    /// <summary>Whether it has thrown an exception, or can answer "not stopped yet". Read it unsimulated.</summary>
+    public bool ReportsTimeout => call.HasFailed || call.Result is Task<bool> { IsCompletedSuccessfully: true, Result: false }
+        || owner.Type.GetMethods(Members.OfInstance).Any(method => method.Name == call.Method && method.ReturnType == typeof(bool));
+
     public bool IsAwaited => call.Result is not null;
 
     /// <summary>Whether it, or a stop that has called it, returns a task, and so could wait for the work.</summary>
@@ -129,6 +146,15 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     public string Name => $"{StartedWork.NameOf(owner.Type)}.{call.Method}";
 
     public string FullName => $"{owner.Type.Namespace}.{Name}".TrimStart('.');
+
+    private bool MayHaveKey => _passed?.Any(static argument => argument is not (null or bool or TimeSpan or CancellationToken)) == true;
+
+    /// <summary>The work may end right after its action, so this is the moment to compare it with equal work.</summary>
+    public void OnActivity(StartedWork work, StopStep action)
+    {
+        _hadEndedOnlyPart = Caller.Unsimulated(() => HasEndedOnlyPart);
+        Activity = (work, action);
+    }
 
     /// <summary>Receives its arguments, and then those of the overloads that it calls.</summary>
     public void OnArguments(object?[] arguments)
@@ -143,16 +169,14 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         _passed ??= arguments;
     }
 
-    /// <summary>Whether a wait of this length is one that the caller has chosen in order to test the time limit.</summary>
-    public bool IsShortLimitOfCaller(int milliseconds)
+    /// <summary>Receives each limited wait of the stop. Its length is the caller's time limit if an argument has that value.</summary>
+    public void OnLimitedWait(int milliseconds)
     {
-        // A number is a time limit if the stop waits that long, as in Stop(500).
-        if (_passed?.OfType<int>().Contains(milliseconds) == true)
+        var length = TimeSpan.FromMilliseconds(milliseconds);
+        if (_timeLimit is null && _passed is [_, ..] && Caller.Unsimulated(() => StopArguments.ContainTime(_passed, length)))
         {
-            _timeLimit ??= TimeSpan.FromMilliseconds(milliseconds);
+            _timeLimit = length;
         }
-
-        return _timeLimit >= TimeSpan.Zero && _timeLimit < TimeoutMin;
     }
 
     public void End(TimeSpan now)
@@ -170,7 +194,7 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
         Ended = Activity is null ? now : Ended;
         bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver;
-        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || (hasSucceeded && !_isCutShort));
+        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || HasFailedForPeer || (hasSucceeded && !_isCutShort));
     }
 
     public bool Includes(OwnerCall other) => other == call || Followers.Contains(other);
@@ -188,11 +212,20 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
 
     private static bool IsDisposal(OwnerCall call) => call.Method is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync);
 
+    private static bool HasPartlyEnded(IEnumerable<StartedWork> equal) =>
+        equal.Any(static work => work.IsAlive) && equal.Any(static work => !work.IsAlive);
+
     private IEnumerable<StopMoment> EarlyMoments()
     {
         // If the test ends the work in another way, as by cancelling its token before Dispose, the object may require that order. An early
         // stop would then misuse it.
         if (!IsInForce || IsWorkAwaited || Successor is not null || (Found is [] && _followsUnwinding))
+        {
+            yield break;
+        }
+
+        // The part that its arguments select may not exist yet at an earlier moment.
+        if (HasEndedOnlyPart)
         {
             yield break;
         }

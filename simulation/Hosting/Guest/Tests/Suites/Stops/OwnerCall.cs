@@ -57,6 +57,9 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>The thread on which its work is inside a callback that counts as an action if it changes something.</summary>
     public object? CallbackThread { get; set; }
 
+    /// <summary>Whether that callback counts as an action even if it changes nothing, because it is late and has not logged.</summary>
+    public bool IsCallbackDelivery { get; set; }
+
     public bool HasFailed => !IsPending && (!HasReturned || Result is { IsCompletedSuccessfully: false });
 
     public bool IsPending => IsRunning || Result is { IsCompleted: false };

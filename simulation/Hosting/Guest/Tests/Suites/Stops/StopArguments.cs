@@ -57,6 +57,22 @@ internal sealed class StopArguments(object owner)
         return value;
     }
 
+    /// <summary>Whether an argument, or a field of an options object, states a time, as a span or in milliseconds or seconds.</summary>
+    public static bool ContainTime(object?[] arguments, TimeSpan time)
+    {
+        IEnumerable<object?> options =
+            from argument in arguments.OfType<object>()
+            where argument is not (string or Exception)
+            from field in Members.FieldsOf(argument.GetType())
+            select field.GetValue(argument);
+        return arguments.Concat(options).Any(value => value switch
+        {
+            TimeSpan span => span == time,
+            int number => TimeSpan.FromMilliseconds(number) == time || TimeSpan.FromSeconds(number) == time,
+            _ => false,
+        });
+    }
+
     // Null also stands for the default of a value that means nothing in another run, such as a token or an address.
     private StopArgument? Write(object? value)
     {

@@ -29,6 +29,8 @@ internal sealed class StopPeers(HostedProcess process, StopMoment? moment)
 
     public bool HasPeers(WorkOwner owner) => SocketsOf(owner) is not [];
 
+    public bool IsDisturbed(WorkOwner owner) => owner == _victim;
+
     /// <summary>Called when code connects, sends or receives. Returns false if a connection is refused.</summary>
     public bool OnUse(TcpSocket socket, OwnerCall user)
     {

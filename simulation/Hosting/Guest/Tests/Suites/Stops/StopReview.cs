@@ -68,6 +68,7 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
     private StopEvidence EvidenceOf(ObservedStop stop, bool isStuck)
     {
         var text = new WorkDescriptions(process, own);
+        bool hasTestPassed = process.Tests is { Run.Stop: null } && !isStuck;
         var evidence = new StopEvidence(stop.Owner.IsHost ? OwnerKind.Host : OwnerKind.Object, stop.Name)
         {
             IsAsynchronous = stop.CanWait,
@@ -75,6 +76,8 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
             PrecedesDisposal = !stop.IsFinal,
             HasSuccessor = stop.Successor is not null,
             HasUnusedLimit = stop.HasUnusedLimit,
+            HasEndedOnlyPart = stop.HasEndedOnlyPart,
+            IsTimeoutAccepted = hasTestPassed && stop is { Timeout: not null, ReportsTimeout: true },
             IsTestCutShort = Moment is { Peer: PeerFault.None },
             Peer = Moment?.Peer ?? PeerFault.None,
             Steps = text.StepsOf(stop),
@@ -105,17 +108,25 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
         };
     }
 
-    private static StopEvidence WithTimeout(StopEvidence evidence, ObservedStop stop) => stop.Timeout is not { } timeout
-        ? evidence
-        : evidence with
+    private static StopEvidence WithTimeout(StopEvidence evidence, ObservedStop stop)
+    {
+        // A stop whose work ends right after it has polled has waited for something else, such as an empty queue.
+        if (stop.Timeout is not { } timeout || timeout is { IsOfPolling: true, HasWorkSurvived: false })
+        {
+            return evidence;
+        }
+
+        return evidence with
         {
             Outcome = timeout.Outcome,
             Awaited = timeout.Awaited,
             HasEndedAwaited = timeout.HasEndedWork,
+            HasPolled = timeout.IsOfPolling,
 
             // Work that has ended later has not needed the rest of the test.
             IsTestCutShort = evidence.IsTestCutShort && (timeout.Work?.IsAlive != false || stop.Left.Any(static work => work.IsAlive)),
         };
+    }
 
     private ObservedWork? DescribeEndless(ObservedStop stop, WorkDescriptions text)
     {
@@ -138,14 +149,15 @@ internal sealed class StopReview(HostedProcess process, OwnCode own, WorkLedger 
         return _hasWaited && second.IsPending != stop.Call.IsPending ? evidence with { Outcome = StopOutcome.HangsInOverlap } : evidence;
     }
 
-    // A test that passes although a stop is pending does not expect that stop to end. And if the simulator holds a test at its own stop,
-    // that test may be blocked on the stack of the work.
     private bool Hangs(ObservedStop stop, bool isStuck)
     {
         bool isExpectedToEnd = Moment switch
         {
+            // A test that passes although its stop is pending does not expect that stop to end.
             null => isStuck,
             { Peer: not PeerFault.None } => isStuck || _hasWaited,
+
+            // Without a Wait, the simulator blocks the test at its own stop. That may block the work too, if the test runs on its stack.
             _ => _hasWaited && Moment.Wait is not null && !stop.Owner.IsHost,
         };
         return isExpectedToEnd && (World.Now - stop.Began >= HangTimeMin || process.Races.Deadlocked is not []);

@@ -13,6 +13,9 @@ internal sealed record StopTimeout(StopOutcome Outcome, StartedWork? Work, Obser
 
     public int Milliseconds { get; init; }
 
+    /// <summary>Whether the stop has only paused again and again, so that it is not known what it has waited for.</summary>
+    public bool IsOfPolling { get; init; }
+
     /// <summary>Whether the work was still alive when it had had time to unwind after the stop.</summary>
     public bool HasWorkSurvived { get; set; }
 

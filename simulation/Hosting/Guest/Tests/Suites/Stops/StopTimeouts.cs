@@ -15,6 +15,7 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
     // A shorter wait usually polls, or may time out because a thread stalls.
     private const int MillisecondsMin = 500;
     private const int WaitsMax = 64;
+    private const int PausesOfPollingMin = 3;
 
     // The timers of .NET may fire a tick early.
     private static readonly TimeSpan Slack = TimeSpan.FromMilliseconds(5);
@@ -27,10 +28,10 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
     // Under a fault, a time limit of a service does what it is meant for.
     private bool IsDisturbed => process.Tests is null && (process.Shared.Causes.Latest is not null || process.Timing.HasStalled);
 
-    /// <summary>Receives each call while a stop is pending. The first call of a thread after its wait shows its length.</summary>
+    /// <summary>Receives each call while a stop is pending. A wait has ended when its thread calls again, or its timer fires.</summary>
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
-        // The simulator polls the handles for which a thread waits.
+        // A blocked thread polls its handles with waits of length zero. They do not end its wait.
         if (milliseconds == 0 && IsBlocking(call))
         {
             return;
@@ -58,7 +59,14 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
         bool blocks = IsBlocking(call);
         stop.HasWaited |= blocks || call is ThreadCall.Sleep or ThreadCall.Resume;
         bool setsLimit = call == ThreadCall.ChangeTimer && CoreLibrary.StateOfTimer(subject!) is Task or CancellationTokenSource;
-        if (!(blocks || setsLimit) || milliseconds < MillisecondsMin || stop.Owner.IsHost)
+        stop.Pauses += call == ThreadCall.Sleep || setsLimit ? 1 : 0;
+        if (!(blocks || setsLimit) || milliseconds <= 0 || stop.Owner.IsHost)
+        {
+            return;
+        }
+
+        stop.OnLimitedWait(milliseconds);
+        if (milliseconds < MillisecondsMin)
         {
             return;
         }
@@ -80,6 +88,12 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
     /// <summary>Called when a stop has ended.</summary>
     public void OnEnd(ObservedStop stop)
     {
+        if (MayHavePolledInVain(stop))
+        {
+            OnExpired(stop, milliseconds: 0, stack: null);
+            stop.Timeout = stop.Timeout is { Work: not null } polled ? polled with { IsOfPolling = true, Step = null } : null;
+        }
+
         if (stop.Timeout is { Work: { } awaited } timeout)
         {
             // The timer ends with the machine.
@@ -90,6 +104,11 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
             OnLimitReached(stop);
         }
     }
+
+    // The deadline of a loop such as SpinWait.SpinUntil is not seen, but only that the stop has paused often and has left work.
+    private bool MayHavePolledInVain(ObservedStop stop) =>
+        stop is { Timeout: null, HasTimedOut: false, Owner.IsHost: false, Pauses: >= PausesOfPollingMin, Left: not [] }
+        && Now - stop.Began >= TimeSpan.FromMilliseconds(MillisecondsMin) && !IsDisturbed;
 
     private void OnLimitReached(ObservedStop stop)
     {
@@ -115,7 +134,7 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
 
     private void OnExpired(ObservedStop stop, int milliseconds, StackTrace? stack)
     {
-        if (stop.IsShortLimitOfCaller(milliseconds))
+        if (stop.HasShortLimit)
         {
             return;
         }

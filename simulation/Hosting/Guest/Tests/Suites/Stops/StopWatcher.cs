@@ -47,7 +47,7 @@ internal sealed class StopWatcher
     /// <summary>The fault of the peers in this run, if it has occurred.</summary>
     public StopStep? PeerStep => _peers?.Step;
 
-    /// <summary>Only the quiet run lists moments, and only its variants have one.</summary>
+    /// <summary>Whether this run has the quiet seed. Such a run either lists the moments for further stops, or tries one.</summary>
     private bool HasMoments { get; }
 
     private TimeSpan Now => _process.Machine.World.Now;
@@ -90,7 +90,7 @@ internal sealed class StopWatcher
             case ThreadCall.CreatePart when _calls.Current is null:
                 NoteStranger(subject!);
                 return;
-            case ThreadCall.EndCallBack when _stops.Count == 0:
+            case ThreadCall.EndCallBack or ThreadCall.WriteText when _stops.Count == 0:
             case ThreadCall.PassArguments or ThreadCall.MayOnlySignal:
                 return;
             case ThreadCall.ReturnResult:
@@ -296,7 +296,8 @@ internal sealed class StopWatcher
         Array.ForEach([stop.Owner.Stops, _stops, _pending], list => list.Add(stop));
     }
 
-    // A continuation on the task of a stop would change the run. No code acts before its next call of the simulator.
+    // A continuation on the task of a stop would change the run, so its end is polled instead. That is early enough, because each action
+    // of the program calls the simulator first.
     private void EndStops()
     {
         while (_pending.Find(static stop => !stop.IsPending) is { } stop)
@@ -324,6 +325,7 @@ internal sealed class StopWatcher
 
     private void End(ObservedStop stop)
     {
+        stop.HasFailedForPeer = stop.Call.HasFailed && _peers?.IsDisturbed(stop.Owner) == true;
         stop.End(Now);
         stop.Left = Caller.Unsimulated(() => Ledger.AliveAfter(stop));
         _hasLeftWork |= stop.Left is not [];

@@ -40,7 +40,8 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
         // A timer is no cause: the stop may dispose it after its wait.
         StartedWork[] roots = [.. _alive.Where(work => !work.IsTimer && stop.Owner.HasCodeOf(work) && !work.IsAwaitedByAny(_alive))];
 
-        // If the stop waits for an event, any of the work may be meant to set it. Then the least certain cause counts.
+        // If the stop waits for an event, any of the work may be meant to set it. Work that waits for a signal is preferred, because a
+        // doubt may apply to it.
         awaited = Array.Find(roots, IsAwaitedByStop)
             ?? Array.Find(stop.Queued, static work => work.Handle is Task { Status: TaskStatus.Canceled or TaskStatus.WaitingToRun })
             ?? roots.MinBy(work => WorkWait.OfAwait(work, _alive).State is not (WorkState.WaitsForSignal or WorkState.WaitsForPromise));

@@ -1,0 +1,13 @@
+using SimGraph.Hosting.Requests.Stops.Evidence;
+
+namespace SimGraph.Hosting.Requests.Stops.Doubts;
+
+/// <summary>A stop reports its timeout, and the test accepts that, as with <c>Assert.False(pool.Stop(limit))</c>.</summary>
+internal sealed class ReportedTimeout : StopDoubt
+{
+    public override string Name => "reported-timeout";
+
+    public override bool AppliesTo(StopEvidence stop, ObservedWork? work) => stop.IsTimeoutAccepted;
+
+    public override string Condition(StopEvidence stop) => $"the test provokes the timeout, and expects {stop.Method()} to report it";
+}
