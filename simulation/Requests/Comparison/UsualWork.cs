@@ -27,7 +27,7 @@ internal sealed class UsualWork(Expectation expected)
     private Effect RowsOfSecond => field ??=
         expected.Twice.Without(expected.Once).Where(part => expected.Once.Tables.Contains(part.Subject));
 
-    /// <summary>Whether a trial may have ended a worker without a sign, so that only a further request can tell.</summary>
+    /// <summary>Whether a trial may have ended a worker silently, so that only a further request can tell.</summary>
     public static bool MayHaveEnded(TrialResult trial)
     {
         if (trial is { IsInjected: false } or { Trial.Kind.StartsHost: true } || trial.Outcomes().Any(static one => one.IsFatal))

@@ -41,13 +41,13 @@ internal sealed class LateUse : RequestRule
 
     private static bool Counts(RequestError error, Evidence evidence)
     {
-        // One trial reports what always happens. In the others, it would hide the rules that follow this one.
+        // Only the slow task reports an exception that occurs even without a fault. In other trials, it would hide the later rules.
         if (IsUsual(error, evidence))
         {
             return error.IsOfDisposedObject && evidence.Kind is SlowTaskTrial;
         }
 
-        // Not all that has ended says so: IHttpContextAccessor returns null, for example. If no call has failed, the delay is the cause.
+        // An ended object may also cause other exceptions, as IHttpContextAccessor does by returning null. They count after a mere delay.
         return error.IsOfDisposedObject || evidence.Kind is DelayTrial or SlowTaskTrial;
     }
 

@@ -36,7 +36,9 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
 
         Assert.Equal(RaceKind.Publication, Assert.Single(reports["Racy.LazyReference"].Races).Race.Kind);
         Assert.Equal(RaceKind.Access, Assert.Single(reports["Racy.ReplacedReference"].Races).Race.Kind);
-        Assert.Equal(RaceKind.Publication, Assert.Single(reports["Racy.PublishedUnderLock"].Races).Race.Kind);
+        Assert.All(
+            ["Racy.PublishedUnderLock", "Racy.StringPublishedUnderLock", "Racy.StructPublishedUnderLock"],
+            name => Assert.Equal(RaceKind.Publication, Assert.Single(reports[name].Races).Race.Kind));
         Assert.All(
             ["Racy.CopiedOutsideLock", "Racy.ClearedUnderLock", "Racy.PublishedUnderDifferentLocks"],
             name => Assert.Equal(RaceKind.Access, Assert.Single(reports[name].Races).Race.Kind));

@@ -5,6 +5,7 @@ using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Data;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Net;
@@ -14,7 +15,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using System.Threading.Tasks.Dataflow;
+using System.Xml;
 using System.Xml.Linq;
+using System.Xml.Serialization;
 using static SimGraph.HostedPrograms.Races.RaceTable;
 
 namespace SimGraph.HostedPrograms.Races;
@@ -35,6 +38,18 @@ internal static partial class Ordered
     {
         var options = new JsonSerializerOptions();
         return Twice(() => JsonSerializer.Serialize(new Parcel(), options));
+    }
+
+    public static Task CachesOfXmlSerializer(Cell _)
+    {
+        var serializer = new XmlSerializer(typeof(List<int>));
+        return Twice(() =>
+        {
+            using var text = new StringWriter(CultureInfo.InvariantCulture);
+            serializer.Serialize(text, new List<int> { 1 });
+            using var reader = XmlReader.Create(new StringReader(text.ToString()));
+            serializer.Deserialize(reader);
+        });
     }
 
     public static Task SynchronizedQueue(Cell _)
@@ -96,6 +111,13 @@ internal static partial class Ordered
             dates.GetAllDateTimePatterns()).Length > 0);
     }
 
+    public static async Task CopiesOfOneTable(Cell _)
+    {
+        using var table = new DataTable { Columns = { "name" } };
+        table.Rows.Add("ada");
+        await Twice(() => table.Copy().Dispose());
+    }
+
     public static Task BothEndsOfPipe(Cell _)
     {
         var pipe = new Pipe();
@@ -141,6 +163,34 @@ internal static partial class Ordered
             Encoding.ASCII.GetBytes("four", bytes.AsSpan(start + 4));
             bytes[start] = (byte)(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start)) + BitConverter.ToInt32(bytes, start));
         }
+    }
+
+    public static Task DestinationsToTheEnd(Cell _)
+    {
+        int[] whole = new int[5];
+        List<int> list = [1, 2];
+        Memory<int> memory = new[] { 3, 4 };
+        return Both(
+            () =>
+            {
+                list.CopyTo(whole);
+                memory.CopyTo(whole.AsMemory(2));
+            },
+            () => whole[4] = 5);
+    }
+
+    public static Task SearchedBackwards(Cell cell)
+    {
+        int[] numbers = new int[4];
+        return Both(() => numbers[2] = 1, () => cell.Value = Array.LastIndexOf(numbers, 7, startIndex: 1, count: 2));
+    }
+
+    public static Task QueriesThatSkipTheFirstElement(Cell cell)
+    {
+        IEnumerable<int> numbers = Hide(new int[4]);
+        return Both(() => ((int[])numbers)[0] = 1, () => cell.Value = numbers.Count() + numbers.Last() + numbers.ElementAt(2));
+
+        static IEnumerable<int> Hide(IEnumerable<int> sequence) => sequence;
     }
 
     [TypeConverter(typeof(ParcelPrinter))]

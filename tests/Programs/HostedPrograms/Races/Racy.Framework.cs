@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Immutable;
 using System.Text;
 using static SimGraph.HostedPrograms.Races.RaceTable;
 
@@ -69,6 +70,36 @@ internal static partial class Racy
             lock (gate)
             {
                 numbers = [.. numbers, 1];
+            }
+        }
+    }
+
+    public static Task StringPublishedUnderLock(Cell cell)
+    {
+        var gate = new Lock();
+        string token = "first";
+        return Both(Renew, () => cell.Value = token.Length);
+
+        void Renew()
+        {
+            lock (gate)
+            {
+                token += "+";
+            }
+        }
+    }
+
+    public static Task StructPublishedUnderLock(Cell cell)
+    {
+        var gate = new Lock();
+        ImmutableArray<int> numbers = [];
+        return Both(Append, () => cell.Value = numbers.Sum());
+
+        void Append()
+        {
+            lock (gate)
+            {
+                numbers = numbers.Add(1);
             }
         }
     }

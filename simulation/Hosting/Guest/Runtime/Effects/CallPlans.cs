@@ -115,7 +115,7 @@ internal sealed class CallPlans(FrameworkEffects effects)
         return new CallPlan(found.Use, [.. calls]) { IsGetter = MemberKey.IsGetter(key) };
     }
 
-    /// <summary>Returns the nearest base class that belongs to the framework, and the names of the virtual methods below it.</summary>
+    /// <summary>Returns the nearest base class that belongs to the framework, and the names of its subclasses' virtual methods.</summary>
     private (Type Framework, string[] Overridden) Split(Type type)
     {
         List<Type> derived = [];
@@ -130,7 +130,7 @@ internal sealed class CallPlans(FrameworkEffects effects)
             return (type, []);
         }
 
-        // Names suffice. The type of a parameter may be in an assembly that is missing.
+        // Reading the parameters could fail, because the type of one may be in an assembly that is missing.
         IEnumerable<string> names = derived.SelectMany(static one => one.GetMethods(Members.OfInstance | BindingFlags.DeclaredOnly))
             .Where(static method => method.IsVirtual).Select(static method => MemberKey.NameOf(method.Name));
         return (type, [.. names.Distinct().Order(StringComparer.Ordinal)]);

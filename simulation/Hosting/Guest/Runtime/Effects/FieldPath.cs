@@ -11,7 +11,11 @@ internal static class FieldPath
     public const string Extended = "/this";
 
     private const string Element = "/*";
+
+    // Stands for all steps beyond Depth.
     private const string Further = "/+";
+
+    // Follows the name of a field that holds a struct or a number.
     private const char OfStruct = '&';
     private const int Depth = 3;
 

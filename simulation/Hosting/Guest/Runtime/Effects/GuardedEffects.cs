@@ -19,9 +19,9 @@ internal sealed class GuardedEffects(MethodBody body)
 
     public void Add(Instruction instruction, Effect effect) => _effects.Add((instruction.Offset, effect));
 
-    public void AddTestForNull(Instruction branch, string path)
+    public void AddTestForNull(Instruction branch, string path, bool isTrueIfNull)
     {
-        (int start, int end) = CodeIf(branch, condition: false);
+        (int start, int end) = CodeIf(branch, isTrueIfNull);
 
         // The rest of a method is an initialization only after "if (_text != null) return _text;".
         if (end != int.MaxValue || !HasCallBetween(branch, (Instruction)branch.Operand))
@@ -66,7 +66,7 @@ internal sealed class GuardedEffects(MethodBody body)
     private static bool IsIn(List<(int Start, int End)> ranges, int offset) =>
         ranges.Exists(one => offset >= one.Start && offset < one.End);
 
-    /// <summary>Returns the code that needs this condition. The compiler keeps it together, before or after the other branch.</summary>
+    /// <summary>Returns the code that runs only if the branch meets this value. The compiler keeps such code in one piece.</summary>
     private static (int Start, int End) CodeIf(Instruction branch, bool condition)
     {
         var target = (Instruction)branch.Operand;

@@ -12,6 +12,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Effects;
 internal sealed class MethodFlow
 {
     private const int Passes = 2;
+    private const string Equality = "op_Equality";
 
     private readonly MethodBody _body;
     private readonly Func<Instruction, Value[], MethodSummary> _call;
@@ -66,6 +67,14 @@ internal sealed class MethodFlow
 
     private static bool IsPlain(TypeReference type) =>
         (type is IModifierType modified ? modified.ElementType : type) is { IsPrimitive: true } or { MetadataType: MetadataType.String };
+
+    // "if (_method == null)" calls an operator if the class has one, as MethodInfo and Uri do.
+    private static bool TestsForNull(Instruction call) => call is
+    {
+        Operand: MethodReference { Name: Equality or "op_Inequality" },
+        Previous.OpCode.Code: Code.Ldnull,
+        Next.OpCode.Code: Code.Brtrue or Code.Brfalse,
+    };
 
     private static int PopsOf(OpCode code) => code.StackBehaviourPop switch
     {
@@ -131,6 +140,11 @@ internal sealed class MethodFlow
         bool creates = call.OpCode.Code == Code.Newobj;
         bool hasExtraOperand = call.OpCode.Code == Code.Calli || (called.HasThis && !creates);
         Value[] arguments = Pop(called.Parameters.Count + (hasExtraOperand ? 1 : 0));
+        if (TestsForNull(call) && arguments[0].Path is { } tested)
+        {
+            _effects.AddTestForNull(call.Next, tested, isTrueIfNull: ((MethodReference)called).Name == Equality);
+        }
+
         MethodSummary summary = called is MethodReference ? _call(call, creates ? [default, .. arguments] : arguments) : MethodSummary.None;
         foreach (Effect effect in summary.Effects)
         {
@@ -165,7 +179,7 @@ internal sealed class MethodFlow
             case Code.Dup or Code.Castclass or Code.Isinst or Code.Box or Code.Unbox_Any:
                 return operands[0];
             case Code.Brtrue or Code.Brfalse when operands[0].Path is { } tested:
-                _effects.AddTestForNull(instruction, tested);
+                _effects.AddTestForNull(instruction, tested, isTrueIfNull: false);
                 return default;
             case Code.Brtrue or Code.Brfalse when operands[0].IsTrue is { } isTrue:
                 _effects.AddConstantTest(instruction, isTrue);

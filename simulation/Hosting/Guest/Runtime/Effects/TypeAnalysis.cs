@@ -15,7 +15,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Effects;
 /// <param name="overridden">The names of the methods that a subclass outside the framework replaces. Their effects are unknown.</param>
 internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<string> overridden)
 {
-    // What a method does with its own fields is near its entry. Beyond these bounds are compilers and serializers.
+    // A method uses its own fields within a few calls. Without these bounds, the analysis would read whole compilers and serializers.
     private const int CallDepth = 10;
     private const int CalleesOfEntry = 300;
 
@@ -106,7 +106,8 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
         MemberKey.Of(method) == "set_Item/2" && method.Parameters[0].ParameterType.MetadataType == MetadataType.Int32
         && method.DeclaringType.Interfaces.Any(static one => one.InterfaceType.Name == nameof(System.Collections.IList));
 
-    // An atomic operation on one of its own numbers is part of a protocol, whereas one on a reference only publishes an object.
+    // A method that changes a number of its object atomically follows a lock-free protocol, so none of its effects count. An atomic store
+    // of a reference only publishes an object.
     private static MethodSummary OfThreading(MethodReference called, Value[] arguments)
     {
         bool isProtocol = called.DeclaringType.Name == nameof(Interlocked) && arguments is [{ Path: { } target }, ..]
@@ -127,7 +128,7 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
             ? new([new Effect(EffectKind.ReadVolatile, FieldPath.RootOf(path))], default) : MethodSummary.None;
     }
 
-    // Other constants would multiply the summaries of a method.
+    // A method has one summary for each list of arguments, so only constants of type bool are kept.
     private static Value[] WithFlagsOnly(Value[] arguments, MethodDefinition method)
     {
         int receivers = arguments.Length - method.Parameters.Count;
@@ -194,7 +195,9 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
             return MethodSummary.None;
         }
 
-        (MethodDefinition, string) key = (method, string.Join(' ', arguments));
+        // The path of the object itself is empty, and would be printed like null.
+        IEnumerable<string> texts = arguments.Select(static one => $"{one} {one.Path is null} {one.Source is null}");
+        (MethodDefinition, string) key = (method, string.Join(' ', texts));
         if (!_summaries.TryAdd(key, MethodSummary.None))
         {
             return _summaries[key];

@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Effects;
 /// <param name="Path">The part of the analyzed object that the value is or points to; null for anything else.</param>
 /// <param name="Source">The part from which a number was loaded, or to which a new object refers.</param>
 /// <param name="IsComputed">Whether the value differs from its source, as <c>_count + 1</c> does.</param>
-/// <param name="IsFromCaller">Whether the value depends on an argument of the outermost call. That of a cache does not.</param>
+/// <param name="IsFromCaller">Whether the value depends on an argument of the outermost call, which a cached result does not.</param>
 internal readonly record struct Value(string? Path = null, string? Source = null, bool IsComputed = false, bool IsFromCaller = false)
 {
     /// <summary>Known for a constant argument, as in <c>GetGrouping(key, create: false)</c>.</summary>

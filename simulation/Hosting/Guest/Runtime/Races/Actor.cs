@@ -31,7 +31,7 @@ internal sealed class Actor(string? name, long number, VectorClock known)
     /// <summary>The receiver of the call whose accesses are being recorded.</summary>
     public object? Called { get; set; }
 
-    /// <summary>What its current call of the framework may change.</summary>
+    /// <summary>The ranges of arrays that its current call of the framework may change.</summary>
     public PassedBuffer[] Buffers { get; set; } = [];
 
     public bool Follows(in Access access) => access.Slot == Slot || access.Time <= Known[access.Slot];

@@ -10,7 +10,10 @@ internal sealed partial class RaceDetector
 {
     private UnsafeObjects Unsafe => field ??= new UnsafeObjects(plans, unsimulated, NoteGap);
 
-    /// <summary>The kind is a write only for a <c>DbContext</c>. Otherwise the code of the method decides.</summary>
+    /// <summary>
+    /// Records a call as a use of each object that the method reaches. The code of the method says whether it writes. Only for a
+    /// <c>DbContext</c>, whose code is not analyzed, the <paramref name="kind"/> says so.
+    /// </summary>
     public void OnCall(Actor actor, object subject, MemoryEvent kind, string? site)
     {
         ReadOnlySpan<char> key = AccessSite.KeyOf(site);
@@ -24,7 +27,7 @@ internal sealed partial class RaceDetector
             return;
         }
 
-        // What is declared or known about an object also holds for the objects inside it.
+        // If the races on an object are exempt, so are those on the objects inside it.
         bool isExempt = (first.Subject != subject || others.Length > 0) && Memory.Find(subject) is { IsExempt: true };
         actor.Called = subject;
         Use(actor, first, kind, isExempt ? null : site);
@@ -37,8 +40,8 @@ internal sealed partial class RaceDetector
     }
 
     /// <summary>
-    /// The framework lends the objects in such a cache to the program, as it lends a <c>Utf8JsonWriter</c> to a converter. Work items on
-    /// one thread share them safely. Ordering those work items instead would hide their other races.
+    /// Exempts a <c>[ThreadStatic]</c> cache of the framework, and the objects in it. The framework lends them to the program, as it lends
+    /// a <c>Utf8JsonWriter</c> to a converter. Work items on one thread share them safely, and ordering those would hide their other races.
     /// </summary>
     public void OnThreadCache(object cache)
     {
@@ -48,7 +51,7 @@ internal sealed partial class RaceDetector
         }
     }
 
-    /// <summary>Precedes <see cref="OnRange"/> if that is reported before its call. It may let other threads run.</summary>
+    /// <summary>Announces a range that a call is about to use. A steered run may pause the thread here.</summary>
     public void BeforeRange(Actor actor, Array array, nint start, bool mayWrite, string? site)
     {
         if (AccessSite.IsOfTests(site))

@@ -147,7 +147,7 @@ internal sealed partial class RaceDetector(Func<string> captureStack, Func<Func<
         Access access = Stamp(actor, kind, site);
         if (actor.StoresNewObject)
         {
-            access = access with { Publishes = kind == MemoryEvent.WriteReference && !location.WasReadWithoutLock(actor) };
+            access = access with { Publishes = access.Writes && !location.WasReadWithoutLock(actor) };
             actor.StoresNewObject = false;
         }
 

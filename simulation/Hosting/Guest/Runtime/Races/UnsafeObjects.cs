@@ -70,7 +70,7 @@ internal sealed class UnsafeObjects(CallPlans plans, Func<Func<object?>, object?
         }
     }
 
-    // Equals of the program's objects must not run here.
+    // Contains would call Equals of the program's objects, which must not run inside the detector.
     private bool HasVisited(object subject, CallPlan plan)
     {
         foreach ((object known, CallPlan used) in _visited)

@@ -95,10 +95,32 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
     private static bool IsReference(TypeReference type) => !type.IsValueType && type.MetadataType
         is MetadataType.Class or MetadataType.Object or MetadataType.Array or MetadataType.GenericInstance;
 
-    // The fields of closures and state machines are local variables.
-    private static bool MayStoreNewObject(Instruction store, FieldReference field) => IsReference(StackTypes.Close(field.FieldType, field))
-        && store.Previous is not ({ OpCode.Code: Code.Ldnull or Code.Ldelem_Ref }
-            or { OpCode.Code: Code.Ldfld or Code.Ldsfld, Operand: FieldReference { DeclaringType.Name: not ['<', ..] } });
+    // A struct around one reference, such as ImmutableArray<T>, is stored atomically too.
+    private static bool HoldsOneReference(TypeReference type)
+    {
+        if (type is { IsValueType: true, IsPrimitive: false })
+        {
+            FieldDefinition[] fields = [.. StackTypes.Resolve(type.Resolve)?.Fields.Where(static one => !one.IsStatic) ?? []];
+            return fields is [var only] && IsReference(only.FieldType);
+        }
+
+        return IsReference(type) || type.MetadataType == MetadataType.String;
+    }
+
+    // A constant is not new, and neither is the value of a field or an element.
+    private static bool MayStoreNewObject(Instruction store, FieldReference field)
+    {
+        bool storesOldValue = store.Previous switch
+        {
+            { OpCode.Code: Code.Ldnull or Code.Ldstr or Code.Ldelem_Ref } => true,
+
+            // The fields of closures and state machines are local variables.
+            { OpCode.Code: Code.Ldfld or Code.Ldsfld, Operand: FieldReference source } => !source.DeclaringType.Name.StartsWith('<'),
+            _ => false,
+        };
+        return store.OpCode.Code is Code.Stfld or Code.Stsfld && !storesOldValue
+            && HoldsOneReference(StackTypes.Close(field.FieldType, field));
+    }
 
     private static bool EntersLock(Instruction call) => call.Operand is MethodReference
     {
@@ -112,7 +134,7 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
 
     private IEnumerable<Point> PointsAt(Instruction access)
     {
-        // It comes first, and so runs last: no switch point then separates the copy of a buffer from the call.
+        // The first point runs last, just before the call. So no other thread runs between the copy of a buffer and the call.
         if (BufferArguments.Of(access) is { } buffers)
         {
             yield return new Point(access, MemoryEvent.PassArray, Named: access) { Buffers = buffers };
@@ -171,8 +193,8 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
         TypeReference[] stored = StackTypes.StoredBy(access, module.TypeSystem) is { } value ? [value] : [];
         return access switch
         {
-            { Operand: FieldReference field } when kind == MemoryEvent.WriteReference && MayStoreNewObject(access, field) =>
-                [.. hook.OfObject(MemoryEvent.StoreNewObject), .. hook.OfField(access, kind, site)],
+            { Operand: FieldReference field } when kind != MemoryEvent.Update && MayStoreNewObject(access, field) =>
+                [.. ReportNewObject(StackTypes.Close(field.FieldType, field)), .. hook.OfField(access, kind, site)],
             { Operand: FieldReference } => hook.OfField(access, kind, site),
             { Operand: MethodReference called } when point.Parameter is { } parameter =>
                 hook.AtArgument(called, parameter, hook.OfObject(kind, site)),
@@ -181,6 +203,11 @@ internal sealed class AccessPoints(ModuleDefinition module, MemoryHook hook, Fun
             _ => hook.Below(stored, hook.OfAddress(kind, site)),
         };
     }
+
+    // The detector ignores the event if its object is null. A struct is no object, so a constant stands for it.
+    private Instruction[] ReportNewObject(TypeReference stored) => stored.IsValueType
+        ? hook.Of(Instruction.Create(OpCodes.Ldstr, string.Empty), MemoryEvent.StoreNewObject)
+        : hook.OfObject(MemoryEvent.StoreNewObject);
 
     private MemoryEvent? KindOf(Instruction access) => access.OpCode.Code switch
     {

@@ -39,6 +39,9 @@ internal sealed class BufferArguments
         Memory,
     }
 
+    /// <summary>Whether the method begins at the end of its range, so that an index among its arguments is that end.</summary>
+    private bool SearchesBackwards => _called.Name.Contains("Last", StringComparison.Ordinal);
+
     /// <summary>Returns null unless the instruction passes a buffer to the framework.</summary>
     public static BufferArguments? Of(Instruction call)
     {
@@ -105,13 +108,13 @@ internal sealed class BufferArguments
             return null;
         }
 
-        // The detector finds the array of a span among the objects that the thread has named last.
+        // A call that only makes a view accesses nothing. Its array is reported anyway, so that the detector can trace a span back to it.
         if (IsView(_definition.IsConstructor ? _called.DeclaringType : _called.ReturnType))
         {
             return shape is Shape.Array or Shape.Memory ? BufferUse.None : null;
         }
 
-        if (OnlyKeeps(parameter, shape))
+        if (OnlyKeeps(parameter, shape) || MaySkipFirst(parameter, shape))
         {
             return null;
         }
@@ -127,9 +130,22 @@ internal sealed class BufferArguments
             return BufferUse.WritesLater;
         }
 
-        // A writable span is a destination, and often reaches to the end of its array, of which the call fills only a part.
-        use = shape == Shape.Span && parameter != Receiver ? BufferUse.ReadsFirst : use;
+        // A destination often reaches to the end of its array, of which the call fills only a part.
+        use = IsDestination(parameter, shape) ? BufferUse.ReadsFirst : use;
         return use | BufferUse.MayWrite | (_called.DeclaringType.Name == nameof(Buffer) ? BufferUse.CountsBytes : BufferUse.None);
+    }
+
+    // The framework takes a span or a memory that it only reads as a read-only one. The type of an array does not tell.
+    private bool IsDestination(int parameter, Shape shape)
+    {
+        if (parameter == Receiver)
+        {
+            return false;
+        }
+
+        bool followsSource = _called.HasThis || parameter > 0;
+        return shape == Shape.Span || _definition.Parameters[parameter].ParameterType.Name == "Memory`1"
+            || (followsSource && _called.Name.EndsWith("CopyTo", StringComparison.Ordinal));
     }
 
     private bool BeginsToReceive()
@@ -139,7 +155,7 @@ internal sealed class BufferArguments
         return receives && _called.ReturnType.Name.Split('`')[0] is nameof(Task) or nameof(ValueTask) or nameof(IAsyncResult);
     }
 
-    // A stream over an array, a pool and a setter store the reference. A new collection copies its sequence or span.
+    // The constructor of a stream, a pool and a setter only store the reference, whereas a new collection copies its sequence or span.
     private bool OnlyKeeps(int parameter, Shape shape)
     {
         if (parameter == Receiver)
@@ -158,6 +174,23 @@ internal sealed class BufferArguments
             || _called.Name.StartsWith("set", StringComparison.OrdinalIgnoreCase);
     }
 
+    // Not even the first element is certain for LastIndexOf(span, item), ElementAt(sequence, index) or Count(sequence).
+    private bool MaySkipFirst(int parameter, Shape shape)
+    {
+        if (shape == Shape.Array || !MayStopEarly(parameter, shape))
+        {
+            return false;
+        }
+
+        if (SearchesBackwards || shape != Shape.Sequence)
+        {
+            return SearchesBackwards;
+        }
+
+        bool onlyCounts = _called is { HasThis: false, Parameters.Count: 1, ReturnType.IsPrimitive: true };
+        return onlyCounts || _definition.Parameters.Any(static one => one.Name == "index");
+    }
+
     // ReadInt32(span) and ToInt32(array, index) need only the first bytes, and First(array) only the first element.
     private bool MayStopEarly(int parameter, Shape shape)
     {
@@ -170,7 +203,8 @@ internal sealed class BufferArguments
 
         if (shape == Shape.Array)
         {
-            return RangeOf(parameter) is (Start: not null, Count: null);
+            (int? start, int? count) = RangeOf(parameter);
+            return start is not null && (count is null || SearchesBackwards);
         }
 
         bool hasDestination = _called.Parameters.Any(static one => one.ParameterType.Name == "Span`1");

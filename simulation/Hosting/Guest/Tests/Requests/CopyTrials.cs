@@ -59,7 +59,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         run.Resources.Mark();
         if (trial.Kind.ReplacesHost && !copies.HasHostStopped)
         {
-            // A host can list its workers only before its stop.
+            // The host remembers its workers at this call. After its stop, its services could no longer list them.
             _ = copies.Hosts.Workers(haveEnded: false);
         }
 

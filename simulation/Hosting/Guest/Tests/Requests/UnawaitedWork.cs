@@ -16,7 +16,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Notices the code that one request does not await, and can hold it back. It watches until it is disposed.</summary>
 internal sealed class UnawaitedWork : IDisposable
 {
-    // Together they are shorter than the usual timeouts.
+    // After this many holds have reached their time limit, nothing more is held, so that the request meets none of the usual timeouts.
     private const int ExpiredHolds = 3;
 
     private readonly RequestRun _run;
