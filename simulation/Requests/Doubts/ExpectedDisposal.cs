@@ -24,7 +24,10 @@ internal sealed class ExpectedDisposal : Doubt
 
     public override string Condition(Breach breach, Evidence evidence) => "the code expects this exception, and skips nothing that matters";
 
-    // A token source and a timer cannot be asked whether they are disposed, so this catch is the usual idiom.
-    public override Breach Refine(Breach breach, Evidence evidence) =>
-        breach with { IsMinor = breach.Exception is { IsCaughtByType: true, IsOfSignal: true } };
+    // A token source cannot be asked whether it is disposed, nor the writer of a channel whether that is closed. So they need this catch.
+    public override Breach Refine(Breach breach, Evidence evidence)
+    {
+        bool isUsualSignal = breach.Exception is { IsOfSignal: true } or { IsOfDisposedObject: false, IsInvalidUse: true };
+        return breach with { IsMinor = isUsualSignal && breach.Exception is { IsCaughtByType: true } };
+    }
 }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Simulation.Reports;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -11,7 +12,8 @@ public sealed class LateWorkTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =
     [
-        "POST /book late-use Error Books.cs:34", "POST /label late-use Error Books.cs:25", "POST /reminder late-use Error Books.cs:19",
+        "POST /book late-use Error Books.cs:34", "POST /label late-use Error Books.cs:25",
+        "POST /progress late-use Warning Progress.cs:21", "POST /reminder late-use Error Books.cs:19",
         "POST /sweep worker-ends Error ", "POST /turnstile lost-write Error ", "POST /turnstile worker-ends Error ",
     ];
 
@@ -28,6 +30,7 @@ public sealed class LateWorkTrialTests(PatchingFixture fixture)
         // Both turnstiles keep their queues in memory.
         TestFinding[] found = [.. report.Findings.Where(static one => one.Request is { Trial.Kind.ReplacesHost: false })];
         Assert.Equal(Findings, found.Select(Describe).Order(StringComparer.Ordinal));
+        Assert.All(found.Where(static one => one.Rank == FindingRank.Warning), static one => Assert.True(one.IsMinor));
         var gaps = report.Search!.Coverage.ToDictionary(static route => $"{route.Route}", static route => route.Gaps);
         Assert.Empty(gaps["POST /turnstile"]);
         Assert.Empty(gaps["POST /patient"]);

@@ -30,6 +30,9 @@ public sealed class Cases
     [Fact]
     public Task Label() => PostAsync("label");
 
+    [Fact]
+    public Task Progress() => PostAsync("progress");
+
     private static async Task PostAsync(string name)
     {
         await using var db = NpgsqlDataSource.Create(Sql.Address);

@@ -18,4 +18,5 @@ app.MapPost("/sweep", static () => { });
 app.MapPost("/book", static (IServiceProvider services, NpgsqlDataSource db) => Books.ReturnAsync(services, db));
 app.MapPost("/reminder", static (IServiceProvider services) => { _ = Books.RemindAsync(services); });
 app.MapPost("/label", static (HttpRequest request) => Books.LabelAsync(request));
+app.MapPost("/progress", static () => Progress.FollowAsync());
 await app.RunAsync();

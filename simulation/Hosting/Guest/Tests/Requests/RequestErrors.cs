@@ -74,11 +74,8 @@ internal sealed class RequestErrors
     private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
 
-    // The compiler wraps each async method in a catch of Exception.
     private static bool IsCaughtByType(Exception exception) =>
-        (MethodsIn(exception).LastOrDefault()?.GetMethodBody()?.ExceptionHandlingClauses ?? [])
-            .Where(static clause => clause.Flags == ExceptionHandlingClauseOptions.Clause)
-            .Any(clause => clause.CatchType!.IsSubclassOf(typeof(Exception)) && clause.CatchType.IsInstanceOfType(exception));
+        MethodsIn(exception).LastOrDefault() is { } last && CatchClauses.NameTypeOf(exception, last);
 
     private static bool IsOfSignal(Exception exception) => MethodsIn(exception)
         .TakeWhile(static method => method.Module == typeof(object).Module)
