@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using Mono.Cecil;
 using SimGraph.Hosting.Patching;
 using Xunit;
@@ -18,6 +19,7 @@ public sealed class PatchingRefusalTests : IDisposable
         File.Copy(typeof(object).Assembly.Location, file);
         File.Copy(typeof(ConcurrentDictionary<,>).Assembly.Location, Path.Join(_folder, HashSeedStubs.ConcurrentFile));
         File.Copy(typeof(System.Diagnostics.Activity).Assembly.Location, Path.Join(_folder, ActivityStubs.File));
+        File.Copy(typeof(JsonSerializer).Assembly.Location, Path.Join(_folder, OrderPoints.PrecompiledFile));
         byte[] before = File.ReadAllBytes(file);
         using HandlerList handlers = HandlerList.Read([typeof(UnfitHandlers)], _folder);
 

@@ -56,6 +56,9 @@ internal static class StopResults
     /// <summary>Returns the work of a service that has outlived a stop, or that keeps one from ending.</summary>
     public static IEnumerable<Leftover> AsLeftovers(StopReview review, bool isStuck) =>
         review.Rulings(isStuck)
+
+            // With --leaks, each of these is a violation. A timeout that may be intended, as for a peer that is down, leaks nothing.
+            .Where(static one => one.Ruling is not { Rule: StopTimesOut, IsError: false })
             .Select(static one => new Leftover("work", $"{one.Ruling.Title}\n{one.Ruling.Story()}")
             {
                 IsError = one.Ruling.IsError,
