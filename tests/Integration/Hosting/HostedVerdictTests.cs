@@ -163,11 +163,11 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     public void Idle_connections_connection_attempts_and_allowed_leaks_are_not_reported()
     {
         HostedPlan plan = Plan("web=web plain", "me=leak")
-            with { ChecksLeaks = true, AllowedLeaks = ["thread", "Client.StartAllowedTimer", "Client.StartAllowedListener"] };
+            with { ChecksLeaks = true, AllowedLeaks = ["thread", "Client.StartAllowedTimer", "Client.StartAllowedListener", "after"] };
         string[] leaks = [.. Run(plan).Violation!.Message.Split('\n').Skip(1).Where(static line => !line.StartsWith(' '))];
         Assert.Collection(
             leaks,
-            static leak => Assert.StartsWith("socket of port", leak, StringComparison.Ordinal),
+            static leak => Assert.StartsWith("the socket of port", leak, StringComparison.Ordinal),
             static leak => Assert.EndsWith("Client.StartAllowedTimerToo", leak, StringComparison.Ordinal));
     }
 

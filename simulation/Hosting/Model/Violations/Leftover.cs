@@ -15,8 +15,11 @@ internal sealed record Leftover(string Type, string Text)
     /// <summary>The method that has created it, if that is known.</summary>
     public string? Place { get; init; }
 
-    /// <summary>Whether an exemption names the type of the leak, or occurs in its text as whole words.</summary>
+    /// <summary>The part of its text that tells it from other leaks. The rest has words that all share, such as "after Main".</summary>
+    public string Names { get; init; } = Text;
+
+    /// <summary>Whether an exemption names the type of the leak, or occurs in its <see cref="Names"/> as whole words.</summary>
     public bool Matches(string exemption) => Types.Contains(exemption, StringComparer.OrdinalIgnoreCase)
         ? string.Equals(exemption, Type, StringComparison.OrdinalIgnoreCase)
-        : Regex.IsMatch(Text, $@"(?<!\w){Regex.Escape(exemption)}(?!\w)");
+        : Regex.IsMatch(Names, $@"(?<!\w){Regex.Escape(exemption)}(?!\w)");
 }

@@ -83,7 +83,12 @@ internal static partial class ProgramRemains
     {
         StopRuling ruling = StopJudge.Judge(new StopEvidence(OwnerKind.Program, "Main") { Remaining = work })!;
         string separator = details.Text.StartsWith('\n') || details.Text.Length == 0 ? string.Empty : ": ";
-        return details with { Text = $"{ruling.Title}{separator}{details.Text}", IsError = ruling.IsError };
+        return details with
+        {
+            Text = $"{ruling.Title}{separator}{details.Text}",
+            Names = $"{work.Name}{(work.State == WorkState.IsOpen ? " is open" : null)}\n{details.Text}",
+            IsError = ruling.IsError,
+        };
     }
 
     private static ObservedWork Resource(string what, bool isAwaited) =>
