@@ -25,7 +25,7 @@ internal static class CoreHooks
     [
         Waits.In("System.Runtime.CompilerServices.AsyncTaskMethodBuilder`1/AsyncStateMachineBox`1").Value("StateMachine"),
         Waits.In($"{Tasks}.Task/DelayPromise").Value("_timer"),
-        Waits.In($"{Tasks}.Task/DelayPromiseWithCancellation").Value("_token"),
+        Waits.In($"{Tasks}.Task/DelayPromiseWithCancellation"),
         Waits.In($"{Tasks}.Task/WhenAllPromise"),
         Waits.In($"{Tasks}.Task/TwoTaskWhenAnyPromise`1"),
         Waits.In($"{Tasks}.TaskFactory/CompleteOnInvokePromise`1"),

@@ -24,7 +24,7 @@ internal sealed record WorkWait(StartedWork Innermost, AwaitChain Chain)
     };
 
     /// <summary>Says why the stop has not ended the wait, as the end of a sentence; empty if that is unknown.</summary>
-    public string Token => (Members.Read(Chain.Awaited, "_token") ?? Members.Read(Chain.Awaited, "_cancellationToken")) switch
+    public string Token => Members.Read(Chain.Awaited, "_cancellationToken") switch
     {
         CancellationToken { CanBeCanceled: true, IsCancellationRequested: false } => ", whose token is not cancelled",
         CancellationToken { CanBeCanceled: false } => ", without a token",
