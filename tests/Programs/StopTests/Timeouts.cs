@@ -16,7 +16,8 @@ public sealed class Timeouts
     public Task Thread_that_is_not_woken() => UseAsync(new Drain(), static drain => drain.Start());
 
     [Fact]
-    public Task Delay_without_a_token() => UseAsync(new Ticker(static () => Task.CompletedTask), static ticker => ticker.Start(sleeps: true));
+    public Task Delay_without_a_token() =>
+        UseAsync(new Ticker(static () => Task.CompletedTask), static ticker => ticker.Start(sleeps: true));
 
     [Fact]
     public Task Handler_that_the_test_blocks() =>

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>The work of <c>Main</c> or of a static class may act after a host has stopped, and a trial cannot tell it from other work.</summary>
+/// <summary>The work of <c>Main</c> or of a static class may act after a host has stopped. A trial cannot recognize it.</summary>
 internal sealed class UncertainOwner : StopDoubt
 {
     public override string Name => "abrupt-end";

@@ -22,7 +22,7 @@ public static class Progress
         }
         catch (Exception gone) when (gone is ChannelClosedException or OperationCanceledException)
         {
-            // Nobody follows the work any longer.
+            // No client reads the progress any more.
         }
     }
 }

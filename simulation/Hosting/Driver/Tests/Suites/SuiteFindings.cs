@@ -132,7 +132,8 @@ internal static class SuiteFindings
     }
 
     private static bool Outweighs(FailureTally error, FailureTally other) =>
-        error is { IsError: true, Result.Stop: { } stop } && other is { IsError: false, Result.Stop: { } late } && late.Method == stop.Method;
+        error is { IsError: true, Result.Stop: { } stop }
+        && other is { IsError: false, Result.Stop: { } late } && late.Method == stop.Method;
 
     private static TestFinding Finding(string assembly, FailureTally failure, int runs) =>
         new(failure.IsError ? FindingRank.Error : FindingRank.Warning, assembly, failure.Run, failure.Result)

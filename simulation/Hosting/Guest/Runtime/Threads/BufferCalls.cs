@@ -13,7 +13,7 @@ internal readonly ref struct BufferCalls(HostedThread self, Actor actor, RaceDet
     /// <summary>The arguments are those that <see cref="MemoryHook"/> creates for each event.</summary>
     public void Answer(object? subject, ref byte address, nint index, MemoryEvent kind, BufferUse use, string? site)
     {
-        // A call that has thrown leaves its buffers behind.
+        // If the previous call has thrown an exception, its buffers are still listed.
         if (use.HasFlag(BufferUse.BeginsCall))
         {
             actor.Buffers = [];

@@ -149,7 +149,7 @@ internal static unsafe class MemoryCalls
                 detector.Order.ExitAsReader(actor, subject);
                 break;
 
-            // The console is such a writer behind a lock, and would order all threads that print.
+            // The console locks its StreamWriter. That lock would order all threads that print, and so hide their races.
             case MemoryEvent.Await or MemoryEvent.Signal when subject is StreamWriter:
                 break;
             case MemoryEvent.Await:

@@ -193,8 +193,9 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
         }
 
         Ended = Activity is null ? now : Ended;
-        bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver;
-        IsInForce = owner.Stops.Contains(this) && (HasTimedOut || HasFailedForPeer || (hasSucceeded && !_isCutShort));
+        bool hasSucceeded = !call.HasFailed && !call.HandsWorkOver && !_isCutShort;
+        bool mustEndWork = hasSucceeded || HasTimedOut || HasFailedForPeer;
+        IsInForce = mustEndWork && owner.Stops.Contains(this);
     }
 
     public bool Includes(OwnerCall other) => other == call || Followers.Contains(other);

@@ -47,7 +47,8 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
         (_, ObservedStop stop, int limit, TimeSpan began, StackTrace? stack) = _waits[index];
         _waits.RemoveAt(index);
         bool hasExpired = Now - began >= TimeSpan.FromMilliseconds(limit) - Slack;
-        if (hasExpired && stop.IsPending && !IsDisturbed && (waiter == self || IsTimeLimit(waiter!)))
+        bool isJudged = stop.IsPending && !IsDisturbed;
+        if (hasExpired && isJudged && (waiter == self || IsTimeLimit(waiter!)))
         {
             OnExpired(stop, limit, stack);
         }
@@ -125,7 +126,7 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
     private static bool IsBlocking(ThreadCall call) =>
         call is ThreadCall.Join or ThreadCall.WaitOne or ThreadCall.WaitAny or ThreadCall.WaitAll or ThreadCall.WaitForPulse;
 
-    // A delay that the stop simply awaits is a pause, and no limit of another wait.
+    // A delay that the stop simply awaits is a pause, not the time limit of another wait.
     private static bool IsTimeLimit(object timer) => Caller.Unsimulated(() =>
         CoreLibrary.StateOfTimer(timer) is not Task task || !task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal)
         || AsyncStack.IsInWhenAny(task));

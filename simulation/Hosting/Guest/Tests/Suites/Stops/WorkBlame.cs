@@ -37,7 +37,7 @@ internal sealed class WorkBlame(HostedProcess process, OwnCode own, WorkLedger l
             return false;
         }
 
-        // A timer is no cause: the stop may dispose it after its wait.
+        // A timer is never the cause: the stop may dispose it after its wait.
         StartedWork[] roots = [.. _alive.Where(work => !work.IsTimer && stop.Owner.HasCodeOf(work) && !work.IsAwaitedByAny(_alive))];
 
         // If the stop waits for an event, any of the work may be meant to set it. Work that waits for a signal is preferred, because a
