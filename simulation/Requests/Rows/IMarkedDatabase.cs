@@ -10,7 +10,9 @@ internal interface IMarkedDatabase
     /// <summary>Whether it also takes care of the rows of another session with its server.</summary>
     bool Adopt(DatabaseLogin other) => false;
 
-    /// <summary>Remembers the current rows. Returns false if the database does not exist, or has no rows of its own.</summary>
+    /// <summary>
+    /// Remembers the current rows, in place of any earlier mark. Returns false if the database does not exist, or has no rows of its own.
+    /// </summary>
     bool Mark();
 
     /// <summary>Receives each call of the application to any server, before it is sent. It neither blocks nor throws.</summary>
@@ -19,6 +21,12 @@ internal interface IMarkedDatabase
     }
 
     List<RowChange> ReadChanges();
+
+    /// <summary>Returns null unless it compares a table with this <see cref="RowChange.Table"/>, and can edit it.</summary>
+    RowEditor? EditorOf(string table) => null;
+
+    /// <summary>Returns the remaining times to live of what has been written since the mark.</summary>
+    List<TimeSpan> ReadLifetimes() => [];
 
     /// <summary>
     /// Undoes the changes without triggers. Sequences continue, which reveals the values that depend on them. A new table is only emptied,

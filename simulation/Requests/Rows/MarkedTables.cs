@@ -14,6 +14,16 @@ internal sealed class MarkedTables<T>(RowGaps gaps)
     /// <summary>The <see cref="TableLayout.Sql"/> of the tables that did not exist at the mark.</summary>
     public string[] Created => [.. Compared.Select(static one => one.Layout.Sql).Where(sql => !_marked.Exists(one => one.Sql == sql))];
 
+    public T? Find(string name) => Compared.Find(table => table.Layout.Name == name);
+
+    /// <summary>Forgets all tables, for a new mark.</summary>
+    public void Clear()
+    {
+        Compared = [];
+        _marked.Clear();
+        _omitted.Clear();
+    }
+
     /// <summary>Adds a table that exists at the mark.</summary>
     public void Add(T table)
     {

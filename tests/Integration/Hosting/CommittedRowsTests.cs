@@ -86,6 +86,35 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         Check(new(Awkward.Rows[..4]), result.Requests);
     }
 
+    [Fact]
+    public void Rows_are_copied_and_updated_within_their_constraints_and_can_become_the_mark()
+    {
+        InstalledPrograms.RequireServer("postgres");
+        AssertPasses("compose.yaml", "EditTests", "PostgreSql", "SqliteFile", "SqliteMemory");
+    }
+
+    [Fact]
+    public void Rows_of_MariaDB_are_copied_and_updated()
+    {
+        InstalledPrograms.Require("mariadbd", "/usr/sbin");
+        AssertPasses("mariadb.yaml", "EditTests", "MariaDb");
+    }
+
+    /// <summary>Runs tests that call the simulator and check its answers themselves.</summary>
+    private void AssertPasses(string compose, string type, params string[] methods)
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        using var assembly = new TestAssembly(
+            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
+            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", compose));
+        Assert.All(methods, method =>
+        {
+            var run = new TestRun([new($"SimGraph.DatabaseTests.{type}", method)], TestRun.QuietSeed) { Requests = new() };
+            TestRunResult result = assembly.Run(run, cancellation);
+            Assert.True(result.Verdict == TestVerdict.Passed, $"{result.Message} {string.Join(' ', result.Frames)}");
+        });
+    }
+
     private static void Check(Expected expected, RequestReport report)
     {
         IEnumerable<string> reasons = report.Gaps.Except([RequestGaps.NoFactory]).Select(static gap => gap.Reason);

@@ -46,6 +46,40 @@ internal sealed class CommittedRows
         _used.MarkNew(Add);
     }
 
+    /// <summary>Makes the current rows the mark.</summary>
+    public void MarkAgain()
+    {
+        _sqlite.Writes.Restart(_sqlite);
+        foreach (IMarkedDatabase database in _databases.ToArray())
+        {
+            _databases.Remove(database);
+            Add(database);
+        }
+    }
+
+    /// <summary>
+    /// Commits copies of a row, in which one column of each unique index is fresh. Returns false, and changes nothing, if the row does not
+    /// exist or the database refuses.
+    /// </summary>
+    public bool CopyRow(string table, string key, int count) => TryEdit(table, editor => editor.Copy(key, count));
+
+    /// <summary>Commits an update of one value. It fails like <see cref="CopyRow"/>.</summary>
+    public bool SetValue(string table, string key, string column, string value) => TryEdit(table, editor => editor.Set(key, column, value));
+
+    /// <summary>Returns the remaining times to live of the keys that have been written since the mark.</summary>
+    public IReadOnlyList<TimeSpan> Lifetimes()
+    {
+        try
+        {
+            return [.. _databases.ToArray().SelectMany(static database => database.ReadLifetimes())];
+        }
+        catch (DatabaseException)
+        {
+            // The next comparison fails too, and reports the gap.
+            return [];
+        }
+    }
+
     /// <summary>Returns the changes since <see cref="Mark"/>. If they are unknown, one of the <see cref="Gaps"/> says why.</summary>
     public IReadOnlyList<RowChange> Changes()
     {
@@ -112,6 +146,18 @@ internal sealed class CommittedRows
         }
 
         return true;
+    }
+
+    private bool TryEdit(string table, Predicate<RowEditor> edit)
+    {
+        try
+        {
+            return Array.Exists([.. _databases], database => database.EditorOf(table) is { } editor && edit(editor));
+        }
+        catch (DatabaseException)
+        {
+            return false;
+        }
     }
 
     private bool TryRead(IMarkedDatabase database, List<RowChange> changes)

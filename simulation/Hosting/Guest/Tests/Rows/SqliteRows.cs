@@ -16,6 +16,7 @@ internal sealed class SqliteRows(SqliteSession session, SqliteWrites written, Ro
     {
         session.InTransaction(writes: false, () =>
         {
+            _tables.Clear();
             SqliteCatalog.Read(session, gaps).ForEach(MarkTable);
             _comparedVersion = session.Version;
             _markedSchema = _followedSchema = ReadSchemaVersion();
@@ -28,6 +29,8 @@ internal sealed class SqliteRows(SqliteSession session, SqliteWrites written, Ro
         session.InTransaction(writes: false, Compare);
         return Caller.Unsimulated(() => _tables.Compared.SelectMany(static table => table.Changes()).ToList());
     }
+
+    public RowEditor? EditorOf(string table) => _tables.Find(table) is { } found ? new SqliteEditor(session, found.Layout) : null;
 
     public void Restore()
     {

@@ -13,7 +13,7 @@ namespace SimGraph.Hosting.Guest.Tests.Rows;
 internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, object database, nint original)
 {
     private const int Busy = 5, Locked = 6, Row = 100, Done = 101;
-    private const int Unchanged = -1;
+    private const int Unchanged = -1, Off = 0, On = 1;
     private const int TimeoutMilliseconds = 2000;
 
     private nint _connection;
@@ -50,31 +50,17 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, object databa
     }
 
     /// <summary>Runs an action in a transaction without triggers and foreign keys, unless the database has ceased to exist.</summary>
-    public void InTransaction(bool writes, Action action)
+    public void InTransaction(bool writes, Action action) => InTransaction(writes, enforcement: writes ? Off : Unchanged, action);
+
+    /// <summary>Runs an action in a transaction like one of the program: with triggers, foreign keys and reported writes.</summary>
+    public void Edit(Action action)
     {
-        const int ForeignKeys = 1002, Triggers = 1003;
-        if (!(database is string path ? Open(path) : Borrow()))
+        if (database is string path && Open(path))
         {
-            return;
+            sqlite.Writes.Watch(sqlite, _connection);
         }
 
-        (int keys, int triggers) = writes ? (Exchange(ForeignKeys, 0), Exchange(Triggers, 0)) : (Unchanged, Unchanged);
-        try
-        {
-            Query(writes ? "begin immediate" : "begin");
-            action();
-            Query("commit");
-        }
-        catch (DatabaseException) when (!IsIdle(_connection))
-        {
-            Query("rollback");
-            throw;
-        }
-        finally
-        {
-            Exchange(ForeignKeys, keys);
-            Exchange(Triggers, triggers);
-        }
+        InTransaction(writes: true, enforcement: On, action);
     }
 
     /// <summary>Executes one statement.</summary>
@@ -111,6 +97,33 @@ internal sealed unsafe class SqliteSession(SqliteLibraries sqlite, object databa
     {
         sqlite.Call("sqlite3_close", database is string ? _connection : 0);
         _connection = 0;
+    }
+
+    private void InTransaction(bool writes, int enforcement, Action action)
+    {
+        const int ForeignKeys = 1002, Triggers = 1003;
+        if (!(database is string path ? Open(path) : Borrow()))
+        {
+            return;
+        }
+
+        (int keys, int triggers) = (Exchange(ForeignKeys, enforcement), Exchange(Triggers, enforcement));
+        try
+        {
+            Query(writes ? "begin immediate" : "begin");
+            action();
+            Query("commit");
+        }
+        catch (DatabaseException) when (!IsIdle(_connection))
+        {
+            Query("rollback");
+            throw;
+        }
+        finally
+        {
+            Exchange(ForeignKeys, keys);
+            Exchange(Triggers, triggers);
+        }
     }
 
     private bool Open(string path)

@@ -94,7 +94,7 @@ internal sealed class SqliteTable(SqliteSession session, TableLayout layout, boo
     })];
 
     // The function quote ends a text at its first NUL.
-    private static string LiteralOf(string column) => $"""
+    public static string LiteralOf(string column) => $"""
         case when typeof({column}) = 'text' and instr({column}, char(0)) then 'cast(x''' || hex({column}) || ''' as text)'
         else quote({column}) end
         """;

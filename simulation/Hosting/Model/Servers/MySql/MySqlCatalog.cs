@@ -32,6 +32,8 @@ internal sealed class MySqlCatalog(string database)
 
     private string? _version;
 
+    public void Forget() => _version = null;
+
     /// <summary>Returns null if no statement has changed a definition since the previous call.</summary>
     public List<MySqlTable>? ReadIfChanged(MySqlSession session)
     {

@@ -43,11 +43,13 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
 
     public bool Mark()
     {
-        _session = MySqlLogin.TryOpen(server, "root");
-        _lacksRoot = _session is null;
-        _session ??= MySqlLogin.TryOpen(server, login.User)
-            ?? throw new DatabaseException("its server accepts none of the passwords in its environment") { Remedy = LoginRemedy };
-        Session.Query(Settings);
+        if (_session is null)
+        {
+            LogIn();
+        }
+
+        _tables.Clear();
+        _catalog.Forget();
         _functions = Session.Query(MySqlCatalog.WritingFunctions).ConvertAll(static row => row[0]!);
         foreach (MySqlTable table in _catalog.ReadIfChanged(Session)!)
         {
@@ -87,6 +89,8 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
         return server.Compute(() => _tables.Compared.SelectMany(static table => table.Changes()).ToList());
     }
 
+    public RowEditor? EditorOf(string table) => _tables.Find(table) is { } found ? new MySqlEditor(server, Session, found) : null;
+
     public void Restore()
     {
         bool isRestored = false;
@@ -105,6 +109,15 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
     }
 
     public void Close() => _session?.Close();
+
+    private void LogIn()
+    {
+        _session = MySqlLogin.TryOpen(server, "root");
+        _lacksRoot = _session is null;
+        _session ??= MySqlLogin.TryOpen(server, login.User)
+            ?? throw new DatabaseException("its server accepts none of the passwords in its environment") { Remedy = LoginRemedy };
+        Session.Query(Settings);
+    }
 
     private bool TryUndo()
     {

@@ -14,6 +14,9 @@ internal sealed class MySqlTable(TableLayout layout) : IMarkedTable<MySqlTable>
 
     public TableLayout Layout => layout;
 
+    /// <summary>The expressions that read its columns as text.</summary>
+    public IEnumerable<string> ColumnTexts => _columns.Select(static column => column.Read);
+
     // The text of a whole row could exceed the longest string of the server.
     private string RowText => $"concat_ws(',',{string.Join(',', _columns.Select(static one => $"ifnull(crc32({one.Read}),'-')"))})";
 
@@ -41,7 +44,7 @@ internal sealed class MySqlTable(TableLayout layout) : IMarkedTable<MySqlTable>
         string?[] current = new string?[BlockCount];
         digests.ForEach(row => current[Number(row[1])] = row[2]);
         int[] changed = [.. Enumerable.Range(0, BlockCount).Where(block => current[block] != _present[block].Digest)];
-        string columns = string.Join(',', _columns.Select(static column => column.Read));
+        string columns = string.Join(',', ColumnTexts);
         List<string?[]> rows = changed is [] ? []
             : query($"select {BlockOfRow}, {columns} from {layout.Sql} where {BlockOfRow} in ({string.Join(',', changed)})");
         Array.ForEach(changed, block => _present[block] = new Block(current[block], []));
@@ -81,7 +84,7 @@ internal sealed class MySqlTable(TableLayout layout) : IMarkedTable<MySqlTable>
 
     private string ValuesOf(string?[] row) => string.Join(',', row.Select(Literal));
 
-    private string Literal(string? value, int column) =>
+    public string Literal(string? value, int column) =>
         _columns[column].IsBinary ? $"unhex({TableLayout.Literal(value)})" : TableLayout.Literal(value);
 
     // Without a key, the collation must not select another row.

@@ -66,7 +66,12 @@ internal static class PostgresCatalog
                 layout.Columns.Add(new TableColumn(row[1]!, IsKey: row[2] == "t", IsSerial: row[3] == "t", RootOf(row[4])?.Name));
             }
 
-            return new PostgresTable(relation.Id, relation.File, layout) { Bytes = relation.Bytes, ToastBytes = relation.ToastBytes };
+            return new PostgresTable(relation.Id, relation.File, layout)
+            {
+                RootSql = root.Sql,
+                Bytes = relation.Bytes,
+                ToastBytes = relation.ToastBytes,
+            };
         }
     }
 

@@ -40,11 +40,16 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
 
     public bool Mark()
     {
-        if (!TryConnect())
+        if (_present is null && !TryConnect())
         {
             return false;
         }
 
+        // The snapshot of an earlier mark must end before VACUUM runs.
+        _past?.Query("rollback");
+        _past?.Close();
+        (_past, _counts) = (null, null);
+        _tables.Clear();
         _comparedSnapshot = Present.Query($"{Begin} savepoint mark")[0][0]!;
         long oldestTransaction = long.Parse(_comparedSnapshot.Split(':')[0], CultureInfo.InvariantCulture);
         _markAge = $"age('{unchecked((uint)oldestTransaction)}'::xid)";
@@ -88,6 +93,9 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
         return server.Compute(() => Candidates
             .GroupBy(static table => (table.Layout.Name, table.Layout.ColumnList)).SelectMany(PostgresTable.Compare).ToList());
     }
+
+    public RowEditor? EditorOf(string table) =>
+        _tables.Find(table) is { } found ? new PostgresEditor(server, Present, found.Layout with { Sql = found.RootSql }) : null;
 
     public void Restore()
     {

@@ -9,6 +9,9 @@ internal sealed class PostgresTable(string id, string file, TableLayout layout) 
 
     public TableLayout Layout => layout;
 
+    /// <summary>The name in statements of the partitioned table that it belongs to, or else its own.</summary>
+    public required string RootSql { get; init; }
+
     public long Bytes { get; init; }
 
     /// <summary>The size of the long values, which are stored apart.</summary>
