@@ -79,7 +79,7 @@ internal static class TestOutcome
                 RouteState.PartlyChecked => $"partly checked: {string.Join(' ', gaps)}",
                 _ => null,
             },
-            Notes = string.Join('\n', [Quantity.Count(route.Trials, "trial"), .. gaps, .. generated]),
+            Notes = string.Join('\n', [Quantity.Count(route.Trials, "trial"), .. route.DescribeScope(), .. gaps, .. generated]),
         };
     }
 

@@ -141,7 +141,10 @@ internal enum ThreadCall
     /// <summary><c>TimerQueueTimer.Fire</c>: the timer.</summary>
     FireTimer = 93,
 
-    /// <summary>Before a program reads a clock, or uses a timer or a timeout. This call and all later ones only observe.</summary>
+    /// <summary>
+    /// Before a program reads a clock, or uses a timer or a timeout. There is a subject only if its own code uses the local time. This
+    /// call and all later ones only observe.
+    /// </summary>
     UseClock = 120,
 
     /// <summary>Before a program uses a source of random numbers.</summary>

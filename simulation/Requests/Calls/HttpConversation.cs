@@ -32,7 +32,12 @@ internal sealed partial class HttpConversation : Conversation
 
         (string method, string target, var content) = Http1Protocol.ReadWholeRequest(request);
         string name = Identifier.Replace(MessageText.Line($"{method} {target.Split('?')[0]}", NameMax), "/*");
-        ObservedCall call = Combine([name], messages, [0]) with { Faults = CallFault.OfRoundTrip(canBeRefused: true) };
+        ObservedCall call = Combine([name], messages, [0]) with
+        {
+            Faults = CallFault.OfRoundTrip(canBeRefused: true),
+            SentToken = AccessToken.SentIn(HeadOf(request)),
+            IssuedToken = AccessToken.IssuedIn(ResultIn(answer)),
+        };
 
         // RFC 9110 says which methods are safe, and which are idempotent.
         if (method is "GET" or "HEAD" or "OPTIONS" or "TRACE" or "QUERY" or "CONNECT")
@@ -44,7 +49,10 @@ internal sealed partial class HttpConversation : Conversation
         body.Add(content.Body);
         string text = $"{HeadOf(request)}\n{Encoding.UTF8.GetString(body.Head)}";
         HttpQueue? queue = method == "POST" ? HttpQueue.Of(text) : null;
-        if (queue is not null && !queue.Sends(text))
+
+        // A client may ask for a token of its own as often as it likes.
+        bool onlySignsIn = text.Contains("grant_type=client_credentials", StringComparison.Ordinal);
+        if (onlySignsIn || (queue is not null && !queue.Sends(text)))
         {
             return call;
         }
@@ -81,6 +89,9 @@ internal sealed partial class HttpConversation : Conversation
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) =>
         [.. "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"u8];
+
+    /// <summary>Whether a header, written as <c>name:value</c>, lets a server recognize a repeated request.</summary>
+    public static bool IsIdempotencyKey(string header) => KeyHeader.IsMatch($"\n{header}");
 
     private static string? ResultIn(ReadOnlySpan<byte> answer)
     {

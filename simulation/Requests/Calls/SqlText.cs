@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -84,10 +85,17 @@ internal static partial class SqlText
     /// <summary>Whether a change answers with values of its rows.</summary>
     public static bool ReturnsRows(string shape) => Mentions(shape, "RETURNING");
 
+    /// <summary>Returns the number after <c>LIMIT</c> or <c>FETCH FIRST</c> in a statement with its values; null without one.</summary>
+    public static int? LimitOf(string sql) =>
+        RowLimit.Matches(sql).Max(static limit => (int?)int.Parse(limit.Groups[1].Value, CultureInfo.InvariantCulture));
+
     public static bool ReadsTable(string shape) => From.IsMatch(shape);
 
     /// <summary>Whether a statement has an identifier, with or without quotes.</summary>
     public static bool Mentions(string shape, string name) => Regex.IsMatch(shape, $@"(?<!\w){Regex.Escape(name)}(?!\w)", Options);
+
+    [GeneratedRegex(@"\b(?:LIMIT(?: [0-9]+,)?|FETCH (?:FIRST|NEXT)) \(?'?([0-9]{1,9})\b", Options)]
+    private static partial Regex RowLimit { get; }
 
     [GeneratedRegex(@"\bFROM\b", Options)]
     private static partial Regex From { get; }

@@ -28,6 +28,22 @@ internal static class Transactions
     /// <summary>SQLite is a library inside the test process, so its transaction would not end with a host.</summary>
     public static bool IsOpenInSqlite(ObservedCall call) => call.IsInTransaction && call.Protocol == CallProtocol.Sqlite;
 
+    /// <summary>Whether others can already see a change that the caller has made before this call.</summary>
+    public static bool HasCommittedBefore(ObservedCall call, IEnumerable<ObservedCall> all)
+    {
+        ObservedCall[] earlier = [.. all.TakeWhile(one => !ReferenceEquals(one, call)).Where(one => IsOfSameWork(one, call))];
+        return earlier.SkipWhile(static one => !ChangesData(one)).Any(static one => Commits(one) && !LeavesTransactionOpen(one));
+
+        static bool IsOfSameWork(ObservedCall one, ObservedCall other) =>
+            one.Owner == other.Owner && (one.Handler is not null || one.Worker is null || one.Worker == other.Worker);
+
+        // A query with a function, such as max(), only may write.
+        static bool ChangesData(ObservedCall one) =>
+            one is { Writes: true, HasNoRows: false } && (!one.Protocol.HasRows || one.Statements.Any(SqlText.Changes));
+
+        static bool LeavesTransactionOpen(ObservedCall one) => one.Statements.Aggregate(false, SqlText.IsInTransactionAfter);
+    }
+
     /// <summary>
     /// Whether a call is the first write after a commit of the same owner. A host that ends between two commits always leaves the same
     /// rows, so this one moment stands for all of them.

@@ -1,16 +1,36 @@
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
-/// <summary>The answers of a <see cref="CachedReadTrial"/>: before the write, after it, from empty caches, and later.</summary>
+/// <summary>The answers of a trial with a cached query: before the write, after it, from empty caches, and later.</summary>
 internal sealed class CacheEvidence
 {
     private readonly Evidence _evidence;
 
     private CacheEvidence(Evidence evidence, RequestOutcome next, RequestOutcome fresh) =>
         (_evidence, Next, Fresh) = (evidence, next, fresh);
+
+    /// <summary>An entry that is read for this long without being renewed counts as permanent.</summary>
+    public static TimeSpan Permanence => TimeSpan.FromHours(25);
+
+    /// <summary>
+    /// The longest pause that the entry has survived before it expired; zero if there is none. It may slide with each read.
+    /// </summary>
+    public TimeSpan SurvivedPause
+    {
+        get
+        {
+            RequestOutcome[] stale = [Next, .. _evidence.Trial.Later.TakeWhile(later => !Differ(Next, later))];
+            return Renewed is not null && stale is [.., var earlier, var last] ? TimeSpan.FromMinutes(last.MinutesSince(earlier)) : default;
+        }
+    }
+
+    /// <summary>For how long steady reads have got the stale answer; null without such reads, or if the entry has expired.</summary>
+    public TimeSpan? TimeInUse =>
+        _evidence.Expected.Plan.ReadPeriod > TimeSpan.Zero && Renewed is null && _evidence.Trial.Later is [.., var last]
+        ? TimeSpan.FromMinutes(last.MinutesSince(Next))
+        : null;
 
     /// <summary>The answer after the write.</summary>
     public RequestOutcome Next { get; }

@@ -23,7 +23,10 @@ internal sealed class Evidence
         (Expected, Trial, TestFailure) = (expected, trial, testFailure);
         Committed = expected.Reader.Read(trial.First);
         Answer = expected.Answers.KindOf(trial.First.Status, trial.First.Answer);
-        if (!expected.CanCompare(trial) || trial.Outcomes().Any(static outcome => outcome.IsFatal))
+
+        // These trials change the data on purpose, and have rules of their own.
+        bool hasOtherData = trial.Trial is { ChecksCache: true } or { Kind: UndisturbedTrial };
+        if (hasOtherData || !expected.CanCompare(trial) || trial.Outcomes().Any(static outcome => outcome.IsFatal))
         {
             return;
         }
@@ -59,6 +62,9 @@ internal sealed class Evidence
     public OverlapEvidence? Overlap { get; }
 
     public TrialKind Kind => Trial.Trial.Kind;
+
+    /// <summary>Null for the state that the test has left.</summary>
+    public TrialState? State => Trial.Trial.State;
 
     /// <summary>The call that has got the fault; null if the trial has acted after the answer.</summary>
     public ObservedCall? FaultedCall => Trial.First.FaultedCall;

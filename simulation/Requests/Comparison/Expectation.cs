@@ -18,7 +18,12 @@ internal sealed class Expectation
     public Expectation(RequestPlan plan, int? partner)
     {
         // The references of other partners play no part. Each reference begins with one request alone, and may add a second.
-        TrialResult[] references = [.. plan.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == partner)];
+        // A successor has other keys in each execution, so only its own references show what is generated.
+        int? ofRequest = plan.RoleOf(partner) == PartnerRole.Successor ? partner : null;
+        TrialResult[] references =
+            [.. plan.References.Where(one =>
+                one.Trial.Kind is Reference && (one.Trial.Partner == ofRequest || one.Trial.Partner == partner))];
+        Backlog = plan.References.FirstOrDefault(one => one.Trial.Kind is BacklogDelayTrial && one.Trial.Partner == partner);
         TrialResult[] sequences = [.. references.Where(one => one.Trial.Partner == partner).Where(static one => one.Second is not null)];
         ILookup<bool, RequestOutcome> firsts = references.ToLookup(IsPartnerFirst, static one => one.First);
         RequestOutcome[] alone = [.. firsts[false]], partnerAlone = [.. firsts[true]];
@@ -53,6 +58,12 @@ internal sealed class Expectation
 
     /// <summary>The sequences of two requests: one for a second copy, and two for a partner.</summary>
     public TrialResult[] Orders { get; }
+
+    /// <summary>The execution in which both requests precede their worker; null without a worker.</summary>
+    public TrialResult? Backlog { get; }
+
+    /// <summary>Whether the worker does the same for two waiting jobs as for two in sequence, and so does not combine them.</summary>
+    public bool KeepsJobsApart => Backlog is not null && Reader.Read(Backlog.First).Is(Twice);
 
     public EffectReader Reader { get; }
 

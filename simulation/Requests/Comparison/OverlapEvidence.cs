@@ -27,7 +27,7 @@ internal sealed class OverlapEvidence
         Missing = Difference.IsEmpty ? Effect.None : Nearest.Without(Committed);
     }
 
-    /// <summary>Whether the second request is of another route, and not a copy.</summary>
+    /// <summary>Whether the second request is a partner, and not a plain copy.</summary>
     public bool IsPair => _evidence.Trial.Trial.Partner is not null;
 
     /// <summary>The allowed effect that differs least from the committed one.</summary>
@@ -46,7 +46,7 @@ internal sealed class OverlapEvidence
     public bool HasRefusal => _own >= AnswerKind.OtherFlag || _other >= AnswerKind.OtherFlag;
 
     /// <summary>Whether both requests have succeeded, although each sequence refuses one.</summary>
-    public bool AcceptsTooMany => !HasRefusal && !Expected.Orders.Any(Expected.AcceptsSecond);
+    public bool AcceptsTooMany => !HasRefusal && !_evidence.IsBackground && !Expected.Orders.Any(Expected.AcceptsSecond);
 
     /// <summary>Whether the data would be right if any unusual answer, such as <c>{"reserved": 0}</c>, counted as a refusal.</summary>
     public bool IsRightIfUnusualAnswerRefuses => AllowedEffects(refusal: AnswerKind.OtherData).Any(Committed.Is);
@@ -95,6 +95,12 @@ internal sealed class OverlapEvidence
             {
                 yield return Expected.Reader.Read(order.First);
             }
+        }
+
+        // A request that arrives during a job may count as earlier than that job.
+        if (_evidence.IsBackground && Expected.Backlog is { } backlog)
+        {
+            yield return Expected.Reader.Read(backlog.First);
         }
 
         if (isOwnRefused && isOtherRefused)

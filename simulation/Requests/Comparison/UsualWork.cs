@@ -14,7 +14,8 @@ namespace SimGraph.Hosting.Requests.Comparison;
 /// <summary>The work that every execution without a fault has caused, and whether a further request causes it too.</summary>
 internal sealed class UsualWork(Expectation expected)
 {
-    private IEnumerable<TrialResult> References => expected.Plan.References.Where(static one => one.Trial.Partner is null);
+    private IEnumerable<TrialResult> References =>
+        expected.Plan.References.Where(static one => one.Trial is { Partner: null, Kind: Reference });
 
     /// <summary>One of each call that makes a part of the effect in all references.</summary>
     private ObservedCall[] Writes => field ??=
@@ -30,7 +31,13 @@ internal sealed class UsualWork(Expectation expected)
     /// <summary>Whether a trial may have ended a worker silently, so that only a further request can tell.</summary>
     public static bool MayHaveEnded(TrialResult trial)
     {
-        if (trial is { IsInjected: false } or { Trial.Kind.StartsHost: true } || trial.Outcomes().Any(static one => one.IsFatal))
+        if (trial is { IsInjected: false } or { Trial.StartsHost: true } || trial.Outcomes().Any(static one => one.IsFatal))
+        {
+            return false;
+        }
+
+        // No call has failed in these.
+        if (trial.Trial is { Kind: UndisturbedTrial } or { State.Kind: StateKind.BeforeStart })
         {
             return false;
         }

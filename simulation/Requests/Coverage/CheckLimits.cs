@@ -12,6 +12,7 @@ internal static class CheckLimits
 {
     private const string SmallerTest = "Add a smaller test of the same code.";
     private const string FewerTests = "Select fewer tests with --filter, so that the other routes get their turn.";
+    private const string SmallerLimit = "Configure a smaller limit in the tests.";
     private const string AssertInTest = "Check the rest in the test.";
     private const string RepairRaces = "Repair or accept the reported races first.";
 
@@ -27,6 +28,18 @@ internal static class CheckLimits
 
     public static CheckLimit LoopRounds => new(
         3, "It repeats a call, and only the first 3 repetitions get faults.", "If a later one differs, add a test that begins with it.");
+
+    public static CheckLimit Orders =>
+        new(200, "Its calls have more than 200 further orders that may differ, and only those 200 are tried.", SmallerTest);
+
+    public static CheckLimit StartOverlaps =>
+        new(6, "A second host overlaps with only the first 6 writes of the start.", "Insert the initial rows under one lock.");
+
+    public static CheckLimit CopiedRows =>
+        new(1_000, "A query has a LIMIT above 1,000, so no trial has more rows than that.", SmallerLimit);
+
+    public static CheckLimit WaitingJobs =>
+        new(200, "Its worker takes more than 200 rows at once, so no trial gives it more than it can take.", SmallerLimit);
 
     public static CheckLimit AnswerBytes => new(256 << 10, "Only the first 256 KiB of its answer are compared.", AssertInTest);
 

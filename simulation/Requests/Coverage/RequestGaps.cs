@@ -4,6 +4,7 @@ namespace SimGraph.Hosting.Requests.Coverage;
 internal static class RequestGaps
 {
     private const string UseHttp = "If no checked route calls it, add a test that reaches it through HTTP, or as a service of a new scope.";
+    private const string NoNewHosts = "Restarts, crashes and a second replica are not tried";
     private const string Assert = "Check it in the test, after the request.";
 
     public static CoverageGap Unfinished =>
@@ -35,6 +36,14 @@ internal static class RequestGaps
 
     public static CoverageGap NotInjected => NotTried(
         "A call got no fault, because it does not occur in every execution.", "Remove what varies from the test, such as a random input.");
+
+    public static CoverageGap StateNotReached => NotTried(
+        "A further state, such as the last item in stock, was found but could not be reached again for its trials.",
+        "Add a test that begins in that state.");
+
+    public static CoverageGap StartNotRepeated => NotTried(
+        "Two starts do not overlap, because a further host of the test's factory does not insert the same rows into the same database.",
+        "Let all hosts of the fixture share one database, which none of them resets.");
 
     public static CoverageGap Unconfirmed => NotTried(
         "Some trials fail only after earlier ones, so not all of them were repeated alone.",
@@ -93,8 +102,12 @@ internal static class RequestGaps
         GapKind.NotCompared, $"{name} is not compared, because the idle host changes it too.",
         "Switch that background work off in the test.");
 
+    /// <summary>Whether a gap leaves out an actor, and no trial of the remaining ones.</summary>
+    public static bool ConcernsOnlyOtherActors(CoverageGap gap) =>
+        gap == CheckLimits.Partners.Gap || gap.Reason.StartsWith(NoNewHosts, StringComparison.Ordinal);
+
     private static CoverageGap NotTried(string reason, string remedy) => new(GapKind.NotTried, reason, remedy);
 
     private static CoverageGap NoNewHost(string reason, string remedy) =>
-        NotTried($"Restarts, crashes and a second replica are not tried, because {reason}.", remedy);
+        NotTried($"{NoNewHosts}, because {reason}.", remedy);
 }

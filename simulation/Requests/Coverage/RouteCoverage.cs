@@ -16,6 +16,9 @@ internal sealed record RouteCoverage(Route Route)
 
     public IReadOnlyList<CoverageGap> Gaps { get; init; } = [];
 
+    /// <summary>The states, actors and orders of those trials.</summary>
+    public IReadOnlyList<TriedScope> Scope { get; init; } = [];
+
     /// <summary>The columns and members whose values differ in each execution, and which are therefore not compared in full.</summary>
     public IReadOnlyList<string> Generated { get; init; } = [];
 
@@ -23,6 +26,14 @@ internal sealed record RouteCoverage(Route Route)
 
     // A slow task is a trial too, but needs no call.
     private bool HasFaultedCall => Trials > 0 && !Gaps.Contains(RequestGaps.NoCalls);
+
+    /// <summary>Returns a line for the states, the actors and the orders that were tried.</summary>
+    public IEnumerable<string> DescribeScope() =>
+        from aspect in TriedScope.Aspects
+        from tried in Scope.Except(Scope.Contains(TriedScope.SomeOrders) ? [TriedScope.AllOrders] : [])
+        where tried.Aspect == aspect
+        group tried.Text by aspect into texts
+        select $"{texts.Key}: {string.Join(" · ", texts)}";
 
     /// <summary>Combines what several requests or test assemblies have shown about each route.</summary>
     public static RouteCoverage[] Merge(IEnumerable<RouteCoverage> parts) =>
@@ -34,6 +45,7 @@ internal sealed record RouteCoverage(Route Route)
            {
                IsReached = route.Any(static one => one.IsReached),
                Trials = route.Sum(static one => one.Trials),
+               Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],
                Generated = [.. route.SelectMany(static one => one.Generated).Distinct().Order(StringComparer.Ordinal)],

@@ -4,7 +4,8 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A cache may be stale for a while on purpose. For example, a price list is kept for ten minutes, and no write invalidates it. The trial
-/// itself reads again for a month, so an entry that outlasts those reads is an error.
+/// itself reads again for a month, so an entry that outlasts those reads is an error. So is one that slides: it expires when it is idle,
+/// but not within a day of steady reads.
 /// </summary>
 internal sealed class CacheExpires : Doubt
 {
@@ -13,7 +14,8 @@ internal sealed class CacheExpires : Doubt
     public override bool AppliesTo(Breach breach, Evidence evidence)
     {
         // An answer that changes in any way, also because a token expires, does not show that the entry stays.
-        return CacheEvidence.Of(evidence) is { } cache && (cache.Renewed is not null || !evidence.Trial.HasWaited);
+        return CacheEvidence.Of(evidence) is { } cache
+            && (cache.Renewed is not null || !evidence.Trial.HasWaited || cache.TimeInUse < CacheEvidence.Permanence);
     }
 
     public override string Condition(Breach breach, Evidence evidence)
@@ -21,7 +23,7 @@ internal sealed class CacheExpires : Doubt
         CacheEvidence cache = CacheEvidence.Of(evidence)!;
         if (cache.Renewed is not { } renewed || cache.Differ(renewed, cache.Fresh))
         {
-            return "the entry expires";
+            return cache.TimeInUse is null ? "the entry expires" : "the entry expires later even if it stays in use";
         }
 
         return $"clients accept it until it expires, within {renewed.MinutesSince(cache.Next)} minutes";

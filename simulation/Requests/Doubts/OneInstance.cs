@@ -10,7 +10,8 @@ internal sealed class OneInstance : Doubt
 {
     public override string Name => "one-instance";
 
-    public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.Kind.UsesReplica;
+    public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.Trial.Trial.UsesReplica || evidence.Expected.Plan.IsStart;
 
-    public override string Condition(Breach breach, Evidence evidence) => "only one instance runs, also during a deployment";
+    public override string Condition(Breach breach, Evidence evidence) =>
+        evidence.Expected.Plan.IsStart ? "the first instance always starts alone" : "only one instance runs, also during a deployment";
 }

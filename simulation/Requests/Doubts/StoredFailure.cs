@@ -12,7 +12,7 @@ internal sealed class StoredFailure : Doubt
     public override string Name => "stored-failure";
 
     public override bool AppliesTo(Breach breach, Evidence evidence) =>
-        breach.Harm is Harm.Loss or Harm.StoredDefault && evidence.Fault!.MarksFailure;
+        breach.Harm == Harm.StoredDefault || (breach.Harm == Harm.Loss && evidence.Fault!.MarksFailure);
 
     public override string Condition(Breach breach, Evidence evidence) => breach.Harm == Harm.StoredDefault
         ? "all readers take the stored value as unknown"

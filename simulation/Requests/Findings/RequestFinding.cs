@@ -2,7 +2,6 @@ using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Requests.Findings;
@@ -53,7 +52,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             return true;
         }
 
-        return ExplainsReplicas(other) || ExplainsPair(other) || LeavesSameState(other);
+        return ExplainsReplicas(other) || ExplainsPair(other) || IsOfHeldRoute(other) || LeavesSameState(other);
     }
 
     /// <summary>Returns this finding as the one that stands for a group.</summary>
@@ -88,7 +87,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     // A worker that polls would find its job again if it had not ended. A job from a queue in memory is lost either way.
     private bool ExplainsWaitingJob(RequestFinding loss)
     {
-        if (Verdict.Harm != Harm.Standstill || loss is not { Verdict.Harm: Harm.Loss, Trial.Kind.StartsHost: false })
+        if (Verdict.Harm != Harm.Standstill || loss is not { Verdict.Harm: Harm.Loss, Trial.StartsHost: false })
         {
             return false;
         }
@@ -106,14 +105,14 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             return false;
         }
 
-        return (Trial.Kind, replicas.Trial.Kind)
-            is (OverlapTrial { UsesReplica: false }, ReplicaOverlapTrial) or (WriteAfterReadTrial, WriteOnReplicaTrial);
+        return !Trial.UsesReplica && replicas.Trial is { UsesReplica: true, IsBackground: false } && Trial.Kind == replicas.Trial.Kind;
     }
 
     // A request that loses the update of its own copy also loses that of any other request.
     private bool ExplainsPair(RequestFinding pair)
     {
-        if (pair.PartnerRoute is not { } partner || Trial is not { Kind: OverlapTrial, Partner: null })
+        if (pair.PartnerRoute is not { } partner || Trial is not { Kind: OverlapTrial, Partner: null }
+            || Verdict.Cause == pair.Verdict.Cause)
         {
             return false;
         }
@@ -121,6 +120,10 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
         bool isOneOfPair = Plan.Route == pair.Plan.Route || Plan.Route == partner;
         return isOneOfPair && Verdict.Name == pair.Verdict.Name && pair.Verdict.Tables.All(Verdict.Tables.Contains);
     }
+
+    // The searches of both routes try the same orders, perhaps in different shards. The route that was held reports them.
+    private bool IsOfHeldRoute(RequestFinding pair) =>
+        pair.Trial.IsOfPartner && !Trial.IsOfPartner && Plan.Route != pair.Plan.Route && Verdict.Covers(pair.Verdict);
 
     // Two writes without a transaction may be parted by a swallowed exception, or by a crash. One transaction repairs both.
     private bool LeavesSameState(RequestFinding other)

@@ -25,17 +25,25 @@ internal sealed partial class RequestStory
     public RequestStory(TrialResult result, int callsMax = 12)
     {
         _trial = result.Trial;
-        Places = new CallPlaces(result.First.Calls);
-        _calls = [.. result.First.Calls.Where(call => call.Owner == CallOwners.Background
-            ? _trial is { IsBackground: true, Call: not [] } : !(_trial.IsBackground && result.First.HasHostStopped))];
+
+        // Without a fault, the two requests in sequence are the story.
+        bool isSequence = _trial is { Kind: UndisturbedTrial, ChecksCache: false };
+        IReadOnlyList<ObservedCall> all = isSequence ? [.. result.Outcomes().SelectMany(static one => one.Calls)] : result.First.Calls;
+        bool showsWorkers = isSequence
+            || _trial is { IsBackground: true, Call: not [] } or { Hold: LongHold.Period } or { Kind: DelayTrial, UsesReplica: true };
+        bool showsRequests = !(_trial.IsBackground && result.First.HasHostStopped);
+        Places = new CallPlaces(all);
+        _calls = [.. all.Where(call => call.Owner == CallOwners.Background ? showsWorkers : showsRequests)];
 
         // The rounds of an idle worker say nothing new.
-        _calls = [.. _calls.Index().DistinctBy(static one => IsIdle(one.Item) ? $"{one.Item.Name} {one.Item.Answer}" : $"{one.Index}")
+        _calls = [.. _calls.Index().DistinctBy(one =>
+            IsIdle(one.Item) || IsRoundOfLongHold(one.Item, result.First) ? $"{one.Item.Name} {one.Item.Answer}" : $"{one.Index}")
             .Select(static one => one.Item)];
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
-            .OrderBy(index => (Math.Abs(index - fault) > 1, !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
+            .OrderBy(index => (Math.Abs(index - fault) > 1 && _calls[index].Fault is null,
+                    !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
             .Take(callsMax).Order())
         {
             AddGap(_calls[(previous + 1)..index]);
@@ -47,9 +55,9 @@ internal sealed partial class RequestStory
         {
             AddFaultAfterAnswer(result.First);
         }
-        else if (fault >= 0 && _trial.Part == CallPart.Request && (_trial.Kind is OverlapTrial || IsHeldForReplica))
+        else if (_trial is { Part: CallPart.Request, Kind: OverlapTrial or DelayTrial })
         {
-            MoveToArrival(_calls[fault]);
+            Array.ForEach([.. _calls.Where(static call => call.Fault is not null).Reverse()], MoveToArrival);
         }
         else if (_trial.Kind is RedeliveryTrial && fault >= 0)
         {
@@ -58,6 +66,9 @@ internal sealed partial class RequestStory
     }
 
     public CallPlaces Places { get; }
+
+    /// <summary>The line that says where the trial begins; null for the state that the test has left.</summary>
+    public string? State => _trial.State is { } state ? $"State: {TrialText.Describe(state)}." : null;
 
     public IReadOnlyList<StoryEntry> Entries => _lines;
 
@@ -74,8 +85,6 @@ internal sealed partial class RequestStory
 
     private int FaultPosition => _lines.FindIndex(static line => line.Kind == StoryEntryKind.Fault);
 
-    private bool IsHeldForReplica => _trial.Kind is ReplicaWorkerTrial;
-
     [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
     private static partial Regex Columns { get; }
 
@@ -83,7 +92,10 @@ internal sealed partial class RequestStory
     private static partial Regex StartOfGuid { get; }
 
     public IEnumerable<string> Lines() =>
-        _lines.Select(line => $"{LabelOf(line).PadRight(_lines.Max(one => LabelOf(one).Length))}  {line.Text}");
+    [
+        .. State is null ? [] : new[] { State },
+        .. _lines.Select(line => $"{LabelOf(line).PadRight(_lines.Max(one => LabelOf(one).Length))}  {line.Text}"),
+    ];
 
     /// <summary>Links each line to the event that has sent its call.</summary>
     public Story Over(IReadOnlyList<TraceRecord> events)
@@ -105,6 +117,9 @@ internal sealed partial class RequestStory
     private static bool IsIdle(ObservedCall call) =>
         call is { Owner: CallOwners.Background, Fault: null } and ({ HasNoRows: true } or { Statements: ["ROLLBACK"] });
 
+    private bool IsRoundOfLongHold(ObservedCall call, RequestOutcome outcome) =>
+        _trial.Hold == LongHold.Period && !_trial.IsBackground && call.Owner == CallOwners.Background && outcome.Polls.Contains(call.Name);
+
     private void AddFaultAfterAnswer(RequestOutcome outcome)
     {
         var answer = new ObservedCall(string.Empty, string.Empty) { Step = outcome.Step };
@@ -121,9 +136,8 @@ internal sealed partial class RequestStory
     private void MoveToArrival(ObservedCall held)
     {
         int sent = _lines.FindLastIndex(line => ReferenceEquals(line.Call, held));
-        bool Overtakes(ObservedCall call) =>
-            IsHeldForReplica ? call.IsOfReplica : call.Owner != held.Owner && call.At < held.At + RequestTrial.HoldTime;
-        int overtaking = _lines.Skip(sent + 1).TakeWhile(line => Overtakes(line.Call)).Count();
+        int overtaking = _lines.Skip(sent + 1)
+            .TakeWhile(line => line.Call.Step <= held.ReleaseStep && (line.Kind != StoryEntryKind.Call || line.Call.Fault is null)).Count();
         _lines.Insert(sent + overtaking + 1, _lines[sent]);
         _lines.RemoveAt(sent);
     }
@@ -173,6 +187,8 @@ internal sealed partial class RequestStory
     {
         _ when call.IsOfReplica => "replica",
         CallOwners.Background => "background",
+        _ when _trial.ChecksCache => call.Owner == CallOwners.Other ? "writer" : "reader",
+        _ when _trial.IsSwap => call.Owner == CallOwners.Other ? "first" : "second",
         CallOwners.Other => "second",
         _ => _trial.Kind is OverlapTrial ? "first" : "api",
     };

@@ -75,7 +75,7 @@ internal sealed class OutcomeText(Evidence evidence)
     /// <param name="mayShowRetry">Whether to compare the effect after the retry, if that before it is harmless.</param>
     public RowTable? CompareRows(bool mayShowRetry)
     {
-        if (!Expected.CanCompare(Trial))
+        if (!Expected.CanCompare(Trial) || evidence.Kind is UndisturbedTrial)
         {
             return null;
         }
@@ -109,10 +109,10 @@ internal sealed class OutcomeText(Evidence evidence)
     {
         RequestOutcome.Hung => "none",
         _ when Statuses.IsSuccess(status) => $"{Success(status)}{usual.Describe(answer)}",
-        _ => Expected.Plan.IsHandler ? $"{answer.Body}" : $"{status}",
+        _ => Expected.Plan.HasNoStatus ? $"{answer.Body}" : $"{status}",
     };
 
-    private string Success(int status) => Expected.Plan.IsHandler ? "success" : $"{status}";
+    private string Success(int status) => Expected.Plan.HasNoStatus ? "success" : $"{status}";
 
     private string DescribeAnswer()
     {

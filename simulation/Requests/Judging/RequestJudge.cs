@@ -32,7 +32,9 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <param name="testFailure">See <see cref="Evidence.TestFailure"/>.</param>
     public RequestVerdict? Judge(TrialResult trial, string? testFailure = null)
     {
-        if (!trial.IsInjected)
+        // After a repair, the successor may be refused, and then has no references.
+        bool lacksReference = trial.Trial.IsSwap && plan.References.All(usual => usual.Trial.Partner != trial.Trial.Partner);
+        if (!trial.IsInjected || trial.IsVoid || lacksReference)
         {
             return null;
         }
@@ -57,7 +59,8 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Whether the request has succeeded without repeating its failed call. Only its test can then see a wrong result.</summary>
     public bool IsIgnored(TrialResult trial)
     {
-        if (trial.Trial is not { IsBackground: false, Kind.ReplacesHost: false } || trial.First.Status != Expected.Alone.Status)
+        if (trial.Trial is not { Owner: CallOwners.Request, Kind.ReplacesHost: false, State: null }
+            || trial.First.Status != Expected.Alone.Status)
         {
             return false;
         }
@@ -73,7 +76,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
     public bool NeedsRetry(TrialResult trial)
     {
-        if (trial is not { IsInjected: true, Second: null } || !Statuses.IsSuccess(trial.First.Status))
+        if (trial is not { IsInjected: true, IsVoid: false, Second: null } || !Statuses.IsSuccess(trial.First.Status))
         {
             return false;
         }
@@ -98,7 +101,7 @@ internal sealed class RequestJudge(RequestPlan plan)
     /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
     public RequestOutcome WithoutStart(RequestOutcome outcome, RequestTrial trial)
     {
-        if (!trial.Kind.StartsHost)
+        if (!trial.StartsHost)
         {
             return outcome;
         }

@@ -40,6 +40,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             NeedsTime = NeedsTime(),
             NeedsRetry = ruling.Pending == Experiment.Retry && !evidence.IsDirect,
             MayRise = MayRise(),
+            ReadPeriod = CacheEvidence.Of(evidence)?.SurvivedPause ?? default,
             Title = Breach.Title ?? Title(),
             ExceptionFrames = Breach.Exception?.Frames ?? [],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
@@ -53,8 +54,8 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
 
     private string Title()
     {
-        (string subject, string? partner) = (Route, PartnerRoute);
-        if (Breach.BlamesPartner && partner is not null)
+        (string subject, string? partner) = (Route, TrialText.PartnerOf(Trial, evidence.Expected.Plan));
+        if (Breach.BlamesPartner && partner is not null && partner == PartnerRoute)
         {
             (subject, partner) = (partner, subject);
         }
@@ -64,7 +65,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             subject = $"{Route}, with its background work,";
         }
 
-        return $"{Breach.Subject ?? subject} {ruling.Rule.Predicate} if {Trial.Kind.Condition(evidence.FaultedCall, partner)}";
+        return $"{Breach.Subject ?? subject} {ruling.Rule.Predicate} if {TrialText.ConditionOf(Trial, evidence.FaultedCall, partner)}";
     }
 
     private IEnumerable<string?> Lines(OutcomeText outcome)

@@ -18,7 +18,10 @@ internal sealed record ObservedRequest(int Number, Route Route)
     /// <summary>Whether the test calls a service that it has resolved, which can be called again in a new scope.</summary>
     public bool IsHandler { get; init; }
 
-    public bool IsHttp => !IsDirect && !IsHandler;
+    /// <summary>Whether it stands for the start of a host, with the calls that insert the initial rows.</summary>
+    public bool IsStart => Route == Route.Start;
+
+    public bool IsHttp => !IsDirect && !IsHandler && !IsStart;
 
     /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
     public int Status { get; init; }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Outcomes;
@@ -16,6 +17,20 @@ internal sealed record RequestMessage(string Method, string Url, IReadOnlyList<s
 
     /// <summary>For a partner. A recording keeps this in place of the content.</summary>
     public RequestOrigin? Origin { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public PartnerRole Role { get; init; }
+
+    /// <summary>The places of the target's <see cref="RequestValues"/> that are replaced by fresh ones, in both requests.</summary>
+    public IReadOnlyList<string> Keys { get; init; } = [];
+
+    /// <summary>For a <see cref="PartnerRole.Successor"/>: its own place of the target's key.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? SharedKey { get; init; }
+
+    /// <summary>Returns the partner that stands for the target with fresh keys. It needs no content of its own.</summary>
+    public static RequestMessage FreshCopyOf(Route route, IReadOnlyList<string> keys) =>
+        new(route.HttpMethod ?? string.Empty, NoAddress, [], string.Empty) { Route = route, Role = PartnerRole.FreshCopy, Keys = keys };
 
     /// <summary>Removes the address, the headers and the body, any of which may have a secret in any encoding.</summary>
     public RequestMessage WithoutContent() => Origin is null ? this : this with { Url = NoAddress, Headers = [], Body = string.Empty };

@@ -75,6 +75,9 @@ internal sealed record RequestOutcome(int Status)
     /// <summary>The messages and HTTP calls that may have changed another server, once for each idempotency key.</summary>
     public IReadOnlyList<ObservedCall> Effects { get; init; } = [];
 
+    /// <summary>The latest access tokens that the application has received, also before this request.</summary>
+    public IReadOnlyList<AccessToken> Tokens { get; init; } = [];
+
     /// <summary>The step at which the request began.</summary>
     public long Step { get; init; }
 
@@ -97,6 +100,9 @@ internal sealed record RequestOutcome(int Status)
     public ObservedCall? FaultedCall => Calls.FirstOrDefault(static call => call.Fault is not null);
 
     public bool HasUnknownRows => Rows.Any(static row => row.Kind == RowChangeKind.Unknown);
+
+    /// <param name="owner">One of the <see cref="CallOwners"/>.</param>
+    public ObservedCall[] CallsOf(int owner) => [.. Calls.Where(call => call.Owner == owner)];
 
     /// <summary>Returns the whole minutes since an earlier outcome.</summary>
     public int MinutesSince(RequestOutcome earlier) => (int)((ClockTicks - earlier.ClockTicks) / TimeSpan.TicksPerMinute);

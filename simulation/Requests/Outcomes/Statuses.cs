@@ -5,6 +5,7 @@ internal static class Statuses
 {
     public const int Unauthorized = 401;
     public const int NotFound = 404;
+    public const int TooManyRequests = 429;
 
     public static bool IsSuccess(int status) => status is > RequestOutcome.Hung and < 400;
 

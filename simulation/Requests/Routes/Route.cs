@@ -20,6 +20,9 @@ internal sealed record Route
     /// <summary>Stands for a route that is not known, such as that of a request which the web framework has not yet matched.</summary>
     public static Route None { get; } = new();
 
+    /// <summary>Stands for the start of a host, which is searched like a request if it writes rows.</summary>
+    public static Route Start { get; } = OfMethod("IHost", "StartAsync");
+
     /// <summary>Such as <c>POST</c>, or <c>*</c> for an endpoint that accepts every method.</summary>
     public string? HttpMethod { get; private init; }
 

@@ -25,7 +25,8 @@ internal sealed class LateUse : RequestRule
     public override Breach? Check(Evidence evidence)
     {
         // A host that stops disposes everything: see UncleanStop.
-        if (evidence.Kind.StartsHost || evidence.Trial.First.LateErrors.FirstOrDefault(error => Counts(error, evidence)) is not { } late)
+        if (evidence.Trial.Trial.StartsHost
+            || evidence.Trial.First.LateErrors.FirstOrDefault(error => Counts(error, evidence)) is not { } late)
         {
             return null;
         }

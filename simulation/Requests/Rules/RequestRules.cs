@@ -2,7 +2,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -13,6 +12,8 @@ internal static class RequestRules
     private static readonly RequestRule OfCaches = new StaleRead();
     private static readonly RequestRule OfFurtherRequests = new WorkerEnds();
 
+    private static readonly RequestRule[] OfUndisturbed = [new SkippedRows(), new ExpiredToken(), new TimeDependence(), new EarlyRequest()];
+
     private static readonly RequestRule[] OfOneHost =
     [
         new HostStops(),
@@ -21,11 +22,14 @@ internal static class RequestRules
         new LateUse(),
         new DuplicateDelivery(),
         new NoRecovery(),
+        new ExceededLimit(),
+        new MissedJob(),
         new LostUpdate(),
         new DoubleUpdate(),
         new DuplicateRow(),
         new DuplicateCall(),
         new PartialWrite(),
+        new FailedRead(),
         new LostWrite(),
         new LostWork(),
         new StuckWork(),
@@ -34,6 +38,8 @@ internal static class RequestRules
         new DoubleUse(),
         new UnhandledConflict(),
         new ConflictingAnswers(),
+        new CrossedAnswers(),
+        new UnsafeRepetition(),
         new IgnoredFailure(),
         new FallbackValue(),
         new UnrelatedException(),
@@ -42,7 +48,7 @@ internal static class RequestRules
         new WrongStatus(),
     ];
 
-    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, OfReplicas, OfCaches, OfFurtherRequests];
+    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, .. OfUndisturbed, OfReplicas, OfCaches, OfFurtherRequests];
 
     /// <summary>The doubts of all rules, sorted by name.</summary>
     public static IReadOnlyList<Doubt> Doubts { get; } =
@@ -53,13 +59,13 @@ internal static class RequestRules
 
     /// <summary>Returns null if the trial breaks no rule.</summary>
     public static Ruling? Check(Evidence evidence) =>
-        evidence.Kind.UsesReplica ? Apply(OfReplicas, evidence) : CheckAsOneHost(evidence);
+        evidence.Trial.Trial.UsesReplica ? Apply(OfReplicas, evidence) : CheckAsOneHost(evidence);
 
     /// <summary>Judges a trial as if one host had served all of its requests.</summary>
     public static Ruling? CheckAsOneHost(Evidence evidence)
     {
         // The second request of such a trial changes the data on purpose, so only the answers can be judged.
-        if (evidence.Kind is CachedReadTrial)
+        if (evidence.Trial.Trial.ChecksCache)
         {
             return Apply(OfCaches, evidence);
         }
@@ -76,7 +82,8 @@ internal static class RequestRules
             return null;
         }
 
-        return OfOneHost.Select(rule => Apply(rule, evidence)).OfType<Ruling>().MinBy(static ruling => (!ruling.IsError, ruling.IsMinor));
+        RequestRule[] rules = evidence.Kind is UndisturbedTrial ? OfUndisturbed : OfOneHost;
+        return rules.Select(rule => Apply(rule, evidence)).OfType<Ruling>().MinBy(static ruling => (!ruling.IsError, ruling.IsMinor));
     }
 
     private static Ruling? Apply(RequestRule rule, Evidence evidence) =>

@@ -8,12 +8,16 @@ internal static class SharedDoubts
 {
     /// <summary>These depend on the test or on the kind of request, and not on what is wrong.</summary>
     public static IReadOnlyList<Doubt> OfAllRules { get; } =
-        [new SkippedTransaction(), new AbruptEnd(), new CaughtFailure(), new OptionalQuery()];
+    [
+        new ShortCalls(), new OneInstance(), new EditedRows(), new SoftLimit(), new SkippedTransaction(), new AbruptEnd(),
+        new CaughtFailure(), new OptionalQuery(),
+    ];
 
     /// <summary>For every <see cref="Harm.Conflict"/>, so that the rules about overlaps agree on what is an error.</summary>
     public static IReadOnlyList<Doubt> OfConflicts { get; } =
     [
-        new LogTable(), new PeriodicWork(), new Toggle(), new ReportedFailure(), new FailureRecord(), new ValidAlternative(),
+        new LogTable(), new PeriodicWork(), new JobInProgress(), new Toggle(), new ReportedFailure(), new FailureRecord(),
+        new ValidAlternative(),
         new WriteCounter(), new LookupCall(),
     ];
 

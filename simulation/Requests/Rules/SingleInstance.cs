@@ -20,8 +20,6 @@ internal sealed class SingleInstance : RequestRule
 
     public override bool IsOfDesign => true;
 
-    public override IReadOnlyList<Doubt> Doubts { get; } = [new OneInstance()];
-
     public override Breach? Check(Evidence evidence)
     {
         bool hasReplicaWritten = evidence.Trial.First.Calls.Any(static call => call is { IsOfReplica: true, Writes: true });

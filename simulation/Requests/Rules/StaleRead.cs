@@ -2,6 +2,7 @@ using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -11,6 +12,9 @@ namespace SimGraph.Hosting.Requests.Rules;
 /// </summary>
 internal sealed class StaleRead : RequestRule
 {
+    private const string RepairOfOrder =
+        "Invalidate the entry after the commit, and not before it. Also discard a load that began before that, for example by a version.";
+
     public override string Name => "stale-read";
 
     public override string Claim => "The next read answers as a host with empty caches does.";
@@ -31,10 +35,16 @@ internal sealed class StaleRead : RequestRule
             return null;
         }
 
+        string? sliding = cache.TimeInUse is { } time
+            ? $"\nEach read extends the entry: with one every {TrialText.Describe(evidence.Expected.Plan.ReadPeriod)}, "
+                + $"it is still stale after {TrialText.Describe(time)}."
+            : null;
+        bool readsBeforeCommit = evidence.Trial.Trial is { Kind: OverlapTrial, IsOfPartner: true, SecondSwitch: null };
         return new Breach
         {
+            Repair = readsBeforeCommit ? RepairOfOrder : null,
             Observation = $"The next answer is {Describe(cache.Next, cache.Fresh)}. "
-                + $"With empty caches, it is {Describe(cache.Fresh, cache.Next)}.",
+                + $"With empty caches, it is {Describe(cache.Fresh, cache.Next)}.{sliding}",
             SharedCause = $"{Name} {evidence.Expected.Plan.Route}",
         };
 

@@ -58,7 +58,8 @@ internal sealed class UnhandledConflict : RequestRule
         }
 
         RequestError? exception = evidence.Errors.LastOrDefault();
-        return WrongAnswer("a server error for the loser of a rare race") with
+        string loss = evidence.Expected.Plan.IsStart ? "that a host must start again" : "a server error for the loser of a rare race";
+        return WrongAnswer(loss) with
         {
             Exception = exception,
             IsMinor = true,

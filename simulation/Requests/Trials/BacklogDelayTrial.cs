@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Calls;
 namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>
-/// The control for a <see cref="BacklogRestartTrial"/>: a second job waits, but the host keeps running. If the worker combines the two
-/// jobs even then, a missing job after a restart would prove nothing. Screening executes it by itself, and it is never judged.
+/// A second request is accepted before the worker has done the job of the first. This is a control, which is never judged: if the worker
+/// combines the two jobs even then, a missing job after a restart or an overlap would prove nothing.
 /// </summary>
 internal sealed class BacklogDelayTrial : HeldCallTrial
 {

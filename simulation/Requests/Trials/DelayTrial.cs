@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Calls;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>A call is slow, but ends before any usual timeout. That exposes code which does not await it.</summary>
+/// <summary>
+/// A call is slow, but ends before any usual timeout. That exposes code which does not await it. A longer delay gives the workers their
+/// turn, or a host that starts.
+/// </summary>
 internal sealed class DelayTrial : HeldCallTrial
 {
     public override string Name => "Delay";
@@ -11,9 +14,26 @@ internal sealed class DelayTrial : HeldCallTrial
 
     public override IEnumerable<RequestTrial> Select(TrialSelection selection) => selection.AtCalls(this);
 
-    public override void Disturb(IHeldCall held) => held.Sleep(RequestTrial.HoldTime);
+    public override void Disturb(IHeldCall held)
+    {
+        if (held.Trial is { UsesReplica: false, Hold: LongHold.None })
+        {
+            held.Sleep(RequestTrial.HoldTime);
+            return;
+        }
+
+        if (held.Trial.UsesReplica)
+        {
+            held.AddReplica();
+        }
+
+        // A worker polls when it starts, or one period later.
+        held.Wait(() => held.IsSentAgain, held.LongHoldTime);
+        held.Sleep(IHeldCall.ExecutionTime);
+    }
 
     public override string Condition(ObservedCall? call, string? partner) => "a call is slow";
 
-    public override string Story(RequestTrial trial, ObservedCall call) => "the next call is delayed";
+    public override string Story(RequestTrial trial, ObservedCall call) =>
+        trial.UsesReplica ? "a call is delayed, and a second replica starts" : "the next call is delayed";
 }

@@ -15,9 +15,6 @@ internal abstract class HeldCallTrial : TrialKind
     /// <summary>Whether the trial makes sense only before the answer, so that the guest does not wait for a call after it.</summary>
     public virtual bool NeedsOpenRequest => false;
 
-    /// <summary>Whether the second host is started before the request is sent.</summary>
-    public virtual bool StartsWithReplica => false;
-
     /// <summary>Whether the code that the request does not await is held too, until <see cref="Disturb"/> has returned.</summary>
     public virtual bool HoldsTasks => false;
 

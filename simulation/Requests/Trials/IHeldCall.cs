@@ -21,14 +21,17 @@ internal interface IHeldCall
 
     bool HasHostStopped { get; }
 
-    /// <summary>The longest pause between two polls of the host's workers.</summary>
-    TimeSpan PollPeriod { get; }
+    /// <summary>How long the trial's <see cref="LongHold"/> lasts, or else one round of the workers.</summary>
+    TimeSpan LongHoldTime { get; }
 
     void Wait(Func<bool> until, TimeSpan limit);
 
     void Sleep(TimeSpan time);
 
-    /// <summary>Sends the partner or a second copy, and waits for its answer for at most <see cref="RequestTrial.HoldTime"/>.</summary>
+    /// <summary>
+    /// Sends the second request, and waits for its answer or for the <see cref="RequestTrial.SecondSwitch"/>, but for at most
+    /// <see cref="RequestTrial.HoldTime"/>.
+    /// </summary>
     void SendSecondRequest();
 
     /// <summary>Cancels the request, as a client does that closes its connection.</summary>

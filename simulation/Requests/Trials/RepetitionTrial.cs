@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Calls;
 namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>
-/// The answer to a complete PUT or DELETE never reaches the client, so it sends the request again. HTTP allows that, and proxies and
-/// client libraries do it unasked. Only a request that calls another service gets this trial, because that call cannot be taken back.
+/// The answer to a complete request never reaches the client, so it sends the request again. HTTP allows that for PUT and DELETE, and
+/// proxies and client libraries do it unasked. A request with an idempotency key may be repeated too.
 /// </summary>
 internal sealed class RepetitionTrial : HeldCallTrial
 {
@@ -12,11 +12,8 @@ internal sealed class RepetitionTrial : HeldCallTrial
 
     public override string Title => "repeated request";
 
-    public override IEnumerable<RequestTrial> Select(TrialSelection selection)
-    {
-        bool callsService = selection.Usual.Effects.Any(static call => call is { Protocol.Role: ServerRole.Service, IsIdempotent: false });
-        return selection.Plan.IsIdempotent && callsService ? [new(this)] : [];
-    }
+    public override IEnumerable<RequestTrial> Select(TrialSelection selection) =>
+        selection.Plan.IsIdempotent && selection.Usual.HasEffect ? [new(this)] : [];
 
     public override void Disturb(IHeldCall held) => held.RepeatRequest();
 

@@ -26,6 +26,14 @@ internal sealed record RequestPlan
 
     public RequestTrial? Trial { get; init; }
 
+    /// <summary>The state from which the references and the trials begin; null for the one that the test has left.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TrialState? State { get; init; }
+
+    /// <summary>The trials that an earlier screening has derived from its results, and has not reached.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<RequestTrial> Derived { get; init; } = [];
+
     /// <summary>The trials that screening omits, because other runs have had them.</summary>
     public IReadOnlyList<RequestTrial> Skipped { get; init; } = [];
 
@@ -63,16 +71,34 @@ internal sealed record RequestPlan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Waits { get; init; }
 
+    /// <summary>The pause between the reads that keep a stale entry of a cache in use. With zero, the pauses grow.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan ReadPeriod { get; init; }
+
+    /// <summary>Whether the target has a header such as <c>Idempotency-Key</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasIdempotencyKey { get; init; }
+
     /// <summary>The route of the target, which a verdict names.</summary>
     public Route Route { get; init; } = Route.None;
 
     /// <summary>The tables that a verdict ignores, because the baseline accepts them.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
 
+    /// <summary>Whether the target is the start of the host, and no request.</summary>
+    internal bool IsStart => State?.Kind == StateKind.BeforeStart;
+
+    /// <summary>Whether its run does much more than its test does.</summary>
+    internal bool IsLong =>
+        Waits || (Target is not null && Trial is null or { StartsHost: true } or { State: not null } or { Hold: not LongHold.None });
+
+    /// <summary>Whether the target returns or throws, so that its status only stands for that.</summary>
+    internal bool HasNoStatus => IsHandler || IsStart;
+
     internal bool IsDeletion => Route.HttpMethod == "DELETE";
 
     /// <summary>Whether HTTP lets a client repeat this change when it gets no answer (RFC 9110, section 9.2.2).</summary>
-    internal bool IsIdempotent => Route.HttpMethod is "PUT" or "DELETE";
+    internal bool IsIdempotent => Route.HttpMethod is "PUT" or "DELETE" || HasIdempotencyKey;
 
     internal bool IsQuery => Route.HttpMethod is "GET" or "HEAD";
 
@@ -83,7 +109,8 @@ internal sealed record RequestPlan
         Skipped = [],
         DefersHosts = false,
         Earlier = [],
-        Partners = trial.Partner is null ? [] : Partners,
+        Derived = [],
+        Partners = (trial.Partner ?? trial.State?.Partner) is null ? [] : Partners,
         Settling = screening.Settling,
         Survey = null,
         References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
@@ -91,4 +118,7 @@ internal sealed record RequestPlan
 
     /// <summary>Returns the parts that a run may read before its target arrives.</summary>
     public RequestPlan Beginning() => new() { Target = Target, IsDirect = IsDirect, IsHandler = IsHandler, SeesHandlers = SeesHandlers };
+
+    /// <summary>Returns null for a second copy.</summary>
+    public PartnerRole? RoleOf(int? partner) => Partners.ElementAtOrDefault(partner ?? -1)?.Role;
 }

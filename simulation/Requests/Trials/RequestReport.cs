@@ -27,6 +27,9 @@ internal sealed record RequestReport
     /// </summary>
     public IReadOnlyList<RequestTrial> Remaining { get; init; } = [];
 
+    /// <summary>The partner that screening has appended to those of its plan, if any.</summary>
+    public RequestMessage? FreshCopy { get; init; }
+
     /// <summary>Why screening has made no trials, if it knows.</summary>
     public CoverageGap? Obstacle { get; init; }
 

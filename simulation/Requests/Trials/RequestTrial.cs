@@ -1,10 +1,19 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>One execution of a request: a <see cref="TrialKind"/>, and the call at which it is tried.</summary>
+// A trial is composed of four independent parts:
+//
+//   state    State
+//   actors   the request and its workers; a second request (Partner); a second host (UsesReplica)
+//   order    who begins (IsOfPartner), the call at which it is held (Call), for how long (Hold), and the SecondSwitch
+//   fault    the Kind says what happens at that call: a failure, the end of the host, or just the turn of the second actor
+//
+// For example, a stale cache entry needs no class of its own: it is an overlap in which the partner is held, with ChecksCache.
+/// <summary>One execution of a request.</summary>
 [JsonConverter(typeof(RequestTrialJson))]
 internal sealed record RequestTrial
 {
@@ -48,6 +57,41 @@ internal sealed record RequestTrial
     /// </summary>
     public FurtherRequest FurtherRequest { get; init; }
 
+    /// <summary>Null for the state that the test has left.</summary>
+    public TrialState? State { get; init; }
+
+    /// <summary>Whether the call belongs to the partner. Unless that call fails, the partner also begins.</summary>
+    public bool IsOfPartner { get; init; }
+
+    /// <summary>The call at which the second actor is held in turn, while the first one finishes; null if it runs to its end.</summary>
+    public CallPosition? SecondSwitch { get; init; }
+
+    public LongHold Hold { get; init; }
+
+    /// <summary>Whether a second host receives the second request. Without such a request, it starts while the call is held.</summary>
+    public bool UsesReplica { get; init; }
+
+    /// <summary>Whether the request is a query that is sent again afterwards, with and without its cache.</summary>
+    public bool ChecksCache { get; init; }
+
+    /// <summary>Which of the <see cref="CallOwners"/> makes the call.</summary>
+    public int Owner => IsBackground ? CallOwners.Background : IsOfPartner ? CallOwners.Other : CallOwners.Request;
+
+    /// <summary>The owner of the request that runs while the call is held.</summary>
+    public int SecondOwner => IsOfPartner ? CallOwners.Request : CallOwners.Other;
+
+    /// <summary>Whether it may start a host. That is expensive, and not every test's factory allows it.</summary>
+    public bool StartsHost => Kind.ReplacesHost || UsesReplica || ChecksCache;
+
+    /// <summary>Whether it only reaches its state, and sends the request there.</summary>
+    public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };
+
+    /// <summary>Whether it may follow from the result of another trial, so that a new screening would not list it.</summary>
+    public bool IsDerived => this is { SecondSwitch: not null } or { Hold: LongHold.Lease } or { IsOfPartner: true, Kind: OverlapTrial };
+
+    /// <summary>Whether a later request of the test is sent first.</summary>
+    public bool IsSwap => this is { Kind: UndisturbedTrial, IsOfPartner: true };
+
     /// <summary>Whether it is tried for only one of the routes that share its background work.</summary>
-    public bool IsShared => IsBackground && Kind.IsSharedByRoutes;
+    public bool IsShared => IsBackground && Kind.IsSharedByRoutes && !StartsHost;
 }

@@ -1,36 +1,23 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>The form of a trial in recordings. There, some kinds are written as another kind with flags: see docs/formats.md.</summary>
+/// <summary>The form of a trial in recordings: see docs/formats.md.</summary>
 internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
 {
-    private static readonly (TrialKind Kind, Recorded Form)[] FormsWithFlags =
-    [
-        (new ReplicaOverlapTrial(), new("Overlap") { HasReplica = true }),
-        (new ReplicaWorkerTrial(), new("Delay") { HasReplica = true }),
-        (new BacklogRestartTrial(), new("Restart") { HasBacklog = true }),
-        (new WriteAfterReadTrial(), new("Sequence") { ChecksCache = true }),
-        (new WriteOnReplicaTrial(), new("Sequence") { ChecksCache = true, HasReplica = true }),
-        (new WriteDuringReadTrial(), new("Delay") { ChecksCache = true }),
-        (new UnconfirmedWriteTrial(), new("AnswerLost") { ChecksCache = true }),
-        (new FailedInvalidationTrial(), new("RequestLost") { ChecksCache = true }),
-    ];
-
     /// <exception cref="NotSupportedException">No trial has the recorded name.</exception>
     public override RequestTrial Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         Recorded recorded = JsonSerializer.Deserialize<Recorded>(ref reader, options)!;
-        var form = new Recorded(recorded.Kind)
+        TrialKind kind = recorded switch
         {
-            HasReplica = recorded.HasReplica,
-            HasBacklog = recorded.HasBacklog,
-            ChecksCache = recorded.ChecksCache,
+            { HasBacklog: true } => new BacklogRestartTrial(),
+            { ChecksCache: true, Kind: "Sequence" } => new UndisturbedTrial(),
+            { ChecksCache: true, Kind: "Delay" } => new OverlapTrial(),
+            _ => TrialKinds.Named(recorded.Kind),
         };
-        TrialKind kind = Array.Find(FormsWithFlags, one => one.Form == form).Kind ?? TrialKinds.Named(recorded.Kind);
         return new RequestTrial(kind)
         {
             Call = recorded.Call,
@@ -39,13 +26,19 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             Partner = recorded.Partner,
             Part = recorded.Part,
             FurtherRequest = recorded.FurtherRequest,
+            ChecksCache = recorded.ChecksCache,
+            SecondSwitch = recorded.SecondSwitch,
+            Hold = recorded.Hold,
+            State = recorded.State,
+            UsesReplica = recorded.HasReplica,
+            IsOfPartner = recorded.IsOfPartner || (recorded.ChecksCache && kind is CallFailureTrial),
         };
     }
 
     public override void Write(Utf8JsonWriter writer, RequestTrial value, JsonSerializerOptions options)
     {
-        Recorded form = Array.Find(FormsWithFlags, one => one.Kind.Name == value.Kind.Name).Form ?? new Recorded(value.Kind.Name);
-        Recorded recorded = form with
+        bool hasBacklog = value.Kind is BacklogRestartTrial;
+        var recorded = new Recorded(hasBacklog ? new RestartTrial().Name : value.Kind.Name)
         {
             Call = value.Call,
             Occurrence = value.Occurrence,
@@ -53,6 +46,13 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             Partner = value.Partner,
             Part = value.Part,
             FurtherRequest = value.FurtherRequest,
+            ChecksCache = value.ChecksCache,
+            SecondSwitch = value.SecondSwitch,
+            Hold = value.Hold,
+            State = value.State,
+            HasReplica = value.UsesReplica,
+            HasBacklog = hasBacklog,
+            IsOfPartner = value.IsOfPartner,
         };
         JsonSerializer.Serialize(writer, recorded, options);
     }
@@ -81,5 +81,17 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool ChecksCache { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsOfPartner { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public CallPosition? SecondSwitch { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public LongHold Hold { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public TrialState? State { get; init; }
     }
 }

@@ -8,8 +8,8 @@ namespace SimGraph.Hosting.Requests.Trials;
 // trying, says what it does in the words of a report, and acts on the guest. It judges nothing. The rules compare the result with the
 // references, which are executions without a fault, so a new kind of trial is checked by all rules at once.
 //
-// A kind has no state, and TrialKinds lists one object of each. A RequestTrial adds the call at which it is tried. Most new kinds derive
-// from HeldCallTrial, which holds that call back while something else happens.
+// A kind has no fields, and TrialKinds lists one object of each. A RequestTrial adds the state, the actors and the call at which it is
+// tried. Most new kinds derive from HeldCallTrial, which holds that call back while something else happens.
 /// <summary>One way to execute a request in a trial.</summary>
 internal abstract class TrialKind
 {
@@ -31,17 +31,11 @@ internal abstract class TrialKind
     /// <summary>Whether that host is killed, and so gets no chance to finish its work. Otherwise it is stopped gracefully.</summary>
     public virtual bool KillsHost => false;
 
-    /// <summary>Whether a second host runs beside the first. It receives the second request, if there is one.</summary>
-    public virtual bool UsesReplica => false;
-
-    /// <summary>Whether it starts any host. That is expensive, and not every test's factory allows it.</summary>
-    public virtual bool StartsHost => ReplacesHost || UsesReplica;
-
     /// <summary>Whether a second copy waits in a queue, so that the expected effect is that of two requests.</summary>
     public virtual bool QueuesSecondCopy => false;
 
     /// <summary>Whether a fault in background work has the same result for all routes, so that one route can try it for all.</summary>
-    public virtual bool IsSharedByRoutes => !StartsHost;
+    public virtual bool IsSharedByRoutes => true;
 
     /// <summary>Returns the trials of this kind that are worth a try for one request.</summary>
     public abstract IEnumerable<RequestTrial> Select(TrialSelection selection);

@@ -1,5 +1,3 @@
-using SimGraph.Hosting.Requests.Trials.Caches;
-
 namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>All kinds of trials.</summary>
@@ -19,17 +17,11 @@ internal static class TrialKinds
         new CancellationTrial(),
         new DelayTrial(),
         new TimeoutTrial(),
-        new ReplicaOverlapTrial(),
-        new ReplicaWorkerTrial(),
         new RestartTrial(),
         new BacklogRestartTrial(),
         new BacklogDelayTrial(),
         new CrashTrial(),
-        new WriteAfterReadTrial(),
-        new WriteOnReplicaTrial(),
-        new WriteDuringReadTrial(),
-        new UnconfirmedWriteTrial(),
-        new FailedInvalidationTrial(),
+        new UndisturbedTrial(),
         new SimultaneousTrial(),
     ];
 

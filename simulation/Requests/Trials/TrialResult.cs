@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Trials;
@@ -48,6 +49,15 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
     public RequestOutcome? Fresh { get; init; }
+
+    /// <summary>Whether it shows nothing, because its state could not be reached, or the caller gave up during a long hold.</summary>
+    public bool IsVoid { get; init; }
+
+    /// <summary>A state that this probe has found, and that is worth a screening of its own.</summary>
+    public TrialState? FoundState { get; init; }
+
+    /// <summary>The rows that SimGraph has added for <see cref="StateKind.ManyRows"/>, as they were before the request.</summary>
+    public IReadOnlyList<RowChange> CopiedRows { get; init; } = [];
 
     /// <summary>Returns <see cref="First"/>, and <see cref="Second"/> if there is one.</summary>
     public RequestOutcome[] Outcomes() => Second is null ? [First] : [First, Second];

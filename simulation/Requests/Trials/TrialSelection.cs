@@ -10,10 +10,16 @@ internal sealed record TrialSelection(RequestOutcome Usual)
 {
     public RequestPlan Plan { get; init; } = new();
 
+    /// <summary>Receives the gap if a limit leaves trials out.</summary>
+    public Action<CoverageGap> Report { get; init; } = static _ => { };
+
     /// <summary>The <see cref="RequestPlan.Partners"/> that change the same rows, as indexes.</summary>
     public IReadOnlyList<int> Partners { get; init; } = [];
 
-    /// <summary>The results of the trials with one host. Only the kinds that start a host receive them.</summary>
+    /// <summary>The second requests of overlaps, where null is a copy. Two copies without an effect cannot disturb each other.</summary>
+    public IEnumerable<int?> SecondRequests => Usual.HasEffect ? [null, .. Partners] : [.. Partners];
+
+    /// <summary>The results of the trials with one host. They are known only when those with a new host are selected.</summary>
     public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
 
     /// <summary>The writes that complete the request after its answer, such as those of an outbox.</summary>
@@ -62,7 +68,13 @@ internal sealed record TrialSelection(RequestOutcome Usual)
 
             if (call.Faults.Contains(kind.Fault!.Value) && matches?.Invoke(call) != false)
             {
-                trials.Add(new(kind) { Call = call.Name, Occurrence = occurrence, IsBackground = owner == CallOwners.Background });
+                trials.Add(new(kind)
+                {
+                    Call = call.Name,
+                    Occurrence = occurrence,
+                    IsBackground = owner == CallOwners.Background,
+                    IsOfPartner = owner == CallOwners.Other,
+                });
             }
         }
 

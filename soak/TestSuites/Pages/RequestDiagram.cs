@@ -2,7 +2,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 
@@ -20,7 +19,10 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private RequestPlan Plan => finding.Plan;
 
-    private RequestOutcome Outcome => finding.Result.First;
+    // The result of a swap has the partner first.
+    private RequestOutcome Outcome => finding.Result is { Trial.IsSwap: true, Second: { } request }
+        ? request with { OtherStatus = finding.Result.First.Status }
+        : finding.Result.First;
 
     private Lane Client => new(Plan.IsDirect || Plan.IsHandler ? "test" : "client", LaneRole.Client);
 
@@ -28,11 +30,10 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private Lane First => new(HasOther ? "first request" : "request", LaneRole.Host);
 
-    private Lane Second => new("second request", finding.Trial.Kind.UsesReplica ? LaneRole.Replica : LaneRole.Host);
+    private Lane Second => new("second request", finding.Trial.UsesReplica ? LaneRole.Replica : LaneRole.Host);
 
     public List<SequenceStep> Steps()
     {
-        _rows.Add((null, new($"{Plan.Route}", Client, First)));
         foreach ((StoryEntryKind kind, ObservedCall call, string text) in _story.Entries)
         {
             if (kind == StoryEntryKind.Call)
@@ -45,16 +46,20 @@ internal sealed class RequestDiagram(RequestFinding finding)
             }
         }
 
+        int begin = finding.Trial is { IsOfPartner: true, Kind: not CallFailureTrial } ? BeginningOfRequest() : 0;
+        _rows.Insert(begin, (null, new($"{Plan.Route}", Client, First)));
         if (HasOther)
         {
             AddOther();
         }
 
+        begin = _rows.FindIndex(row => row.Step.To == First);
         int last = _rows.FindLastIndex(row => row.Call is { } call && PrecedesAnswer(call));
-        _rows.Insert(Math.Max(0, last) + 1, (null, AnswerOf(First, Outcome.Status)));
-        List<SequenceStep> steps = _rows.ConvertAll(static row => row.Step);
+        _rows.Insert(Math.Max(begin, last) + 1, (null, AnswerOf(First, Outcome.Status)));
+        List<SequenceStep> steps =
+            [.. _story.State is { } state ? new SequenceStep[] { new(state) } : [], .. _rows.Select(static row => row.Step)];
         steps.AddRange(finding.Verdict.Rows is null || HasOther ? [] : MissingWrites());
-        return (finding.Verdict.Rule.ShowsRetry || finding.Trial.Kind is CachedReadTrial) && finding.Result.Second is { } next
+        return (finding.Verdict.Rule.ShowsRetry || finding.Trial.ChecksCache) && finding.Result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 
@@ -96,10 +101,14 @@ internal sealed class RequestDiagram(RequestFinding finding)
         }
     }
 
+    private int BeginningOfRequest() => finding.Trial.IsSwap
+        ? _rows.TakeWhile(row => row.Call!.Step < Outcome.Step).Count()
+        : _rows.FindIndex(static row => row.Step.IsFault) + 1;
+
     private bool PrecedesAnswer(ObservedCall call) => call.Step <= Outcome.AnswerStep && call.Owner switch
     {
         CallOwners.Request => !finding.Result.AnswersEarly || call.Step < Outcome.FaultedCall?.Step,
-        CallOwners.Other => finding.Trial is { Kind: OverlapTrial or WriteDuringReadTrial, IsBackground: false },
+        CallOwners.Other => finding.Trial is { Kind: OverlapTrial, IsBackground: false, IsOfPartner: false, SecondSwitch: null },
         _ => false,
     };
 
@@ -108,6 +117,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         static bool IsOfOther((ObservedCall? Call, SequenceStep Step) row) => row.Call?.Owner == CallOwners.Other;
         int afterFault = _rows.FindIndex(static row => row.Step.IsFault) + 1;
         int start = _rows.Exists(IsOfOther) ? _rows.FindIndex(IsOfOther) : afterFault > 0 ? afterFault : _rows.Count;
+        start = finding.Trial.IsSwap ? 0 : start;
         string route = $"{finding.PartnerRoute ?? Plan.Route}";
         _rows.Insert(start, (null, new(route, Client, Second)));
         if (Outcome.OtherStatus is { } status)
@@ -119,7 +129,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private IEnumerable<SequenceStep> StepsOfNext(RequestOutcome next)
     {
-        var lane = new Lane(finding.Trial.Kind is CachedReadTrial ? "next request" : "retry", LaneRole.Host);
+        var lane = new Lane(finding.Trial.ChecksCache ? "next request" : "retry", LaneRole.Host);
         ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
         var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
@@ -139,7 +149,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         bool isLost = status is RequestOutcome.Hung or RequestOutcome.Cancelled
             || (status == RequestOutcome.Dropped && finding.Trial.Kind.ReplacesHost);
         string ofMethod = Statuses.IsSuccess(status) ? "returns" : "throws";
-        string text = Plan.IsDirect || Plan.IsHandler ? ofMethod : $"{status}";
+        string text = Plan.IsDirect || Plan.HasNoStatus ? ofMethod : $"{status}";
         return new(isLost ? "no answer" : text, lane, Client) { IsAnswer = true, IsLost = isLost, IsError = !Statuses.IsSuccess(status) };
     }
 }

@@ -14,7 +14,6 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
     private const string Passed = "passed";
 
     private static readonly string Overlap = new OverlapTrial().Title;
-    private static readonly string Replica = new ReplicaOverlapTrial().Title;
 
     /// <summary>The rows with the worst findings come first.</summary>
     public PageRoute[] Rows() =>
@@ -42,7 +41,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         // An overlap that fails on one host is not repeated with a replica, so the remaining trials there prove nothing.
         if (cells.Exists(static cell => cell.Fault == Overlap && cell.Finding is not null))
         {
-            cells.Remove(new(Replica, Passed, null));
+            cells.Remove(new(TrialText.Replica, Passed, null));
         }
 
         if (search.SimultaneousRoutes.Contains(route.Route))
@@ -58,7 +57,10 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
             RouteState.PartlyChecked => "partly checked",
             _ => "not reached",
         };
-        return new PageRoute($"{route.Route}", state) { Cells = cells, Gaps = [.. route.Gaps.Select(RouteText.Describe)] };
+        return new PageRoute($"{route.Route}", state)
+        {
+            Cells = cells, Scope = [.. route.DescribeScope()], Gaps = [.. route.Gaps.Select(RouteText.Describe)],
+        };
     }
 
     private List<PageRoute.Cell> CellsOf(IEnumerable<TrialOutcome> outcomes) =>

@@ -4,10 +4,10 @@ using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+using static SimGraph.Tests.Requests.Judging.StateExamples;
 
 namespace SimGraph.Tests.Requests.Doubts;
 
@@ -78,7 +78,7 @@ public sealed class DoubtTests
             (new("200 /a:x>{'id':1}"), Trial("200 /a:x>{'id':1} /a:x>{'id':1}"))),
         ["one-instance"] = new(
             "only one instance runs, also during a deployment",
-            (Sale, At(Trial($"200/200 {One}", kind: new ReplicaOverlapTrial()), Call("UPDATE stock") with { IsOfReplica = true })),
+            (Sale, At(OverlapWithReplica($"200/200 {One}"), Call("UPDATE stock") with { IsOfReplica = true })),
             (Sale, Overlap($"200/200 {One}"))),
         ["optional-call"] = new(
             "the failed call is optional", (Mail, At(Trial($"200 {Paid}"), Post)), (Mail, At(Trial($"200 {Paid}"), Call("SELECT 1")))),
@@ -134,6 +134,32 @@ public sealed class DoubtTests
             "orders.n only counts or marks writes and attempts",
             (new($"200 {Paid},n=11>12"), Trial($"200 {Paid},n=11>13")),
             (new("200 orders#1:n=11>12"), Trial("200 orders#1:n=11>13"))),
+        ["edited-rows"] = new(
+            "stock never has such rows in production", (LastItem, AtBoundary(Oversold, edited: "stock")), (LastItem, AtBoundary(Oversold))),
+        ["fixed-offset"] = new(
+            "the time zone of the application has no daylight saving time",
+            (Mailing, Probe(StateKind.ClocksBack, Mailing.Once, "200 +jobs +jobs /mails")),
+            (Sale, Probe(StateKind.Later, "500") with { Fresh = Trial(Sale.Once).First })),
+        ["job-in-progress"] = new(
+            "this is the intended result of a request during that step of the job",
+            (Mailing, DuringJob($"200/200 {Both} -notes#1", hasClaimed: true)),
+            (Mailing, DuringJob($"200/200 {Both} -notes#1", hasClaimed: false))),
+        ["one-batch"] = new(
+            "one request is meant to process at most 3 rows",
+            (Purge, WithCopies("200 -files#1 +files#4", pages: 1)), (Purge, WithCopies("200 -files#1 +files#4", pages: 2))),
+        ["ordered-clients"] = new(
+            "it is sent only after POST /checkout has been processed", (Placing, Swap("202", $"202 {Placed}")), (Placing, Trial("202"))),
+        ["renewed-on-refusal"] = new(
+            "the application renews the token, and repeats the call, when the server answers 401",
+            (new("200"), WithToken(ageMinutes: 61)), (new("200"), WithToken(ageMinutes: 61, isRefused: true))),
+        ["short-calls"] = new(
+            "this call never takes longer than the lock or the lease lasts",
+            (Sale, Held(LongHold.Lease, $"200/200 {One}")), (Sale, Held(LongHold.Period, $"200/200 {One}"))),
+        ["single-attempt"] = new(
+            "no client or proxy repeats this request",
+            (Refund, Repeated(Refund.Twice!)), (Refund with { HasIdempotencyKey = true }, Repeated(Refund.Twice!))),
+        ["soft-limit"] = new(
+            "simultaneous requests may exceed the rate limit", (LastItem, AtBoundary(Oversold, 429)), (LastItem, AtBoundary(Oversold))),
     };
 
     public static TheoryData<string> Doubts => [.. RequestRules.Doubts.Select(static doubt => doubt.Name)];
@@ -171,7 +197,7 @@ public sealed class DoubtTests
     private static TrialResult Caught(TrialResult trial) => trial with { First = trial.First with { MayHaveNotified = true } };
 
     private static TrialResult StaleUntil(string later) =>
-        Then(Trial("200 ~10", "200 ~10", new WriteAfterReadTrial(), partner: 0), $"200 ~{later}") with { Fresh = Trial("200 ~12").First };
+        Then(ReadAfterWrite("200 ~10", "200 ~10"), $"200 ~{later}") with { Fresh = Trial("200 ~12").First };
 
     private sealed record Example(
         string Condition, (JudgedRequest Request, TrialResult Trial) Lowered, (JudgedRequest Request, TrialResult Trial) NotLowered);

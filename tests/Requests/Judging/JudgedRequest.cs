@@ -58,6 +58,10 @@ internal sealed record JudgedRequest(string Once)
 
     public IReadOnlyList<TrialResult> Orders { get; init; } = [];
 
+    public PartnerRole Role { get; init; }
+
+    public bool HasIdempotencyKey { get; init; }
+
     public IReadOnlyList<string> Accepted { get; init; } = [];
 
     public RequestJudge Judge
@@ -70,7 +74,7 @@ internal sealed record JudgedRequest(string Once)
             {
                 Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
             };
-            RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = Cancel };
+            RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = Cancel, Role = Role };
             TrialResult[] again = TwiceAgain is null ? [] : [twice with { Second = Outcome(TwiceAgain) }];
             return new RequestJudge(new RequestPlan
             {
@@ -80,6 +84,7 @@ internal sealed record JudgedRequest(string Once)
                 IsHandler = IsHandler,
                 Partners = [partner],
                 AcceptedTables = Accepted,
+                HasIdempotencyKey = HasIdempotencyKey,
             });
         }
     }
@@ -126,6 +131,12 @@ internal sealed record JudgedRequest(string Once)
         trial with { First = trial.First with { LateErrors = [error] } };
 
     public static TrialResult Overlap(string both) => Trial(both, kind: new OverlapTrial());
+
+    public static TrialResult OverlapWithReplica(string both) =>
+        Overlap(both) with { Trial = new(new OverlapTrial()) { UsesReplica = true } };
+
+    public static TrialResult ReadAfterWrite(string first, string next) =>
+        Trial(first, next) with { Trial = new(new UndisturbedTrial()) { Partner = 0, ChecksCache = true } };
 
     /// <summary>Returns "sound", the rule of an error, or that of a warning with its doubts, such as <c>write-skew? toggle</c>.</summary>
     public string VerdictOf(TrialResult trial, string? testFailure = null) => Judge.Judge(trial, testFailure) switch

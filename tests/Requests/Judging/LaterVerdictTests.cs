@@ -2,7 +2,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
 
@@ -96,7 +95,7 @@ public sealed class LaterVerdictTests
     {
         TrialResult read = Then(Trial("200 ~10", $"200 ~{next}"), $"200 ~{later}") with
         {
-            Trial = new(new WriteAfterReadTrial()) { Partner = 0 },
+            Trial = new(new UndisturbedTrial()) { Partner = 0, ChecksCache = true },
             Fresh = Trial("200 ~12.0").First,
         };
 

@@ -3,10 +3,10 @@ using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+using static SimGraph.Tests.Requests.Judging.StateExamples;
 
 namespace SimGraph.Tests.Requests.Rules;
 
@@ -68,6 +68,18 @@ public sealed class RuleTests
         ["volatile-work"] = new(Job, Trial("200", kind: new CrashTrial()), Trial(Job.Once, kind: new CrashTrial())),
         ["single-instance"] = new(Sale, OnReplica($"200/200 {One}"), OnReplica($"200/200 {Two}")),
         ["stale-read"] = new(new("200 ~10"), CachedRead(next: "10"), CachedRead(next: "12")),
+        ["exceeded-limit"] = new(LastItem, AtBoundary(Oversold), AtBoundary("409/200 stock#1:count=1>0")),
+        ["missed-job"] = new(Mailing, Held(LongHold.Period, "200/200 +jobs +jobs /mails"), Held(LongHold.Period, $"200/200 {Both}")),
+        ["crossed-answers"] = new(
+            Profile, Trial("200/200 ~bob ~bob", null, new OverlapTrial(), 0), Trial("200/200 ~ann ~bob", null, new OverlapTrial(), 0)),
+        ["unsafe-repetition"] = new(Refund, Repeated(Refund.Twice!), Repeated(Refund.Once)),
+        ["failed-read"] = new(
+            new("200"), At(Trial("200 -users#1"), Call("GET /users"), Call("DELETE FROM users")),
+            At(Trial("200 +errors"), Call("GET /users"), Call("INSERT INTO errors"))),
+        ["skipped-rows"] = new(Purge, WithCopies("200 -files#1 +files#4", pages: 2), WithCopies("200 -files#1", pages: 2)),
+        ["expired-token"] = new(new("200"), WithToken(ageMinutes: 61), WithToken(ageMinutes: 59)),
+        ["time-dependence"] = new(Sale, Probe(StateKind.Later, "500"), Probe(StateKind.Later, "410")),
+        ["early-request"] = new(Placing, Swap("202", $"202 {Placed}"), Swap("202 +parked", $"202 +parked {Placed}")),
     };
 
     public static TheoryData<string> Rules => [.. RequestRules.All.Select(static rule => rule.Name)];
@@ -89,7 +101,7 @@ public sealed class RuleTests
     public void No_kind_of_trial_can_lose_a_change_unnoticed()
     {
         IEnumerable<TrialKind> withOneRequest = TrialKinds.All.Where(static kind => kind.Fault is not null)
-            .Where(static kind => kind is not (OverlapTrial or CachedReadTrial) and { UsesReplica: false, QueuesSecondCopy: false });
+            .Where(static kind => kind is not OverlapTrial and { QueuesSecondCopy: false });
 
         Assert.All(withOneRequest, static kind => Assert.NotEqual("sound", Purchase.VerdictOf(Trial($"200 {One}", kind: kind))));
     }
@@ -122,10 +134,10 @@ public sealed class RuleTests
     }
 
     private static TrialResult OnReplica(string both) =>
-        At(Trial(both, kind: new ReplicaOverlapTrial()), Call("UPDATE stock"), Call("UPDATE stock") with { IsOfReplica = true });
+        At(OverlapWithReplica(both), Call("UPDATE stock"), Call("UPDATE stock") with { IsOfReplica = true });
 
     private static TrialResult CachedRead(string next) =>
-        Then(Trial("200 ~10", $"200 ~{next}", new WriteAfterReadTrial(), partner: 0), $"200 ~{next}")
+        Then(ReadAfterWrite("200 ~10", $"200 ~{next}"), $"200 ~{next}")
             with { Fresh = Trial("200 ~12").First };
 
     private sealed record Example(JudgedRequest Request, TrialResult Faulty, TrialResult Sound)

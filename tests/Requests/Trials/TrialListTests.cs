@@ -1,6 +1,7 @@
 using System.Text.Json;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
@@ -49,8 +50,8 @@ public sealed class TrialListTests
 
         Assert.Equal(
             [
-                "ReplicaOverlap INSERT INTO jobs",
-                "ReplicaWorker UPDATE jobs SET a in background", "ReplicaWorker UPDATE jobs SET b in background",
+                "Overlap INSERT INTO jobs on a replica",
+                "Delay UPDATE jobs SET a in background on a replica", "Delay UPDATE jobs SET b in background on a replica",
                 "Restart", "Crash", "Restart INSERT INTO jobs",
                 "Restart UPDATE jobs SET a in background", "Restart UPDATE jobs SET b in background",
                 "BacklogRestart UPDATE jobs SET a in background", "Crash UPDATE jobs SET b in background",
@@ -75,7 +76,7 @@ public sealed class TrialListTests
         var selection = new TrialSelection(usual) { Plan = new() { Route = Route.Parse("PUT /jobs") } };
         var partner = new RequestOutcome(200) { Calls = [write with { Owner = CallOwners.Other }, post with { Owner = CallOwners.Other }] };
         IEnumerable<RequestTrial> trials = TrialList.WithOneHost(selection).Concat(TrialList.WithNewHosts(selection))
-            .Concat(TrialList.OfCache(new(usual, write, partner), partner: 0));
+            .Concat(TrialList.OfCache(usual, write, partner, partner: 0));
         TrialKind[] tried = [.. trials.Select(static trial => trial.Kind).Distinct()];
         string guide = File.ReadAllText(RepositoryFiles.Find("docs", "guide", "integration-tests.md"));
 
@@ -83,8 +84,8 @@ public sealed class TrialListTests
         Assert.Equal(
             ["Once", "Sequence", "PartnerFirst", "Hold", "BacklogDelay", "Simultaneous"],
             TrialKinds.All.Except(tried).Select(static kind => kind.Name));
-        Assert.All(tried, kind => Assert.True(
-            guide.Contains($"\n| {kind.Title} |", StringComparison.Ordinal), $"Add '{kind.Title}' to the table of faults in the guide."));
+        Assert.All(trials.Select(TrialText.TitleOf), title => Assert.True(
+            guide.Contains($"\n| {title} |", StringComparison.Ordinal), $"Add '{title}' to the table of faults in the guide."));
     }
 
     [Fact]
@@ -94,23 +95,30 @@ public sealed class TrialListTests
 
         Assert.All(TrialKinds.All, static kind =>
         {
-            var trial = new RequestTrial(kind) { Call = "SELECT", Occurrence = 2, Partner = 1, Part = CallPart.Answer };
+            var trial = new RequestTrial(kind)
+            {
+                Call = "SELECT", Occurrence = 2, Partner = 1, Part = CallPart.Answer, IsOfPartner = true, UsesReplica = true,
+                SecondSwitch = new("UPDATE", 1), Hold = LongHold.Lease, State = new(StateKind.Boundary) { Count = 4 },
+            };
             Assert.Same(kind, JsonSerializer.Deserialize<RequestTrial>(JsonSerializer.Serialize(trial))!.Kind);
             Assert.Equal(trial, JsonSerializer.Deserialize<RequestTrial>(JsonSerializer.Serialize(trial)));
         });
     }
 
     [Theory]
-    [InlineData("""{"Kind":"Overlap","HasReplica":true}""", "ReplicaOverlap")]
-    [InlineData("""{"Kind":"Restart","IsBackground":true,"HasBacklog":true}""", "BacklogRestart")]
-    [InlineData("""{"Kind":"AnswerLost","Partner":0,"ChecksCache":true}""", "UnconfirmedWrite")]
-    [InlineData("""{"Kind":"AnswerLost","Call":"COMMIT"}""", "AnswerLost")]
+    [InlineData("""{"Kind":"Overlap","HasReplica":true}""", "Overlap on a replica")]
+    [InlineData("""{"Kind":"Delay","Partner":0,"ChecksCache":true}""", "Overlap with 0")]
+    [InlineData("""{"Kind":"Sequence","Partner":0,"ChecksCache":true}""", "Undisturbed with 0")]
+    [InlineData("""{"Kind":"Restart","IsBackground":true,"HasBacklog":true}""", "BacklogRestart in background")]
+    [InlineData("""{"Kind":"AnswerLost","Partner":0,"ChecksCache":true}""", "AnswerLost of 0")]
+    [InlineData("""{"Kind":"AnswerLost","Call":"COMMIT"}""", "AnswerLost COMMIT")]
     public void A_recording_names_some_kinds_by_flags(string json, string kind) =>
-        Assert.Equal(kind, JsonSerializer.Deserialize<RequestTrial>(json)!.Kind.Name);
+        Assert.Equal(kind, Describe(JsonSerializer.Deserialize<RequestTrial>(json)!));
 
     private static string Describe(RequestTrial trial)
     {
-        string? partner = trial.Partner is { } index ? $" with {index}" : null;
-        return $"{trial.Kind.Name} {trial.Call}{partner}{(trial.IsBackground ? " in background" : null)}".TrimEnd();
+        string? partner = trial.Partner is { } index ? $" {(trial.IsOfPartner ? "of" : "with")} {index}" : null;
+        string? background = trial.IsBackground ? " in background" : null, replica = trial.UsesReplica ? " on a replica" : null;
+        return $"{trial.Kind.Name} {trial.Call}".TrimEnd() + partner + background + replica;
     }
 }

@@ -40,7 +40,8 @@
  * @typedef {{path: string, lines: {number: number, parts: string[], steps: ?number[]}[]}} Excerpt
  * @typedef {Record<'id' | 'rank' | 'title' | 'command', string>
  *     & {explanation: string[], steps: Step[], rows: ?RowTable, sources: Excerpt[], threads: ?string}} Finding
- * @typedef {{name: string, state: string, gaps: string[], cells: {fault: string, state: string, finding: ?string}[]}} Route
+ * @typedef {{name: string, state: string, scope: string[], gaps: string[],
+ *     cells: {fault: string, state: string, finding: ?string}[]}} Route
  * @typedef {{title: string, summary: string[], findings: Finding[], faults: string[], routes: Route[]}} SuiteData
  */
 

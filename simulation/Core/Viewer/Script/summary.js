@@ -21,6 +21,7 @@ function outcomeOf(route, fault) {
 }
 
 /** @param {import('./data.js').Route} route */
-function coverageOf({ state, gaps }) {
-    return gaps.length === 0 ? state : element('details', '', element('summary', '', state), ...gaps.map(gap => element('p', '', gap)));
+function coverageOf({ state, scope, gaps }) {
+    const lines = [...scope, ...gaps].map(line => element('p', '', line));
+    return lines.length === 0 ? state : element('details', '', element('summary', '', state), ...lines);
 }

@@ -5,6 +5,9 @@ namespace SimGraph.Simulation.Viewer.Suites;
 /// <param name="State">Such as "partly checked".</param>
 internal sealed record PageRoute(string Name, string State)
 {
+    /// <summary>The states, the actors and the orders that were tried.</summary>
+    public IReadOnlyList<string> Scope { get; init; } = [];
+
     /// <summary>What was not checked.</summary>
     public IReadOnlyList<string> Gaps { get; init; } = [];
 

@@ -8,6 +8,9 @@ internal sealed class HostLife
 {
     public bool IsReplica { get; init; }
 
+    /// <summary>The owner of its calls while a test starts it; 0 at all other times.</summary>
+    public int StartOwner { get; set; }
+
     /// <summary>When that process has exited or crashed; null while it runs.</summary>
     public TimeSpan? Ended { get; set; }
 

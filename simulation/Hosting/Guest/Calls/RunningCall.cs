@@ -74,6 +74,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     public void Release()
     {
         _isReleased = true;
+        Call = Call with { ReleaseStep = Call.ReleaseStep ?? client.World.Scheduler.Steps };
         _resume?.Invoke();
         _resume = null;
     }
@@ -97,6 +98,8 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
         Creates = whole.Creates,
         IdempotencyKey = whole.IdempotencyKey,
         IsQueued = whole.IsQueued,
+        SentToken = whole.SentToken,
+        IssuedToken = whole.IssuedToken,
     };
 
     private sealed class Expiry(RunningCall held) : ScheduledEvent

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
@@ -58,6 +59,15 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
                 ? Pick("zone", "Pacific/Auckland", "America/Los_Angeles", "Asia/Kolkata") : null,
             CultureOfTests = mayBeAbroad && Has(TestChoice.Culture, odds: 8) ? Pick("culture", "de-DE", "tr-TR", "en-US") : null,
         };
+        if (run.Requests?.Trial?.State is { ChangesClocks: true, Kind: var change })
+        {
+            calendar = calendar with
+            {
+                Boundary = change == StateKind.ClocksForward ? DateBoundary.SummerTimeBegins : DateBoundary.SummerTimeEnds,
+                UntilBoundary = TrialState.UntilClockChange,
+            };
+        }
+
         int lead = 1 + choices.Draw("test.lead", 1 << (LeadBitsMin + choices.Draw("test.lead-scale", LeadScales)));
         return new TestEnvironment(scheduling, calendar, isAtBoundary ? TimeSpan.FromMicroseconds(lead) : null);
 

@@ -46,10 +46,11 @@ internal sealed record FindingContext
         RequestMessage? partner = plan.Partners.ElementAtOrDefault(trial.Partner ?? -1);
         return new FindingContext
         {
-            Routes = partner is null ? [plan.Route] : [plan.Route, partner.Route],
-            IsOverlap = trial.Kind is OverlapTrial,
+            Routes = partner is null || partner.Route == plan.Route ? [plan.Route] : [plan.Route, partner.Route],
+            IsOverlap = trial is { Kind: OverlapTrial, ChecksCache: false },
             IsSimultaneous = run.IsSimultaneous,
-            NeedsOtherTests = run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null },
+            NeedsOtherTests =
+                run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null, Role: not PartnerRole.FreshCopy },
         };
     }
 }

@@ -40,7 +40,7 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
 
         TrialResult[] all = [.. usual.Trials, Sound(OfWorker), Sound(RequestTrial.IdleRestart)];
         ILookup<bool, TrialResult> isLeft = all.ExceptBy(plan.Skipped, static one => one.Trial)
-            .ToLookup(one => plan.OmitsTrials || (plan.DefersHosts && one.Trial.Kind.StartsHost));
+            .ToLookup(one => plan.OmitsTrials || (plan.DefersHosts && one.Trial.StartsHost));
         return usual with { Trials = [.. isLeft[false]], Remaining = [.. isLeft[true].Select(static one => one.Trial)] };
     }
 

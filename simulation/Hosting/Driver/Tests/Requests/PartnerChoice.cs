@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
@@ -20,6 +21,11 @@ internal sealed class PartnerChoice
     }
 
     public IReadOnlyList<RequestTarget> Chosen { get; }
+
+    /// <summary>See <see cref="RelatedRequests"/>.</summary>
+    public IReadOnlyList<RequestMessage> Related { get; init; } = [];
+
+    public IEnumerable<RequestMessage> Messages => Chosen.Select(static one => one.ToPartner()).Concat(Related);
 
     public IReadOnlyList<CoverageGap> Gaps => _gaps;
 }

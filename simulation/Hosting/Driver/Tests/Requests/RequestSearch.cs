@@ -1,10 +1,11 @@
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
@@ -16,6 +17,7 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
 /// <item>Explain the confirmed trials of all requests by the fewest causes, which the campaign does in <c>RequestCauses</c>.</item>
 /// </list>
+/// If screening finds a further state, such as the last item in stock, steps 2 and 3 are repeated from there.
 /// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
 /// </summary>
 internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners, IReadOnlyList<string> acceptedTables)
@@ -25,7 +27,9 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private const int FirstTrialsMin = 3;
 
     private readonly List<(string Cause, bool IsError)> _attempts = [];
+    private readonly List<RequestPlan> _states = [];
     private TestMethod[] _tests = [target.Test];
+    private int _screenings;
 
     public TrialLog Log { get; } = new(target.Request.Route);
 
@@ -54,20 +58,35 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     /// <param name="survey">The survey of that search.</param>
     public IEnumerable<TrialRun> Screen(IReadOnlyList<RequestTrial> skipped, HostSurvey? survey = null)
     {
-        RequestPlan? plan = FirstPlan() with { Skipped = skipped, Survey = survey };
+        _states.Add(FirstPlan() with { Skipped = skipped, Survey = survey });
+        for (int state = 0; state < _states.Count; state++)
+        {
+            foreach (TrialRun run in ScreenState(_states[state]))
+            {
+                yield return run;
+            }
+        }
+
+        Background ??= [];
+        Log.IsFinished = true;
+    }
+
+    private IEnumerable<TrialRun> ScreenState(RequestPlan? plan)
+    {
         for (int round = 1; plan is not null; round++)
         {
-            Depth = DepthOf(round, isPromising: true);
+            bool isFirst = ++_screenings == 1;
+            Depth = DepthOf(isPromising: true);
             var screening = new TrialRun(_tests, plan);
             yield return screening;
-            if (round == 1 && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
+            if (isFirst && ObstacleOf(screening.Result) is not null && target.Predecessors is not [])
             {
                 _tests = [.. target.Predecessors, target.Test];
                 yield return screening = new TrialRun(_tests, plan);
             }
 
             // A handler may need what its test has put into the scope.
-            if (round == 1 && plan.IsHandler && ObstacleOf(screening.Result) is not null)
+            if (isFirst && plan.IsHandler && ObstacleOf(screening.Result) is not null)
             {
                 yield return screening = new TrialRun(_tests, plan = plan with { IsDirect = true });
             }
@@ -80,34 +99,68 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             }
 
             RequestReport report = screening.Result.Requests!;
+            plan = report.FreshCopy is { } copy ? plan with { Partners = [.. plan.Partners, copy] } : plan;
             Log.Add(UsesPartners(report) ? partners.Gaps : []);
             Survey ??= report.Survey;
             Background ??= SharedTrialsOf(report);
+            AddStates(plan, report);
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
-            Suspect[] suspects = [.. Judge(plan, report), .. unscreened.Select(trial => new Suspect(plan.Confirming(trial, report)))];
-            foreach ((int index, Suspect suspect) in suspects.Where(IsWorthARun).Index())
+            foreach (TrialRun run in ConfirmAll(plan, report, unscreened))
             {
-                // A direct request has had no trial so far.
-                bool isPromising = suspect.Expected is { IsError: true } || (report.Trials is [] && index < FirstTrialsMin);
-                Depth = DepthOf(round, isPromising);
-                foreach (TrialRun run in Confirm(suspect))
-                {
-                    yield return run;
-                }
+                yield return run;
             }
 
             plan = unscreened.Length < report.Remaining.Count ? NextPlan(plan, report, unscreened) : null;
         }
-
-        Background ??= [];
-        Log.IsFinished = true;
     }
 
-    private static int DepthOf(int round, bool isPromising) => (2 * (round - 1)) + (isPromising ? 0 : 1);
+    // The shortest lifetime after which the request takes another path stands for the longer ones.
+    private void AddStates(RequestPlan plan, RequestReport report)
+    {
+        foreach (TrialState found in report.Trials.Select(static one => one.FoundState).OfType<TrialState>())
+        {
+            if (!_states.Exists(known => known.State?.Kind == found.Kind))
+            {
+                _states.Add(FirstPlan() with { State = found, Partners = plan.Partners, Settling = report.Settling });
+            }
+        }
+    }
+
+    private IEnumerable<TrialRun> ConfirmAll(RequestPlan plan, RequestReport report, RequestTrial[] unscreened)
+    {
+        HashSet<RequestTrial> known = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. report.Remaining];
+        Queue<Suspect> suspects = new([.. Judge(plan, report), .. unscreened.Select(SuspectOf)]);
+        int begun = 0;
+        while (suspects.TryDequeue(out Suspect? suspect))
+        {
+            if (!IsWorthARun(suspect))
+            {
+                continue;
+            }
+
+            // A direct request has had no trial so far.
+            Depth = DepthOf(isPromising: suspect.Expected is { IsError: true } || (report.Trials is [] && begun++ < FirstTrialsMin));
+            bool wasScreened = Log.Tried.Contains(suspect.Plan.Trial);
+            foreach (TrialRun run in Confirm(suspect))
+            {
+                yield return run;
+
+                // Screening derives the further orders only from the trials that it has executed itself.
+                if (!wasScreened && run.Result.Requests?.Trials is [var result, ..])
+                {
+                    TrialList.After(result, known, gap => Log.Add(gap)).FindAll(known.Add).ConvertAll(SuspectOf).ForEach(suspects.Enqueue);
+                }
+            }
+        }
+
+        Suspect SuspectOf(RequestTrial trial) => new(plan.Confirming(trial, report));
+    }
+
+    private int DepthOf(bool isPromising) => (2 * (_screenings - 1)) + (isPromising ? 0 : 1);
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
     private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
-        .Any(static trial => trial.Kind is OverlapTrial or CachedReadTrial);
+        .Any(static trial => trial is { Kind: OverlapTrial, Partner: null } or { ChecksCache: true });
 
     private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
         [.. report.Trials.Select(static one => one.Trial).Concat(report.Remaining).Where(static one => one.IsShared)];
@@ -115,6 +168,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private static RequestPlan NextPlan(RequestPlan plan, RequestReport report, RequestTrial[] unscreened) => plan with
     {
         Skipped = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
+        Derived = [.. plan.Derived.Union(report.Remaining.Where(static trial => trial.IsDerived))],
         Settling = report.Settling,
         DefersHosts = false,
         Earlier = plan.DefersHosts && report.Remaining[0] == RequestTrial.IdleRestart ? report.Trials : [],
@@ -127,7 +181,10 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         if (own.Finding?.Verdict is { } early && !Log.IsConfirmed(early))
         {
             // The run may be the first to show the breach, and so has not yet tried its doubt.
-            RequestPlan full = own.Plan with { Waits = own.Plan.Waits || early.NeedsTime, Retries = own.Plan.Retries || early.NeedsRetry };
+            RequestPlan full = own.Plan with
+            {
+                Waits = own.Plan.Waits || early.NeedsTime, Retries = own.Plan.Retries || early.NeedsRetry, ReadPeriod = early.ReadPeriod,
+            };
             if (full != own.Plan)
             {
                 yield return own = new TrialRun(_tests, full);
@@ -148,7 +205,8 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             yield break;
         }
 
-        Log.Count(observed, own.Finding?.Verdict, isDecided: !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked));
+        bool isDecided = !own.Result.Requests.Gaps.Contains(RequestGaps.CacheNotChecked);
+        Log.Count(observed, own.Plan, own.Finding?.Verdict, isDecided);
         if (suspect.Expected is { } expected && new RequestJudge(own.Plan).Judge(observed with { Later = [] })?.Cause == expected.Cause)
         {
             // Screening was right, whatever the following hour has changed.
@@ -199,7 +257,9 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         AcceptedTables = acceptedTables,
         OmitsTrials = OmitsTrials,
         DefersHosts = DefersHosts,
-        Partners = [.. partners.Chosen.Select(static one => one.ToPartner())],
+        Partners = [.. partners.Messages],
+        HasIdempotencyKey = target.Request.Message?.Headers.Any(HttpConversation.IsIdempotencyKey) == true,
+        State = target.Request.IsStart ? new(StateKind.BeforeStart) { Call = Seeding.FirstWriteOf(target.Request.Calls)?.Name } : null,
     };
 
     private CoverageGap? ObstacleOf(TestRunResult screening) => screening.Requests switch
@@ -232,7 +292,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             RequestPlan own = plan.Confirming(result.Trial, report) with { Retries = retries };
             if (result.IsInjected)
             {
-                Log.Count(result, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
+                Log.Count(result, plan, verdict, isDecided: !own.Retries && !judge.IsIgnored(result));
             }
 
             // A cache may have answered the copy. And only the assertions of the test can judge a failure that the request has ignored.

@@ -20,7 +20,7 @@ internal sealed class RequestTargets
 
     public IReadOnlyList<RequestTarget> Successful => _successful;
 
-    private IEnumerable<RequestTarget> WithCalls => _successful.Where(static one => one.Request.Calls is not []);
+    private IEnumerable<RequestTarget> WithCalls => _successful.Where(static one => one.Request is { Calls: not [], IsStart: false });
 
     /// <param name="test">A test.</param>
     /// <param name="result">The result of its run without faults.</param>
@@ -47,7 +47,7 @@ internal sealed class RequestTargets
     public IEnumerable<RequestTarget> Distinct() => _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
         .GroupBy(static one => one.Request.Route)
         .SelectMany(static route => WithNewCalls(route).Index())
-        .OrderBy(static one => (!one.Item.Writes, one.Index, one.Item.Request.IsDirect))
+        .OrderBy(static one => (one.Item.Request.IsStart, !one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
 
     /// <summary>The requests of the same test come first, because they have the keys of the same rows.</summary>
@@ -61,7 +61,7 @@ internal sealed class RequestTargets
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
             orderby other.Test != target.Test, !sharesTable, other.Test.Class != target.Test.Class
             select other;
-        return new PartnerChoice([.. candidates]);
+        return new PartnerChoice([.. candidates]) { Related = [.. RelatedRequests.Of(target, _successful)] };
     }
 
     /// <summary>Returns all routes with what is known before their trials.</summary>

@@ -9,9 +9,11 @@ internal static class TestData
     /// <param name="requests">The requests of a run, in the order of their beginnings.</param>
     public static ObservedRequest[] Without(IReadOnlyList<ObservedRequest> requests) =>
     [
-        .. from test in requests.GroupBy(static request => request.Test, static (_, all) => all.ToArray())
+        .. from test in requests.Where(static request => !request.IsStart)
+            .GroupBy(static request => request.Test, static (_, all) => all.ToArray())
            from request in test.Where((request, index) => IsEntry(request) || !Serves(request, test, later: test.Skip(index + 1)))
            select request,
+        .. requests.Where(static request => request.IsStart),
     ];
 
     // Endpoints and mediators are how clients reach the application, so their requests never only prepare data.

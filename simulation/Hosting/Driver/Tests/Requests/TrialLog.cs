@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
@@ -23,6 +24,7 @@ internal sealed class TrialLog(Route route)
 
     private readonly Dictionary<RequestTrial, string?> _causes = [];
     private readonly List<CoverageGap> _gaps = [];
+    private readonly List<TriedScope> _scope = [];
     private readonly SortedSet<string> _generated = new(StringComparer.Ordinal);
 
     public Route Route => route;
@@ -42,12 +44,17 @@ internal sealed class TrialLog(Route route)
         IsReached = true,
         Trials = _causes.Count,
         Outcomes =
-            [.. _causes.Select(static one => new TrialOutcome(one.Key.Kind.Title, one.Key.IsBackground, one.Value)).Distinct()],
+            [.. _causes.Select(static one => new TrialOutcome(TrialText.TitleOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && !HasFaultedCall ? [RequestGaps.NoCalls] : _gaps,
         Generated = [.. _generated],
+        Scope = [.. _scope.Select(tried => tried == TriedScope.AllOrders && LacksOrders ? TriedScope.SomeOrders : tried)],
     };
 
-    private bool HasFaultedCall => Tried.Any(static trial => trial.Kind is not SlowTaskTrial);
+    private bool HasFaultedCall => Tried.Any(static trial => trial.Kind is not (SlowTaskTrial or UndisturbedTrial));
+
+    // The gaps of new hosts and of comparisons leave the orders on one host complete.
+    private bool LacksOrders => !IsFinished
+        || _gaps.Exists(static gap => gap.Kind is GapKind.NotTried or GapKind.Limited && !RequestGaps.ConcernsOnlyOtherActors(gap));
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 
@@ -57,8 +64,14 @@ internal sealed class TrialLog(Route route)
 
     public void Count(RequestTrial trial, string? cause) => _causes[trial] = cause;
 
-    public void Count(TrialResult result, RequestVerdict? verdict, bool isDecided = true)
+    public void Count(TrialResult result, RequestPlan plan, RequestVerdict? verdict, bool isDecided)
     {
+        if (result.IsVoid)
+        {
+            return;
+        }
+
+        _scope.AddRange([.. TrialScope.Of(result, plan).Except(_scope)]);
         RowChange[] rows = [.. result.Outcomes().SelectMany(static outcome => outcome.Rows)];
         bool hasUnknownRows = rows.Any(static row => row.Kind == RowChangeKind.Unknown);
         Count(result.Trial, verdict?.Cause ?? (isDecided && !hasUnknownRows ? null : Undecided));

@@ -13,14 +13,16 @@ internal static class RecordedPartners
     /// <summary>A request that no test sends any more stays without content, so that the replay does not show the finding.</summary>
     public static RunArtifact Restore(RunArtifact artifact, IScenario scenario, CancellationToken cancellation)
     {
-        if (scenario is not HostedScenario { Plans: [{ Test.Requests: { Partners: [{ Origin: not null }, ..] } requests } plan] } hosted)
+        if (scenario is not HostedScenario { Plans: [{ Test.Requests: { Trial.Partner: { } index } requests } plan] } hosted
+            || requests.Partners.ElementAtOrDefault(index)?.Origin is null)
         {
             return artifact;
         }
 
         using var assembly = new TestAssembly(hosted, cancellation);
         IReadOnlyList<TestMethod> listed = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation).Found;
-        RequestMessage[] partners = [.. requests.Partners.Select(partner => Observe(partner, listed, assembly, cancellation))];
+        RequestMessage[] partners = [.. requests.Partners];
+        partners[index] = Observe(partners[index], listed, assembly, cancellation);
         TestRun run = plan.Test with { Requests = requests with { Partners = partners } };
         return artifact with { Plan = PlanText.Write(plan with { Test = run }) };
     }
@@ -34,6 +36,6 @@ internal static class RecordedPartners
         RequestMessage? sent = assembly.Run(run, cancellation).Requests?.Requests
             .Where(request => request.Test == origin.Tests[^1] && request.Route == recorded.Route && !request.OmitsBody)
             .MinBy(request => Math.Abs(request.Number - origin.Number))?.Message;
-        return sent is null ? recorded : sent with { Route = recorded.Route, Origin = origin };
+        return sent is null ? recorded : recorded with { Url = sent.Url, Headers = sent.Headers, Body = sent.Body };
     }
 }

@@ -1,12 +1,11 @@
-// Test frameworks read clocks and draw random numbers for every test, so system calls cannot show what a test depends on. The calls are
-// therefore recognized where the program and its packages make them. The inserted code never switches threads.
-
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
+// Test frameworks read clocks and draw random numbers for every test, so system calls cannot show what a test depends on. The calls are
+// therefore recognized where the program and its packages make them. The inserted code never switches threads.
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 
@@ -58,7 +57,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
         ("System", "DateTime" or "DateTimeOffset") => called.Name is "get_Now" or "get_UtcNow" or "get_Today" or "ToLocalTime",
         ("System", "Environment") => called.Name is "get_TickCount" or "get_TickCount64",
         ("System", "TimeProvider") => called.Name is not ".ctor",
-        ("System", "TimeZoneInfo") => called.Name is "get_Local",
+        ("System", "TimeZoneInfo") => UsesLocalTime(called, owner),
         ("System.Diagnostics", "Stopwatch") or ("System.Threading", "Timer" or "PeriodicTimer") or ("System.Timers", _) => true,
         ("System.Threading.RateLimiting" or "System.Runtime.Caching" or "Microsoft.Extensions.Caching.Memory", _) => true,
         ("System.Threading" or "System.Threading.Tasks" or "System.Collections.Concurrent", _) => called.Parameters.Any(
@@ -66,6 +65,10 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
                 || (parameter.ParameterType.MetadataType == MetadataType.Int32 && MayTakeMilliseconds(called, owner))),
         _ => false,
     };
+
+    private static bool UsesLocalTime(MethodReference called, TypeReference owner) => owner.Name == nameof(TimeZoneInfo)
+        ? called.Name is "get_Local" or "ConvertTime" or "ConvertTimeFromUtc" or "ConvertTimeToUtc" or "ConvertTimeBySystemTimeZoneId"
+        : called.Name is "get_Now" or "ToLocalTime" or "GetLocalNow";
 
     private static bool MayTakeMilliseconds(MethodReference called, TypeReference owner) =>
         owner.Name == nameof(CancellationTokenSource) || called.Name is "Delay" or "Sleep" or "Join" or "SpinUntil" or "TryTake"
@@ -102,7 +105,8 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
                 TestUsage.Randomness => ThreadCall.UseRandomness,
                 _ => ThreadCall.UseHashOrder,
             };
-            il.Precede(call, il.Notify(hook, kind, il.Create(OpCodes.Ldnull)));
+            bool isLocal = !isPackage && UsesLocalTime(called, owner);
+            il.Precede(call, il.Notify(hook, kind, isLocal ? il.Create(OpCodes.Ldstr, called.Name) : il.Create(OpCodes.Ldnull)));
         }
         else if (owner.FullName == "System.Threading.Tasks.Task" && called.Name is "get_IsFaulted" or "get_Status"
             && call.Previous?.OpCode.OpCodeType != OpCodeType.Prefix)

@@ -25,7 +25,7 @@ internal sealed class ApplicationHosts(CallWatch calls, Func<Type, bool> isOfApp
     // Has a value in work that has woken after the graceful stop of its host, and has not acted yet.
     private readonly AsyncLocal<StopEvidence?> _woken = new();
 
-    private ApplicationHost? OfCaller => _hosts.FindLast(host => host.Life == calls.Host.Value);
+    public ApplicationHost? OfCaller => _hosts.FindLast(host => host.Life == calls.Host.Value);
 
     private TimeSpan Now => calls.Process.Machine.World.Now;
 

@@ -35,6 +35,7 @@ internal sealed class BackgroundWork(RequestRun run)
     {
         run.Calls.DefaultOwner = CallOwners.Background;
         run.Calls.FirstOpenOwner = run.NewOwner();
+        run.EarlierCalls = run.Calls.Calls;
         run.Calls.Begin();
         run.Errors.Clear();
         if (run.Settling == TimeSpan.Zero)
@@ -74,7 +75,7 @@ internal sealed class BackgroundWork(RequestRun run)
             AwaitSlowBuffer();
             RequestOutcome late = run.Observe(RequestOutcome.Returned, step: 0);
             _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes)
-                || early.Effects.Count != late.Effects.Count || Caller.Unsimulated(() => TextOf(early.Rows) != TextOf(late.Rows));
+                || !HaveSameChanges(early, late);
         }
     }
 
@@ -92,15 +93,24 @@ internal sealed class BackgroundWork(RequestRun run)
     /// <summary>Lets a long time pass at no cost: all machines pause, and then each timer that is due fires once.</summary>
     public void Skip(TimeSpan time)
     {
+        Jump(time);
+        run.Sleep(SettlingMin / Polls);
+        AwaitQuiet();
+    }
+
+    /// <summary>Like <see cref="Skip"/>, but does not wait for the work of those timers.</summary>
+    public void Jump(TimeSpan time)
+    {
         AwaitQuiet();
         Machine[] running = [.. run.World.Machines.Where(static machine => machine is { IsOn: true, IsPaused: false })];
         run.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Pause()), 0);
         run.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Resume()), time.Ticks);
         run.Session.Process.Observer!.Hangs.Postpone(time);
         Caller.Threads.Suspend(time);
-        run.Sleep(SettlingMin / Polls);
-        AwaitQuiet();
     }
+
+    public static bool HaveSameChanges(RequestOutcome early, RequestOutcome late) =>
+        early.Effects.Count == late.Effects.Count && Caller.Unsimulated(() => TextOf(early.Rows) == TextOf(late.Rows));
 
     /// <summary>Returns the longest pause before a call, since the previous one with its name or since the start.</summary>
     internal static TimeSpan LongestPeriod(IEnumerable<ObservedCall> calls, TimeSpan start) =>
@@ -152,7 +162,8 @@ internal sealed class BackgroundWork(RequestRun run)
         });
     }
 
-    private void Settle()
+    /// <summary>Waits as long as the workers may need to react.</summary>
+    public void Settle()
     {
         run.Sleep(run.Settling);
         AwaitQuiet();

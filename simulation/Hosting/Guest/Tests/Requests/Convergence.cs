@@ -31,7 +31,7 @@ internal sealed class Convergence(RequestRun run, RequestCopies copies)
         Result = Result with { HasWaited = Result.FrozenClock is null };
 
         // A worker may look for abandoned work only in every hundredth round, or at night.
-        bool hasInterruptedWorker = Result.Trial is { IsBackground: true, Kind.UsesReplica: false } or { Kind.ReplacesHost: true };
+        bool hasInterruptedWorker = Result.Trial is { IsBackground: true, UsesReplica: false } or { Kind.ReplacesHost: true };
         if (hasInterruptedWorker && Result.Second is null && ObserveAfter(Poll))
         {
             ObserveAfter(() => copies.Background.Skip(Day));

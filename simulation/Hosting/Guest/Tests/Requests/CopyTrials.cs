@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
@@ -12,6 +12,8 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     // A worker may hold a connection for a part of each round.
     private static readonly TimeSpan LeakPause = TimeSpan.FromMilliseconds(1370);
+
+    private readonly StateSetup _states = new(run, copies);
 
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
@@ -24,13 +26,19 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         }
 
         copies.Background.Prepare();
+        if (run.Plan.State is { } state && !_states.Enter(state))
+        {
+            run.Obstacle = RequestGaps.StateNotReached;
+            return null;
+        }
+
         if (run.Plan.Trial is not { } trial)
         {
             new Screening(run, this, copies).Execute();
             return null;
         }
 
-        run.Trials.Add(trial.Kind is CachedReadTrial ? new CacheTrial(run, copies, trial).Execute() : Execute(trial));
+        run.Trials.Add(Execute(trial));
         if (trial.FurtherRequest != FurtherRequest.None)
         {
             run.Trials[^1] = new FurtherRequests(run, copies).Complete(run.Trials[^1]);
@@ -45,8 +53,38 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     public TrialResult Execute(RequestTrial trial)
     {
-        if (trial.Kind is HeldCallTrial { StartsWithReplica: true })
+        CacheCheck? cache = trial.ChecksCache ? new CacheCheck(run, copies, trial) : null;
+        Prepare(trial);
+        ArmedFault? fault = run.Arm(trial);
+        TrialResult result = trial switch
         {
+            { IsProbe: true } => new StateProbe(run, copies, trial).Execute(),
+            { Kind: Reference } or { IsSwap: true } => ExecuteSequence(trial),
+            _ => ExecuteWith(fault, trial),
+        };
+        copies.Hosts.RemovePeers();
+        if (cache is not null)
+        {
+            return cache.Complete(result);
+        }
+
+        if (copies.Hosts.HasFailed)
+        {
+            return result with { IsInjected = trial.IsProbe };
+        }
+
+        bool keepsItsHosts = !trial.StartsHost && !trial.IsProbe && !run.Plan.IsStart;
+        return keepsItsHosts && !result.First.IsFatal ? result with { Leak = FindLeak() } : result;
+    }
+
+    private void Prepare(RequestTrial trial)
+    {
+        copies.Execution++;
+        _states.Renew();
+        if (trial is { UsesReplica: true, Kind: not DelayTrial })
+        {
+            // No control has shown that a new host keeps the database.
+            run.FrozenGaps ??= trial.ChecksCache ? [.. run.Rows.Gaps, .. run.Calls.Gaps] : null;
             copies.Hosts.AddReplica();
         }
         else
@@ -62,35 +100,23 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             // The host remembers its workers at this call. After its stop, its services could no longer list them.
             _ = copies.Hosts.Workers(haveEnded: false);
         }
-
-        TrialResult result = run.Arm(trial) is { } fault ? ExecuteWith(fault, trial) : ExecuteReference(trial);
-        if (copies.Hosts.HasFailed)
-        {
-            return result with { IsInjected = false };
-        }
-
-        if (trial.Kind.StartsHost || result.First.IsFatal)
-        {
-            return result;
-        }
-
-        return result with { Leak = FindLeak() };
     }
 
-    private TrialResult ExecuteWith(ArmedFault fault, RequestTrial trial)
+    private TrialResult ExecuteWith(ArmedFault? fault, RequestTrial trial)
     {
         using var injected = new InjectedTrial(run, copies, trial, fault);
         return injected.Execute();
     }
 
-    private TrialResult ExecuteReference(RequestTrial trial)
+    private TrialResult ExecuteSequence(RequestTrial trial)
     {
-        bool isReversed = trial.Kind == Reference.PartnerFirst;
-        RequestOutcome first = run.References is [] && run.Plan is { Trial: null, IsHandler: false }
+        bool isReversed = trial.Kind == Reference.PartnerFirst || trial.IsSwap;
+        RequestOutcome first = run.References is [] && run.Plan is { Trial: null, IsHandler: false, IsStart: false }
             ? CompleteFirstReference(trial)
             : copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
         bool hasSecond = trial.Kind != Reference.Once && Statuses.IsSuccess(first.Status);
-        return new(trial, first) { Second = hasSecond ? copies.Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null };
+        RequestOutcome? second = hasSecond ? copies.Complete(trial, isReversed ? CallOwners.Request : CallOwners.Other) : null;
+        return new(trial, first) { Second = second, IsInjected = trial.IsSwap };
     }
 
     private RequestOutcome CompleteFirstReference(RequestTrial trial)

@@ -24,6 +24,8 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     // The statements that are under way end, and the servers notice the reset connections.
     private static readonly TimeSpan Downtime = TimeSpan.FromMilliseconds(200);
 
+    private readonly List<ApplicationHost> _peers = [];
+
     public ApplicationHost Original => original;
 
     public ApplicationHost Current { get => field ?? original; private set; }
@@ -98,9 +100,31 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         if (Replica is { } replica)
         {
             Replica = null;
-            run.Wait(BeginStop(replica, Task.CompletedTask), TimeLimit);
-            Remove(replica);
+            StopAndRemove(replica);
         }
+    }
+
+    /// <summary>Starts a further host beside the calling thread, and calls the action in its execution context first.</summary>
+    public Task AddPeerAsync(Action enter)
+    {
+        _peers.Add(run.Hosts.Add());
+        return StartAsync(_peers[^1], enter);
+    }
+
+    public void RemovePeers()
+    {
+        _peers.ForEach(StopAndRemove);
+        _peers.Clear();
+    }
+
+    private void StopAndRemove(ApplicationHost host)
+    {
+        if (host.Parts is not null)
+        {
+            run.Wait(BeginStop(host, Task.CompletedTask), TimeLimit);
+        }
+
+        Remove(host);
     }
 
     private Func<bool> BeginStop(ApplicationHost host, Task request)
@@ -124,16 +148,25 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     }
 
     // A derived factory repeats the whole configuration of the test.
-    private ApplicationHost? Start(bool isReplica)
+    private Task StartAsync(ApplicationHost host, Action? enter)
     {
         Starts++;
-        ApplicationHost host = run.Hosts.Add(isReplica);
         Action<object> unchanged = static _ => { };
         MethodInfo? derive = Caller.Unsimulated(() => original.Factory?.GetType().GetMethods()
             .LastOrDefault(static method => method.Name == WebHooks.DeriveFactory.Name));
+        return RunInAsync(host, () =>
+        {
+            enter?.Invoke();
+            run.Calls.Host.Value = host.Life;
+            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name);
+        });
+    }
+
+    private ApplicationHost? Start(bool isReplica)
+    {
+        ApplicationHost host = run.Hosts.Add(isReplica);
         run.Calls.Sending += NoteReset;
-        Task start = RunInAsync(host, () =>
-            ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name));
+        Task start = StartAsync(host, enter: null);
         run.Wait(() => start.IsCompleted, TimeLimit);
         run.Calls.Sending -= NoteReset;
         if (start.Exception?.InnerException?.GetBaseException() is { } cause)

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;

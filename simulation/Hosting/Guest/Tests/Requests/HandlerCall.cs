@@ -61,7 +61,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
         }
     }
 
-    private static WebAnswer AnswerOf(int status, string text) =>
+    public static WebAnswer AnswerOf(int status, string text) =>
         (status, null, System.Text.Encoding.UTF8.GetBytes(text), IsAnonymous: false, static () => Task.CompletedTask);
 
     private static object? Await(object? result)

@@ -10,57 +10,62 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
 /// <summary>
-/// Executes one trial with a fault: it sends a copy of the request, lets the trial's kind act while the call is held, observes the
-/// outcome, and repeats a request that has failed. It blocks the calling thread.
+/// Executes one trial: it starts the first actor, lets the trial's kind act while the call is held, observes the outcome, and repeats a
+/// request that has failed. It blocks the calling thread.
 /// </summary>
-internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, RequestTrial trial, ArmedFault fault) : IHeldCall, IDisposable
+internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, RequestTrial trial, ArmedFault? fault) : IHeldCall, IDisposable
 {
     private const int ClientErrors = 400;
 
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
+
+    // Just below the default timeouts of ADO.NET and of HttpClient, so that the held call does not fail.
+    private static readonly TimeSpan LongestQuery = TimeSpan.FromSeconds(25), LongestHttpCall = TimeSpan.FromSeconds(95);
 
     private readonly ApplicationHost _host = copies.Hosts.Current;
     private readonly CancellationTokenSource _cancellation = new();
     private Task<WebAnswer>? _request;
     private Task<WebAnswer>? _other;
     private RunningCall? _faulted;
+    private ArmedFault? _secondSwitch;
     private StopEvidence? _stop;
     private bool _hasStopBegun;
     private bool _answersEarly;
     private bool _repeatsSuccess;
+    private bool _isVoid;
 
     public RequestTrial Trial => trial;
 
     public ObservedCall Call => _faulted!.Call;
 
-    public bool IsAnswered => _request!.IsCompleted;
+    public bool IsAnswered => Leader.IsCompleted;
 
     public bool IsSentAgain => run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == Call.Owner;
 
     public bool HasHostStopped => copies.HasHostStopped;
 
-    public TimeSpan PollPeriod => copies.Background.Period;
+    public TimeSpan LongHoldTime => trial.Hold == LongHold.Lease || Round > LongestHold ? LongestHold : Round;
 
-    private bool IsInjected => fault.IsInjected || trial.Call is [];
+    private TimeSpan Round => copies.Background.Period + RequestTrial.HoldTime;
+
+    private TimeSpan LongestHold => Call.Protocol.Role == ServerRole.Service ? LongestHttpCall : LongestQuery;
+
+    private bool PartnerBegins => trial is { IsOfPartner: true, Kind: HeldCallTrial };
+
+    private Task<WebAnswer> Leader => PartnerBegins ? _other! : _request!;
+
+    private bool IsInjected => trial.Call is [] || fault!.IsInjected;
 
     private bool HoldsTasks => trial.Kind is HeldCallTrial { HoldsTasks: true };
 
     public TrialResult Execute()
     {
         long step = run.World.Scheduler.Steps;
-        fault.Injected += OnInjected;
-        using (HoldsTasks ? new UnawaitedWork(run, holds: true) : null)
-        {
-            _request = copies.SendAsync(trial, CallOwners.Request, _cancellation.Token);
-            if (trial.Kind is HeldCallTrial kind)
-            {
-                HoldCall(kind);
-            }
-        }
-
+        fault?.Injected += OnInjected;
+        RunActors();
         int? otherStatus = _other is null ? null : copies.StatusOf(_other);
         AnswerContent otherAnswer = _other is null ? default : RequestCopies.ContentOf(copies.LatestAnswer);
-        int status = _host.Life.Ended is not null && !IsAnswered ? copies.Drop() : copies.StatusOf(_request);
+        int status = _host.Life.Ended is not null && !IsAnswered ? copies.Drop() : copies.StatusOf(_request!);
         long answerStep = run.World.Scheduler.Steps;
         AwaitLateFault(status);
         RequestOutcome first = copies.Observe(trial, status, otherStatus, step, earlierCalls: 0);
@@ -76,6 +81,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         return new TrialResult(trial, first)
         {
             IsInjected = IsInjected,
+            IsVoid = _isVoid,
             AnswersEarly = _answersEarly,
             Second = canRepeat && wantsToRepeat ? copies.Retry(trial, CallOwners.Request) : null,
             Stop = _stop ?? (_hasStopBegun ? _host.Survivor : null),
@@ -88,7 +94,21 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public void Sleep(TimeSpan time) => run.Sleep(time);
 
-    public void SendSecondRequest() => HoldDuring(_other = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None));
+    public void SendSecondRequest()
+    {
+        if (trial.IsBackground)
+        {
+            HoldDuring(Leader);
+        }
+
+        if (trial.SecondSwitch is { } at)
+        {
+            _secondSwitch = run.Calls.Arm(trial.SecondOwner, at.Call, at.Occurrence, MachineFaultKind.Hold, duration: null);
+        }
+
+        Task second = SendAsync(trial.SecondOwner);
+        run.Wait(() => second.IsCompleted || _secondSwitch is { IsInjected: true }, RequestTrial.HoldTime);
+    }
 
     // A callback of the token may block until the held call has ended.
     public void CancelRequest() => HoldDuring(_cancellation.CancelAsync());
@@ -104,7 +124,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         _stop = copies.Hosts.Stop(_request!, () =>
         {
             isAwaited = true;
-            fault.Release();
+            fault!.Release();
         });
         if (!isAwaited)
         {
@@ -120,6 +140,33 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public void ReplaceHost() => copies.Hosts.Replace();
 
+    private Task<WebAnswer> SendAsync(int owner) => owner == CallOwners.Request
+        ? _request = copies.SendAsync(trial, owner, _cancellation.Token)
+        : _other = copies.SendAsync(trial, owner, CancellationToken.None);
+
+    private void RunActors()
+    {
+        using UnawaitedWork? unawaited = HoldsTasks ? new UnawaitedWork(run, holds: true) : null;
+        _ = SendAsync(PartnerBegins ? CallOwners.Other : CallOwners.Request);
+        if (trial.Kind is HeldCallTrial kind)
+        {
+            HoldCall(kind);
+        }
+        else if (trial.Partner is not null)
+        {
+            run.Wait(() => IsAnswered, TimeLimit);
+            run.Sleep(IHeldCall.ExecutionTime);
+            if (Statuses.IsServerError(copies.StatusOf(SendAsync(CallOwners.Other))))
+            {
+                run.Calls.Disarm();
+                copies.Retry(trial, CallOwners.Other);
+            }
+        }
+
+        // The partner has not made the call at which it should be held.
+        _ = _request ?? SendAsync(CallOwners.Request);
+    }
+
     private void OnInjected(RunningCall call)
     {
         _faulted = call;
@@ -128,7 +175,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private void HoldCall(HeldCallTrial kind)
     {
-        run.Wait(() => fault.IsInjected || IsAnswered, TimeLimit);
+        run.Wait(() => fault!.IsInjected || IsAnswered, TimeLimit);
         if (trial == RequestTrial.IdleRestart)
         {
             copies.Background.Await(trial);
@@ -148,10 +195,22 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         {
             kind.Disturb(this);
             _answersEarly = IsAnswered;
+            _isVoid = trial.Hold != LongHold.None && IsHeldTooLong();
+        }
+
+        if (_secondSwitch is { IsInjected: true })
+        {
+            fault!.Release();
+            HoldDuring(Leader);
         }
 
         run.Calls.Disarm();
     }
+
+    // The application may have a shorter timeout than the default. What follows that is the subject of TimeoutTrial.
+    private bool IsHeldTooLong() => (trial.Hold == LongHold.Period && Round > LongestHold)
+        || (!trial.IsBackground && IsAnswered)
+        || run.Errors.HasTimeout;
 
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 
@@ -174,7 +233,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             return;
         }
 
-        run.Wait(() => fault.IsInjected, run.Settling);
+        run.Wait(() => fault!.IsInjected, run.Settling);
 
         // A client of SQLite repeats a refused statement until its timeout, and only then throws.
         if (Array.Exists(run.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))

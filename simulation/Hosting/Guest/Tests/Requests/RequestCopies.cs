@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Hosts;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -9,6 +10,9 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
 internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
 {
+    // Above the keys that tests usually choose.
+    private const int FirstSwapKey = 1000;
+
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     // A pool may still have a broken connection, and a circuit breaker may be open.
@@ -23,6 +27,12 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public BackgroundWork Background { get; } = new(run);
 
     public Deployment Hosts { get; } = new(run, run.Hosts.Find(hostStopping) ?? run.Hosts.Add());
+
+    /// <summary>The held request; null unless it is one of HTTP.</summary>
+    public RequestMessage? Original { get => field is null ? null : field with { Route = run.Plan.Route }; init; }
+
+    /// <summary>Counts the trials and references.</summary>
+    public int Execution { get; set; }
 
     public WebAnswer? LatestAnswer { get; private set; }
 
@@ -53,15 +63,20 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
         return Complete(trial, owner, pauses[1..]);
     }
 
+    /// <summary>Sends a copy without a fault, and returns its status without observing its effect.</summary>
+    /// <param name="keys">The places that get fresh values; none for a plain copy.</param>
+    /// <param name="number">Selects those values. The partner has number 1.</param>
+    public int SendCopy(IReadOnlyList<string> keys, int number)
+    {
+        RequestMessage? copy = keys is [] ? null : Caller.Unsimulated(() => RequestValues.WithFresh(Original!, keys, number));
+        return StatusOf(SendAsync(copy, Hosts.Current, CallOwners.Request, CancellationToken.None));
+    }
+
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
-        RequestMessage? partner = owner == CallOwners.Other && trial.Partner is { } index ? run.Plan.Partners[index] : null;
-        ApplicationHost host = owner == CallOwners.Other && trial.Kind.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
-        Task<WebAnswer>? answer = null;
-        run.Errors.AddRequest(() => answer is { IsCompleted: true });
-        return answer = send(host == Hosts.Original ? null : host.Parts, partner, Enter, cancellation);
-
-        void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
+        RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(run.Plan.Partners[index], owner)) : null;
+        ApplicationHost host = owner == CallOwners.Other && trial.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
+        return SendAsync(message, host, owner, cancellation);
     }
 
     public int StatusOf(Task<WebAnswer> request)
@@ -104,5 +119,38 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
             LateErrors = Statuses.IsSuccess(status) ? run.Errors.AfterAnswer() : [],
             Calls = [.. outcome.Calls.Skip(earlierCalls)],
         };
+    }
+
+    private Task<WebAnswer> SendAsync(RequestMessage? message, ApplicationHost host, int owner, CancellationToken cancellation)
+    {
+        Task<WebAnswer>? answer = null;
+        run.Errors.AddRequest(() => answer is { IsCompleted: true });
+        return answer = send(host == Hosts.Original ? null : host.Parts, message, Enter, cancellation);
+
+        void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
+    }
+
+    /// <summary>Returns what an owner sends in a trial with a partner; null for the request as it is.</summary>
+    private RequestMessage? MessageOf(RequestMessage partner, int owner)
+    {
+        if (partner.Role == PartnerRole.Successor)
+        {
+            // Each execution has a key of its own, because the application may remember the earlier ones in memory, as a saga does.
+            RequestMessage request = RequestValues.WithFresh(Original!, partner.Keys, FirstSwapKey + Execution);
+            return owner == CallOwners.Other ? RequestValues.WithKeyOf(partner, request) : request;
+        }
+
+        if (owner != CallOwners.Other)
+        {
+            return null;
+        }
+
+        if (partner.Role == PartnerRole.FreshCopy)
+        {
+            return RequestValues.WithFresh(Original!, partner.Keys, number: 1);
+        }
+
+        bool hasOwnRows = partner.Route == run.Plan.Route && partner.Origin?.Tests[^1] == run.Session.Run.Tests[^1].Name;
+        return hasOwnRows ? partner : partner with { Url = partner.UrlWithKeysOf(run.Plan.Route, Original!.Url) };
     }
 }

@@ -39,6 +39,10 @@ internal sealed class RequestErrors
     /// <summary>Whether requests have been sent since <see cref="Clear"/>, and all have their answers.</summary>
     public bool IsAfterAnswer => _answers is not [] && _answers.TrueForAll(static isAnswered => isAnswered());
 
+    /// <summary>Whether an operation has timed out or was cancelled since <see cref="Clear"/>.</summary>
+    public bool HasTimeout => _thrown.Exists(static one => one.Exception is TimeoutException)
+        || Last(static one => one.Exception is OperationCanceledException && IsOfCall(one.Exception)) is not null;
+
     public void Clear()
     {
         _thrown.Clear();
@@ -73,6 +77,10 @@ internal sealed class RequestErrors
 
     private static IEnumerable<MethodBase> MethodsIn(Exception exception) =>
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
+
+    // A loop that renews a lease ends with the cancellation of its delay, which is no timeout.
+    private static bool IsOfCall(Exception exception) =>
+        exception.InnerException is not null || MethodsIn(exception).Any(static method => method.Module.ScopeName == "System.Net.Http.dll");
 
     private static bool IsCaughtByType(Exception exception) =>
         MethodsIn(exception).LastOrDefault() is { } last && CatchClauses.NameTypeOf(exception, last);

@@ -10,7 +10,6 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
@@ -46,7 +45,15 @@ internal sealed class RequestRun
 
     public TestSession Session { get; }
 
-    public RequestPlan Plan => Session.Run.Requests!;
+    public RequestPlan Plan => FreshCopy is null
+        ? Session.Run.Requests!
+        : field ??= Session.Run.Requests! with { Partners = [.. Session.Run.Requests.Partners, FreshCopy] };
+
+    /// <summary>See <see cref="RequestReport.FreshCopy"/>. It is set at most once.</summary>
+    public RequestMessage? FreshCopy { get; set; }
+
+    /// <summary>The calls of the requests that have preceded the target.</summary>
+    public IReadOnlyList<ObservedCall> EarlierCalls { get; set; } = [];
 
     public CallWatch Calls { get; }
 
@@ -70,6 +77,9 @@ internal sealed class RequestRun
 
     /// <summary>Replaces the gaps of rows and calls while a new host may destroy the database.</summary>
     public IReadOnlyList<CoverageGap>? FrozenGaps { get; set; }
+
+    /// <summary>The limits that have left trials out.</summary>
+    public List<CoverageGap> Gaps { get; } = [];
 
     public RequestErrors Errors { get; }
 
@@ -111,10 +121,12 @@ internal sealed class RequestRun
         }
 
         HandlerRequests? handlers = plan is { Target: null } or { SeesHandlers: true } ? new HandlerRequests(run) : null;
+        var starts = new HostStarts(run);
         session.Process.Observer!.Intercept = (call, subject) => call switch
         {
             ThreadCall.SaveContext => run.SharedContexts.OnSave(subject!),
-            ThreadCall.BeginHost or ThreadCall.EndHost or ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
+            ThreadCall.BeginHost or ThreadCall.EndHost => starts.OnCall(call, subject),
+            ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
             ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.Resources.OnOpening(subject!),
             ThreadCall.CallFake => run._fakes.Note(subject!),
             ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => run.Calls.Memory.OnCall(call, subject),
@@ -133,7 +145,8 @@ internal sealed class RequestRun
 
     public ObservedRequest BeginHandler(Route route) => new(_counts.Handler++, route) { Test = _test!.Name, IsHandler = true };
 
-    public bool IsTarget(ObservedRequest request) => request.Number == Plan.Target && request.Test == Session.Run.Tests[^1].Name
+    public bool IsTarget(ObservedRequest request) =>
+        !Plan.IsStart && request.Number == Plan.Target && request.Test == Session.Run.Tests[^1].Name
         && request.IsHandler == Plan.IsHandler && (request.IsHandler || request.IsDirect == Plan.IsDirect);
 
     public void List(int owner, ObservedRequest request) => _listed.Add((owner, request));
@@ -153,22 +166,16 @@ internal sealed class RequestRun
 
     public void Sleep(TimeSpan time) => Wait(static () => false, time);
 
-    /// <summary>Prepares the fault of a trial. Returns null for a reference.</summary>
+    /// <summary>Prepares the fault of a trial. Returns null if it has none.</summary>
     public ArmedFault? Arm(RequestTrial trial)
     {
-        int owner = trial switch
-        {
-            { IsBackground: true } => CallOwners.Background,
-            { Kind: CachedReadTrial cached } => cached.FaultedOwner,
-            _ => CallOwners.Request,
-        };
         SharedContexts.Trial++;
         _armed.Step = World.Scheduler.Steps;
 
         // The trials are listed from such an execution.
         Calls.ProbesWrites = trial.Kind == Reference.Once && Plan.Trial is null;
         _armed.Fault = trial.Kind.Fault is { } fault
-            ? Calls.Arm(owner, trial.Call, trial.Occurrence, fault, trial.Kind.FaultDuration)
+            ? Calls.Arm(trial.Owner, trial.Call, trial.Occurrence, fault, trial.Kind.FaultDuration)
             : null;
         _armed.Fault?.Injected = trial.Part == CallPart.Request ? null : call => call.MoveFault(trial.Part);
         return _armed.Fault;
@@ -186,6 +193,7 @@ internal sealed class RequestRun
             Fake = _fakes.Latest,
             SkipsPipeline = SkipsPipeline,
             Polls = Polls,
+            Tokens = Calls.Tokens(),
             Calls = calls,
             Effects = [.. Caller.Unsimulated(() => CallWatch.EffectsOf([.. calls]))],
             Rows = Rows.Changes(),
@@ -209,7 +217,7 @@ internal sealed class RequestRun
     private TestRunResult AddUnfinishedTrial(TestRunResult result)
     {
         bool isInjected = _armed.Fault is { } fault && (fault.IsInjected || Plan.Trial?.Call is []);
-        if (Plan.Trial is { Kind.StartsHost: false } trial && Trials is [] && isInjected
+        if (Plan.Trial is { StartsHost: false } trial && Trials is [] && isInjected
             && result is { Verdict: TestVerdict.Hung } or { Verdict: TestVerdict.Failed, ExceptionType: not null })
         {
             RequestOutcome outcome = result.ExceptionType is not { } type ? new(RequestOutcome.Hung)
@@ -240,11 +248,12 @@ internal sealed class RequestRun
             References = References,
             Trials = Trials,
             Remaining = Remaining,
+            FreshCopy = FreshCopy,
             Obstacle = Obstacle,
             Settling = Settling,
             Survey = Survey,
             HasTestContinued = HasTestContinued,
-            Gaps = [.. HostGap is { } gap ? [gap] : Array.Empty<CoverageGap>(), .. FrozenGaps ?? [.. Rows.Gaps, .. Calls.Gaps]],
+            Gaps = [.. Gaps.Prepend(HostGap).OfType<CoverageGap>().Distinct(), .. FrozenGaps ?? [.. Rows.Gaps, .. Calls.Gaps]],
             IdleChanges = IdleChanges,
         };
     }

@@ -95,18 +95,21 @@ internal sealed class WebRequests(RequestRun run)
     /// <summary>Returns the answer with which the test continues, if any.</summary>
     private WebAnswer? ExecutePlan(WebArrival arrival)
     {
-        var copies = new RequestCopies(run, SendAsync, arrival.HostStopping);
+        WebMessage original = arrival.Message!.Value;
+        var copies = new RequestCopies(run, SendAsync, arrival.HostStopping)
+        {
+            Original = new RequestMessage(original.Method, original.Url, original.Headers, Convert.ToBase64String(original.Body)),
+        };
         TrialResult? result = new CopyTrials(run, copies).ExecutePlan();
-        bool isAsTestExpects = run.Plan is { Waits: false, Trial.FurtherRequest: FurtherRequest.None }
-            && result is { Second: null, Trial.Kind.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
+        bool isAsTestExpects = run.Plan is { Waits: false, Trial: { FurtherRequest: FurtherRequest.None, State: null, Partner: null } }
+            && result is { Second: null, Trial.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
             && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested && run.Session.IsInTest;
         return isAsTestExpects ? copies.LatestAnswer : null;
 
         Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation) =>
-            (host?.Send ?? arrival.Send)(MessageOf(partner, arrival.Message!.Value), enter, cancellation);
+            (host?.Send ?? arrival.Send)(partner is null ? original : MessageOf(partner), enter, cancellation);
     }
 
-    private WebMessage MessageOf(RequestMessage? partner, WebMessage original) => partner is null ? original
-        : (partner.Method, partner.UrlWithKeysOf(run.Plan.Route, original.Url), [.. partner.Headers],
-            Convert.FromBase64String(partner.Body));
+    private static WebMessage MessageOf(RequestMessage message) =>
+        (message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
 }

@@ -55,7 +55,7 @@ internal sealed class RequestSearches
         // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
         foreach (TrialRun run in Logs.SelectMany(static log => log.Confirmed))
         {
-            if (run.Plan.Trial is { Kind: OverlapTrial, Partner: { } partner })
+            if (run.Plan.Trial is { Kind: OverlapTrial, ChecksCache: false, Partner: { } partner })
             {
                 _schedule.Add(run.Plan.Partners[partner].Route);
             }
@@ -119,8 +119,8 @@ internal sealed class RequestSearches
     private IEnumerable<string> SendersOfSearches(Route route) =>
         from target in _targets.Distinct()
         where target.Request.Route == route
-        from sent in _targets.PartnersOf(target).Chosen.Prepend(target)
-        select sent.Test.Name;
+        from test in _targets.PartnersOf(target).Messages.Select(static sent => sent.Origin!.Tests[^1]).Prepend(target.Test.Name)
+        select test;
 
     public RouteTotals Totals() => new()
     {
@@ -131,7 +131,9 @@ internal sealed class RequestSearches
         OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
         SimultaneousRoutes = _copies.TriedRoutes,
         UsedAcceptedTables = [.. _options.AcceptedTables.Where(IsChanged)],
-        Calls = Logs.SelectMany(static log => log.Tried, static (log, trial) => (log.Route, trial.Call, trial.Occurrence))
+        Calls = Logs
+            .SelectMany(static log => log.Tried.Where(static one => !one.IsOfPartner && !one.IsProbe), static (log, trial) =>
+                (log.Route, trial.Call, trial.Occurrence))
             .Distinct().Count(),
         Trials = Logs.Sum(static log => log.Tried.Count),
         Runs = _schedule.Runs,

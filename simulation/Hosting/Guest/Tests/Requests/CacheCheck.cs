@@ -4,73 +4,75 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Rows;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Requests.Trials.Caches;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
-/// <summary>Lets a request fill its cache and a partner change the data, and then reads with and without the cache.</summary>
-internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTrial trial)
+/// <summary>After a trial with a query and a write, reads again: with the cache, without it, and while time passes.</summary>
+internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
-    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
+    // With a pause of four minutes, these reads cover more than a day.
+    private const int SteadyReads = 400;
 
     // An entry that outlasts the last of these waits counts as permanent.
-    private static readonly int[] WaitMinutes = [1, 9, 51, 24 * 60, 31 * 24 * 60];
+    private static readonly int[] WaitMinutes = [1, 4, 9, 47, 24 * 60, 31 * 24 * 60];
 
-    private int _databases;
+    private readonly int _databases = run.Rows.Databases;
 
     /// <summary>Returns the calls with which a request has loaded rows.</summary>
     public static ObservedCall[] LoadsOf(RequestOutcome outcome) =>
         [.. outcome.Calls.Where(static call => call is { Owner: not CallOwners.Background, Protocol.HasRows: true })];
 
-    public TrialResult Execute()
+    public TrialResult Complete(TrialResult result)
     {
-        _databases = run.Rows.Databases;
-        if (trial.Kind.UsesReplica)
-        {
-            AddReplica();
-        }
-
-        run.Calls.Begin();
-        long step = run.World.Scheduler.Steps;
-        ArmedFault? fault = run.Arm(trial);
-        Task<WebAnswer> read = copies.SendAsync(trial, CallOwners.Request, CancellationToken.None);
-        run.Wait(() => read.IsCompleted || fault is { IsInjected: true }, TimeLimit);
-        run.Sleep(IHeldCall.ExecutionTime);
-        Task<WebAnswer> write = copies.SendAsync(trial, CallOwners.Other, CancellationToken.None);
-        run.Wait(() => write.IsCompleted, read.IsCompleted ? TimeLimit : RequestTrial.HoldTime);
-        run.Calls.Disarm();
-        if (Statuses.IsServerError(copies.StatusOf(write)))
-        {
-            copies.Retry(trial, CallOwners.Other);
-        }
-
-        RequestOutcome first = copies.Observe(trial, copies.StatusOf(read), otherStatus: null, step, earlierCalls: 0);
         RequestOutcome next = copies.Retry(trial, CallOwners.Request);
-        var result = new TrialResult(trial, first) { IsInjected = fault?.IsInjected ?? true, Second = next };
-        int loads = LoadsOf(first).Count(static call => call.Owner == CallOwners.Request);
+        result = result with { Second = next };
+        int loads = LoadsOf(result.First).Count(static call => call.Owner == CallOwners.Request);
         if (LoadsOf(next).Length >= loads || !Statuses.IsSuccess(next.Status) || ReadFresh(next) is not { } fresh)
         {
             return result;
         }
 
-        List<RequestOutcome> later = [];
-        foreach (int minutes in WaitMinutes.TakeWhile(_ => !trial.Kind.UsesReplica && later.LastOrDefault(next).Answer != fresh.Answer))
+        // Screening leaves the wait to the run that confirms it.
+        if (run.Plan.Trial is null || trial.UsesReplica)
         {
-            copies.Background.Skip(TimeSpan.FromMinutes(minutes));
-            later.Add(copies.Complete(trial, CallOwners.Request));
+            return result with { Fresh = fresh };
         }
 
+        List<RequestOutcome> later = ReadLater(next, fresh);
         return result with { Fresh = fresh, Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
     }
 
-    private void AddReplica()
+    private List<RequestOutcome> ReadLater(RequestOutcome next, RequestOutcome fresh)
     {
-        run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
-        copies.Hosts.AddReplica();
+        List<RequestOutcome> later = [];
+        TimeSpan period = run.Plan.ReadPeriod;
+        if (period == TimeSpan.Zero)
+        {
+            foreach (int minutes in WaitMinutes.TakeWhile(_ => later.LastOrDefault(next).Answer != fresh.Answer))
+            {
+                copies.Background.Skip(TimeSpan.FromMinutes(minutes));
+                later.Add(copies.Complete(trial, CallOwners.Request));
+            }
+
+            return later;
+        }
+
+        TimeSpan end = run.World.Now + CacheEvidence.Permanence;
+        bool hasLoaded = false;
+        for (int read = 0; read < SteadyReads && run.World.Now < end && !hasLoaded; read++)
+        {
+            copies.Background.Jump(period);
+            run.Calls.Begin();
+            hasLoaded =
+                copies.SendCopy([], 0) != next.Status || LoadsOf(next with { Calls = run.Calls.Calls }).Length > LoadsOf(next).Length;
+        }
+
+        return [copies.Complete(trial, CallOwners.Request)];
     }
 
     // The second answer comes from the new cache, and so has the same form as that of the old one.
@@ -79,17 +81,24 @@ internal sealed class CacheTrial(RequestRun run, RequestCopies copies, RequestTr
         WatchedConnection[] all = [.. run.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
         WatchedConnection[] caches = Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
         Array.ForEach(caches, Swap);
-        AddReplica();
-        RequestTrial onReplica = new(new WriteOnReplicaTrial());
-        RequestOutcome cold = copies.Complete(onReplica, CallOwners.Other), warm = copies.Complete(onReplica, CallOwners.Other);
+
+        // Screening tries only the caches that it can restore, and those need no new host.
+        var reader = new RequestTrial(Reference.Once) { UsesReplica = run.Plan.Trial is not null };
+        if (reader.UsesReplica)
+        {
+            run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
+            copies.Hosts.AddReplica();
+        }
+
+        RequestOutcome cold = copies.Complete(reader, CallOwners.Other), warm = copies.Complete(reader, CallOwners.Other);
         Array.ForEach(caches, Swap);
         bool hasSameData = run.Rows.Databases == _databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
         bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status == Statuses.NotFound;
 
         // A replica that has made the change may have filled its cache with it.
-        bool isFresh = trial.Kind.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
+        bool isFresh = trial.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
         bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
-        run.HostGap = isValid ? null : RequestGaps.CacheNotChecked;
+        run.HostGap = isValid ? run.HostGap : RequestGaps.CacheNotChecked;
         return isValid ? warm : null;
     }
 

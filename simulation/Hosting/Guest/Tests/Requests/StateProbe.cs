@@ -1,0 +1,181 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
+internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTrial trial)
+{
+    private static readonly TimeSpan Hour = TimeSpan.FromMinutes(61);
+
+    // The timers that a long pause has made due need this time.
+    private static readonly TimeSpan Awakening = TimeSpan.FromSeconds(10);
+
+    private readonly StateSetup _setup = new(run, copies);
+
+    private TrialState State => trial.State!;
+
+    public TrialResult Execute()
+    {
+        TrialResult? result = State.Kind switch
+        {
+            StateKind.Boundary => FindBoundary(),
+            StateKind.ManyRows => WithManyRows(),
+            StateKind.ManyJobs => WithManyJobs(),
+            StateKind.Later => AfterLifetime(),
+            _ => AcrossClockChange(),
+        };
+        return (result ?? new TrialResult(trial, new RequestOutcome(RequestOutcome.Returned)) { IsVoid = true }) with { IsInjected = true };
+    }
+
+    // Only screening does this, so the references are known.
+    private TrialResult? FindBoundary()
+    {
+        if (run.References is [] || !_setup.Edit(State))
+        {
+            return null;
+        }
+
+        AnswerReader answers = Caller.Unsimulated(() => new AnswerReader([run.References[0].First, run.References[1].First]));
+        int successes = 0, status = 0;
+        while (successes < State.Count && IsAccepted(status = _setup.SendRepetition(State, successes)))
+        {
+            run.Calls.Begin();
+            successes++;
+        }
+
+        if (Caller.Unsimulated(() => LaterWork.WritesOf(run.References[0].First)) is not [])
+        {
+            AwaitWorkers(status);
+        }
+
+        if (successes == State.Count)
+        {
+            return new TrialResult(trial, new RequestOutcome(status));
+        }
+
+        // A rate limit in memory refuses the request even with the rows of the test.
+        RequestOutcome? again = run.Rows.Restore() ? Send() : null;
+        bool isInRows = successes > 1 && again is not null && IsAccepted(again.Status);
+        return new TrialResult(trial, new RequestOutcome(status))
+        {
+            Second = again,
+            IsVoid = !isInRows,
+            FoundState = isInRows ? State with { Count = successes - 1, Refusal = status } : null,
+        };
+
+        bool IsAccepted(int code) =>
+            Caller.Unsimulated(() => answers.KindOf(code, RequestCopies.ContentOf(copies.LatestAnswer))) < AnswerKind.OtherFlag;
+    }
+
+    private TrialResult? WithManyRows()
+    {
+        if (!_setup.Edit(State))
+        {
+            return null;
+        }
+
+        RowChange[] copied = [.. run.Rows.Changes().Where(row => row.Table == State.Table && row.Kind == RowChangeKind.Inserted)];
+        return WithWorkers(Send()) with { CopiedRows = copied };
+    }
+
+    private TrialResult? WithManyJobs()
+    {
+        run.Calls.Arm(CallOwners.Background, trial.Call, occurrence: 0, MachineFaultKind.Hold, duration: null);
+        long step = run.World.Scheduler.Steps;
+        bool areAccepted = _setup.Repeat(State);
+        int status = copies.SendCopy([], 0);
+        run.Calls.Disarm();
+        TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
+        return areAccepted ? result : null;
+    }
+
+    // A worker may take its time after a full batch, so the run that confirms a finding gives it an hour.
+    private TrialResult WithWorkers(RequestOutcome answered)
+    {
+        var result = new TrialResult(trial, AwaitWorkers(answered.Status) with { Answer = answered.Answer, Step = answered.Step });
+        if (run.Plan.Trial is null)
+        {
+            return result;
+        }
+
+        copies.Background.Skip(Hour);
+        return result with { Later = [AwaitWorkers(answered.Status)] };
+    }
+
+    /// <summary>Returns the outcome when a round of the workers changes nothing more, or when each row has had a round.</summary>
+    private RequestOutcome AwaitWorkers(int status)
+    {
+        RequestOutcome now = run.Observe(status, step: 0);
+        for (int round = 0; round <= State.Count; round++)
+        {
+            RequestOutcome before = now;
+            copies.Background.Settle();
+            now = run.Observe(status, step: 0);
+            if (BackgroundWork.HaveSameChanges(before, now))
+            {
+                break;
+            }
+        }
+
+        return now;
+    }
+
+    private TrialResult? AfterLifetime()
+    {
+        if (copies.Hosts.FindFrozenClock() is not null || !_setup.Age(State))
+        {
+            return null;
+        }
+
+        run.Calls.Begin();
+        RequestOutcome later = copies.Retry(trial, CallOwners.Request);
+
+        // The test's own token has expired.
+        if (later.Status == Statuses.Unauthorized && later.Calls.All(static call => call.SentToken is null))
+        {
+            return null;
+        }
+
+        bool asksNewHost = Statuses.IsServerError(later.Status) && run.Plan.Trial is not null;
+        return new TrialResult(trial, later) { Fresh = asksNewHost ? SendToNewHost(later) : null };
+    }
+
+    private RequestOutcome? SendToNewHost(RequestOutcome before)
+    {
+        int databases = run.Rows.Databases;
+        run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        copies.Hosts.AddReplica();
+        bool hasSameRows = !copies.Hosts.HasFailed && BackgroundWork.HaveSameChanges(before, before with { Rows = run.Rows.Changes() });
+        RequestOutcome? fresh = hasSameRows ? copies.Complete(trial with { UsesReplica = true }, CallOwners.Other) : null;
+        return run.Rows.Databases == databases ? fresh : null;
+    }
+
+    // The two copies are as far apart as those of a reference.
+    private TrialResult? AcrossClockChange()
+    {
+        TimeSpan begin = TrialState.UntilClockChange - State.Time;
+        if (run.World.Now > begin - (2 * Awakening))
+        {
+            return null;
+        }
+
+        copies.Background.Jump(begin - Awakening - run.World.Now);
+        run.Sleep(begin - run.World.Now);
+        run.Calls.Begin();
+        long step = run.World.Scheduler.Steps;
+        int status = copies.SendCopy([], 0);
+        run.Sleep(State.Time);
+        return new TrialResult(trial, run.Observe(status, step)) { Second = copies.Complete(trial, CallOwners.Other) };
+    }
+
+    private RequestOutcome Send()
+    {
+        run.Calls.Begin();
+        return copies.Complete(trial, CallOwners.Request);
+    }
+}

@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Guest.Tests.Requests;
+
+/// <summary>Brings the application into a <see cref="TrialState"/>. Its methods block, and return false if they fail.</summary>
+internal sealed class StateSetup(RequestRun run, RequestCopies copies)
+{
+    // The request and its partner keep the first two keys.
+    private const int FirstSpareKey = 2;
+
+    /// <summary>Reaches the state of a plan, and makes it the one to which the rows are restored.</summary>
+    public bool Enter(TrialState state)
+    {
+        if (state.Kind == StateKind.BeforeStart)
+        {
+            return true;
+        }
+
+        if (!(state.Kind == StateKind.Later ? Age(state) : Edit(state) && Repeat(state)))
+        {
+            return false;
+        }
+
+        copies.Background.Settle();
+        run.Rows.MarkAgain();
+        return true;
+    }
+
+    /// <summary>Precedes each execution. What the last one has renewed in memory cannot be restored, so it must expire again.</summary>
+    public void Renew()
+    {
+        if (run.Plan.State is { Kind: StateKind.Later, Time: var time })
+        {
+            copies.Background.Skip(time);
+            _ = run.Rows.Restore();
+        }
+    }
+
+    /// <summary>Sends the request once, and lets the time pass. Its rows remain unless they would refuse the next one.</summary>
+    public bool Age(TrialState state)
+    {
+        if (!Statuses.IsSuccess(SendOnce().Status) || (state.Count == 0 && !run.Rows.Restore()))
+        {
+            return false;
+        }
+
+        copies.Background.Skip(state.Time);
+        return !copies.HasHostStopped;
+    }
+
+    /// <summary>Changes or copies a row, if the state has such an edit. Only an execution shows the key of that row.</summary>
+    public bool Edit(TrialState state)
+    {
+        if (state.Table is not { } table)
+        {
+            return true;
+        }
+
+        RowChange? row = SendOnce().Rows.Where(one => one.Table == table && StateChoice.IsExisting(one))
+            .FirstOrDefault(one => state.Column is null || one.Columns.Any(column => Moves(column, state)));
+        if (!run.Rows.Restore() || row is null)
+        {
+            return false;
+        }
+
+        return state.Column is { } name
+            ? run.Rows.SetValue(table, row.Key, name, state.Value!)
+            : run.Rows.CopyRow(table, row.Key, state.Count);
+    }
+
+    public bool Repeat(TrialState state) =>
+        Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(SendRepetition(state, number)));
+
+    /// <summary>Returns the status.</summary>
+    public int SendRepetition(TrialState state, int number) =>
+        copies.SendCopy(state.Partner is { } index ? run.Plan.Partners[index].Keys : [], FirstSpareKey + number);
+
+    // A transfer changes one column in two rows, and only the debit moves toward the boundary.
+    private static bool Moves(ColumnChange column, TrialState state) => column.Name == state.Column && Caller.Unsimulated(() =>
+        Values.NumberOf(column.New) < Values.NumberOf(column.Old) == Values.NumberOf(state.Value) < Values.NumberOf(column.Old));
+
+    private RequestOutcome SendOnce() => copies.Complete(new RequestTrial(Reference.Once), CallOwners.Request);
+}

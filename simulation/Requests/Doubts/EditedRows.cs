@@ -1,0 +1,16 @@
+using SimGraph.Hosting.Requests.Comparison;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// SimGraph has changed or copied a row in order to reach a state. The application may keep that from ever happening, for example by a
+/// limit on the size of a folder.
+/// </summary>
+internal sealed class EditedRows : Doubt
+{
+    public override string Name => "edited-rows";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.State is { IsEdited: true };
+
+    public override string Condition(Breach breach, Evidence evidence) => $"{evidence.State!.Table} never has such rows in production";
+}

@@ -1,0 +1,16 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Doubts;
+
+/// <summary>
+/// A rate limit protects a server, and need not be exact. It is recognized by its status 429.
+/// </summary>
+internal sealed class SoftLimit : Doubt
+{
+    public override string Name => "soft-limit";
+
+    public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.State?.Refusal == Statuses.TooManyRequests;
+
+    public override string Condition(Breach breach, Evidence evidence) => "simultaneous requests may exceed the rate limit";
+}

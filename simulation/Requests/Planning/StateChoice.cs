@@ -1,0 +1,186 @@
+using System.Globalization;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Planning;
+
+// The data of a test is usually far from any boundary, and lives for a second. The executions without faults show where production may
+// differ: an amount that the request checks and lowers, a query with a LIMIT, a token with a lifetime. Each such sign gives one state.
+/// <summary>Selects the states that are probed for a request.</summary>
+/// <param name="expected">The executions of the request and its copy.</param>
+/// <param name="freshCopy">Those with a <see cref="PartnerRole.FreshCopy"/>; null if there is none.</param>
+/// <param name="report">Receives the gaps.</param>
+internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, Action<CoverageGap> report)
+{
+    // Real requests reach the usual quotas of 10, 50 and 100. A number that only grows is given fewer, because most have no limit.
+    private const int Repetitions = 128, RepetitionsOfCounter = 12, RepetitionsAfterEdit = 3;
+
+    // Entity Framework asks for one row in First, and for two in Single.
+    private const int SmallestPage = 3;
+
+    private static readonly TimeSpan Day = TimeSpan.FromHours(25), Month = TimeSpan.FromDays(32), Margin = TimeSpan.FromMinutes(1);
+
+    private RequestOutcome Usual => expected.Alone;
+
+    private Expectation Copies => freshCopy ?? expected;
+
+    private int? Partner => freshCopy?.Orders[0].Trial.Partner;
+
+    private bool AcceptsCopy => Copies.Orders is [var order, ..] && Copies.AcceptsSecond(order);
+
+    /// <summary>Returns the state whose count says how often the request is repeated at most, in search of a refusal.</summary>
+    public IEnumerable<TrialState> Boundaries()
+    {
+        if (!AcceptsCopy || Usual.LacksGuard)
+        {
+            return [];
+        }
+
+        var state = new TrialState(StateKind.Boundary) { Partner = Partner, Count = Repetitions };
+        Effect guarded = expected.Once.Where(IsChecked);
+        Effect amounts = guarded.Where(part => Values.NumberOf(part.Cells.ElementAtOrDefault(0)?.Old) is not null && IsDoubled(part));
+        if (amounts.Parts.Where(static part => StepsLeft(part) is not null).MinBy(StepsLeft) is { } nearest)
+        {
+            decimal steps = StepsLeft(nearest)!.Value;
+            return [steps < Repetitions ? state with { Count = (int)steps + RepetitionsOfCounter } : Edited(state, nearest, steps)];
+        }
+
+        // A count or a sum of the rows that the request inserts may be compared with a quota.
+        TrialResult sequence = Copies.Orders[0];
+        bool countsRows =
+            Interference.ReadsOtherData(sequence.First, sequence.Second!) || Usual.Calls.Any(static call => call.HasImplicitCommit);
+        if (countsRows && Copies.Twice.DuplicatesOf(guarded).Has(static part => part.IsInsertion))
+        {
+            return [state];
+        }
+
+        return amounts.IsEmpty ? [] : [state with { Count = RepetitionsOfCounter }];
+    }
+
+    /// <param name="earlier">The calls of the test's earlier requests.</param>
+    public IEnumerable<TrialState> BeyondLimits(IReadOnlyList<ObservedCall> earlier)
+    {
+        foreach (ObservedCall query in Usual.Calls.Where(static call => call.Protocol.HasRows).DistinctBy(static call => call.Name))
+        {
+            if (SqlText.LimitOf(query.Text) is not (>= SmallestPage and var limit))
+            {
+                continue;
+            }
+
+            RowChange? row = Usual.Rows.FirstOrDefault(one => IsExisting(one) && TableNames.IsRead(one.Table, query));
+            bool takesJobs = query.Owner == CallOwners.Background && AcceptsCopy && Copies.KeepsJobsApart
+                && Usual.CallsOf(CallOwners.Request).SelectMany(TableNames.WrittenBy).Any(table => TableNames.IsRead(table, query));
+            if (row is not null && CheckLimits.CopiedRows.Allows(limit, report))
+            {
+                bool isOfRequest = earlier.Any(call => MayHaveInserted(call, row));
+                yield return new(StateKind.ManyRows) { Call = query.Name, Count = limit, Table = row.Table, CopiesRequest = isOfRequest };
+            }
+            else if (row is null && takesJobs && CheckLimits.WaitingJobs.Allows(limit, report))
+            {
+                yield return new(StateKind.ManyJobs) { Call = query.Name, Count = limit, Partner = Partner };
+            }
+        }
+    }
+
+    /// <summary>Returns a state beyond each lifetime, the shortest first. The last is beyond a day, and beyond all timers.</summary>
+    /// <param name="ofKeys">The times to live of the keys that the request writes.</param>
+    /// <param name="ofTimers">The durations of the host's timers.</param>
+    public IEnumerable<TrialState> AfterLifetimes(IEnumerable<TimeSpan> ofKeys, IEnumerable<TimeSpan> ofTimers)
+    {
+        IEnumerable<TimeSpan> ofRows =
+            from cell in expected.Once.Rows.Parts.SelectMany(static part => part.Cells)
+            let seconds = cell.Mask == Mask.None ? null : Values.SecondsUntil(cell.New, Usual.ClockTicks)
+            where seconds > 1 && seconds < (decimal)Month.TotalSeconds
+            select TimeSpan.FromSeconds((long)seconds!.Value);
+        IEnumerable<TimeSpan> ofTokens =
+            from token in Usual.Tokens where Usual.Calls.Any(call => call.SentToken == token.Hash) select token.Lifetime;
+        TimeSpan longest = ofTimers.Where(static time => time < Month).Append(Day).Max();
+
+        // Rows with many different deadlines need no state for each, so one stands for all that are less than twice as long.
+        return
+            from lifetime in ofTokens.Concat(ofKeys).Concat(ofRows).Append(longest).Order()
+            where lifetime < Month
+            group TimeSpan.FromMinutes(Math.Ceiling(lifetime.TotalMinutes)) + Margin by Math.ILogB(lifetime.TotalMinutes + 1) into similar
+            select new TrialState(StateKind.Later) { Time = similar.Max(), Count = expected.Orders.Any(expected.AcceptsSecond) ? 1 : 0 };
+    }
+
+    /// <summary>For a request that uses the local time. Each of these needs a run of its own, which begins on another date.</summary>
+    public IEnumerable<TrialState> AcrossClockChanges(TimeSpan settling)
+    {
+        bool hasWorker = LaterWork.WritesOf(Usual) is not [];
+
+        // A time that is only stored decides nothing.
+        if (expected.Once.Has(IsChecked) || hasWorker)
+        {
+            // A second copy may be refused until some time has passed, and a jump forward then lets it in.
+            yield return new TrialState(expected.Twice.Is(expected.Once) ? StateKind.ClocksForward : StateKind.ClocksBack)
+            {
+                Time = hasWorker ? settling : RequestTrial.HoldTime,
+            };
+        }
+    }
+
+    /// <summary>Returns the trial that reaches a state. For many jobs, it holds the worker at its first call.</summary>
+    public RequestTrial ProbeOf(TrialState state)
+    {
+        var probe = new RequestTrial(new UndisturbedTrial()) { State = state, Partner = state.Partner };
+        return state.Kind == StateKind.ManyJobs ? probe with { IsBackground = true, Call = Copies.Backlog!.Trial.Call } : probe;
+    }
+
+    /// <summary>Whether a request makes calls after a lifetime that no trial has reached, such as the renewal of a token.</summary>
+    public bool TakesOtherPath(RequestOutcome later, TrialState state)
+    {
+        HashSet<string> tried =
+        [
+            .. expected.Plan.References.Skip(1).SelectMany(static one => one.Outcomes()).SelectMany(static one => one.Calls)
+                .Concat(Usual.Calls.Where(static call => call.Effect is null)).Select(static call => call.Name),
+        ];
+        return state.Time < 2 * Day && Statuses.IsSuccess(later.Status)
+            && later.CallsOf(CallOwners.Request).Any(call => call.Writes && !tried.Contains(call.Name));
+    }
+
+    /// <summary>Whether a changed row was there before the request, and can be found by its key.</summary>
+    public static bool IsExisting(RowChange row) => row is { Kind: RowChangeKind.Updated or RowChangeKind.Deleted, Key: not "" };
+
+    private static bool MayHaveInserted(ObservedCall call, RowChange row) =>
+        TableNames.IsWritten(row.Table, call) && !TableNames.IsModified(row.Table, call)
+        && row.Columns.Concat(row.Unchanged).Any(column => call.Text.Contains($"'{column.Old}'", StringComparison.Ordinal));
+
+    /// <summary>Returns how many requests take an amount to zero, or up to a larger number of its row, such as a capacity.</summary>
+    private static decimal? StepsLeft(EffectPart amount)
+    {
+        (decimal value, decimal growth) = (Values.NumberOf(amount.Cells[0].Old)!.Value, amount.Growth!.Value);
+        if (growth < 0)
+        {
+            return value > 0 ? Math.Floor(value / -growth) : null;
+        }
+
+        return amount.Row!.Unchanged.Where(column => !column.IsKey && column.Name != amount.Row.KeyName)
+            .Select(static column => Values.NumberOf(column.Old)).Where(limit => limit >= value + (2 * growth))
+            .Min(limit => (decimal?)Math.Floor((limit!.Value - value) / growth));
+    }
+
+    private static TrialState Edited(TrialState state, EffectPart amount, decimal steps)
+    {
+        decimal value = Values.NumberOf(amount.Cells[0].Old)!.Value + ((steps - RepetitionsAfterEdit) * amount.Growth!.Value);
+        return state with
+        {
+            Count = RepetitionsOfCounter,
+            Table = amount.Subject,
+            Column = amount.Cells[0].Name,
+            Value = value.ToString(CultureInfo.InvariantCulture),
+        };
+    }
+
+    private bool IsChecked(EffectPart change) =>
+        Interference.ChecksOf(Usual).Concat(Usual.Calls.Where(static call => call.HasImplicitCommit))
+        .Any(query => TableNames.IsRead(change.Subject, query));
+
+    private bool IsDoubled(EffectPart part) =>
+        part.Growth is not (null or 0) && Copies.Twice.At(part).Any(both => both.Growth == 2 * part.Growth);
+}

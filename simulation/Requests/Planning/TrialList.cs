@@ -1,0 +1,154 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Planning;
+
+// Each kind of trial selects its own calls. This class combines the kinds with further actors and orders, keeps the trials that suit the
+// state, and puts the cheap ones first.
+/// <summary>Lists the trials of one request in one state.</summary>
+internal static class TrialList
+{
+    /// <summary>Lists the trials that start no host. A fault in background work may end a worker, so those come last.</summary>
+    public static List<RequestTrial> WithOneHost(TrialSelection selection)
+    {
+        IEnumerable<RequestTrial> withPartnerFirst =
+            from order in selection.Plan.References.Where(Expectation.IsPartnerFirst).DistinctBy(static one => one.Trial.Partner)
+            where selection.Plan.RoleOf(order.Trial.Partner) != PartnerRole.FreshCopy && !selection.Usual.LacksGuard
+            from trial in CallOrders.WithPartnerFirst(new(new OverlapTrial()) { Partner = order.Trial.Partner }, order.First, order.Second!)
+            select trial;
+        IEnumerable<RequestTrial> all = TrialKinds.All.Where(static kind => !kind.ReplacesHost).SelectMany(kind => kind.Select(selection))
+            .Concat(withPartnerFirst).Concat(WorkerTrials.Select(selection));
+        return
+        [
+            .. InState(all, selection).OrderBy(static trial => trial.IsShared)
+                .Where((_, index) => !selection.Plan.IsStart || CheckLimits.StartOverlaps.Allows(index + 1, selection.Report)),
+        ];
+    }
+
+    /// <summary>Lists the trials with a second replica, and then those that replace the host.</summary>
+    public static List<RequestTrial> WithNewHosts(TrialSelection selection)
+    {
+        if (selection.Usual is { HasEffect: false } or { HasUnknownRows: true } or { LacksGuard: true })
+        {
+            return [];
+        }
+
+        IEnumerable<RequestTrial> withReplica = KeptBackOverlaps(selection).Concat(selection.AtStepsOfWorkers(new DelayTrial()))
+            .Select(static trial => trial with { UsesReplica = true });
+        IEnumerable<RequestTrial> all =
+            withReplica.Concat(TrialKinds.All.Where(static kind => kind.ReplacesHost).SelectMany(kind => kind.Select(selection)));
+        return [.. InState(all, selection).OrderBy(static trial => (trial.Kind.ReplacesHost, trial.Call is not [], trial.IsBackground))];
+    }
+
+    /// <summary>Lists the trials in which a host starts between two commits of the request, and may clean up its unfinished rows.</summary>
+    /// <param name="selection">The request.</param>
+    /// <param name="restart">The outcome of <see cref="RequestTrial.IdleRestart"/>, which has the calls of a start.</param>
+    public static List<RequestTrial> WithStartingHost(TrialSelection selection, RequestOutcome restart)
+    {
+        RequestOutcome usual = selection.Usual;
+        bool modifiesItsTables = restart.CallsOf(CallOwners.Background).Where(call => usual.Calls.All(known => known.Name != call.Name))
+            .Any(call => usual.Rows.Any(row => TableNames.IsModified(row.Table, call)));
+        IEnumerable<RequestTrial> all = selection
+            .AtCalls(new DelayTrial(), call => modifiesItsTables && Transactions.FollowsCommit(call, usual.Calls))
+            .Select(static trial => trial with { UsesReplica = true });
+        return [.. InState(all, selection)];
+    }
+
+    /// <summary>Lists the trials of a method that a test calls directly. It cannot be copied or held, so its calls only fail.</summary>
+    public static List<RequestTrial> OfDirectCall(RequestOutcome usual) =>
+    [
+        .. TrialKinds.All.OfType<CallFailureTrial>()
+            .SelectMany(kind => kind.Select(new TrialSelection(usual)))
+            .Where(static trial => !trial.IsBackground),
+    ];
+
+    /// <summary>Lists the trials of a cached query with a partner that changes its rows.</summary>
+    /// <param name="read">The execution of the query that has filled the cache.</param>
+    /// <param name="load">Its call whose result is cached.</param>
+    /// <param name="write">An execution of the partner.</param>
+    /// <param name="partner">The index of that partner.</param>
+    public static List<RequestTrial> OfCache(RequestOutcome read, ObservedCall load, RequestOutcome write, int partner)
+    {
+        var sequence = new RequestTrial(new UndisturbedTrial());
+        bool isSharedByHosts = read.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache);
+        RequestTrial[] trials =
+        [
+            sequence,
+            .. isSharedByHosts ? [] : new[] { sequence with { UsesReplica = true } },
+            .. CallOrders.WithPartnerFirst(new(new OverlapTrial()) { ChecksCache = true }, write, read),
+
+            // The answer is held, because a query may store it without another call.
+            .. new TrialSelection(read).AtCalls(new OverlapTrial(), load.Equals).Select(static one => one with { Part = CallPart.Answer }),
+
+            // An exception after the commit skips the invalidation, or the invalidation itself fails.
+            .. FailuresOfWriter(MachineFaultKind.AnswerLost, inDatabase: true).TakeLast(1),
+            .. FailuresOfWriter(MachineFaultKind.RequestLost, inDatabase: false).Take(1),
+        ];
+        return [.. trials.Select(trial => trial with { Partner = partner, ChecksCache = true })];
+
+        List<RequestTrial> FailuresOfWriter(MachineFaultKind fault, bool inDatabase) => new TrialSelection(write)
+            .At(CallOwners.Other, new RequestTrial(fault).Kind, call => call.Writes && call.Protocol.HasRows == inDatabase);
+    }
+
+    /// <summary>Lists the trials that only the result of another one can suggest.</summary>
+    /// <param name="result">That result.</param>
+    /// <param name="known">All trials so far.</param>
+    /// <param name="report">Receives the gap if there are too many.</param>
+    public static List<RequestTrial> After(TrialResult result, IEnumerable<RequestTrial> known, Action<CoverageGap> report)
+    {
+        List<RequestTrial> next = [.. CallOrders.After(result)];
+        if (MayHoldLease(result))
+        {
+            next.Add(result.Trial with { Hold = LongHold.Lease });
+        }
+
+        return next is [] || CheckLimits.Orders.Allows(known.Count(static trial => trial.IsDerived) + next.Count, report) ? next : [];
+    }
+
+    // Near a boundary, a failed call does what it does anywhere. After a lifetime, the request makes calls that have had no fault yet.
+    private static IEnumerable<RequestTrial> InState(IEnumerable<RequestTrial> trials, TrialSelection selection) =>
+        from trial in trials
+        where selection.Plan.State?.Kind switch
+        {
+            null => true,
+            StateKind.Later => trial is { IsBackground: false, StartsHost: false },
+            StateKind.BeforeStart => trial is { Kind: OverlapTrial, UsesReplica: false } && IsAtWrite(trial, selection.Usual),
+            _ => trial is { Kind: OverlapTrial, IsBackground: false, Hold: LongHold.None },
+        }
+        select trial with { State = selection.Plan.State };
+
+    // Two hosts share no memory, and each overlap costs two starts. A seeder has made its decision by the time of its first write.
+    private static bool IsAtWrite(RequestTrial trial, RequestOutcome start) =>
+        trial is { Occurrence: 0, IsBackground: false, Hold: LongHold.None }
+        && start.Calls.First(call => call.Name == trial.Call) is var held && Transactions.Changes(held) && !TableNames.ConcernsSchema(held);
+
+    // If the second request has come as far as the first on one host, no lock in memory has kept it back. A second host would add nothing.
+    private static IEnumerable<RequestTrial> KeptBackOverlaps(TrialSelection selection)
+    {
+        HashSet<RequestTrial> needless = [.. selection.Earlier.Where(HasCaughtUp).Select(static one => one.Trial with { State = null })];
+        return selection.AtCalls(new OverlapTrial(), call => call.Writes && selection.IsAwaited(call))
+            .Select(trial => trial with { Partner = selection.Plan.State?.Partner })
+            .Where(trial => !needless.Contains(trial));
+    }
+
+    private static bool HasCaughtUp(TrialResult result) => result.First.FaultedCall is { } held && result.First.Calls
+        .Where(call => (call.Owner == CallOwners.Other || call.IsOfReplica) && call.Step <= held.ReleaseStep)
+        .Any(call => call.Name == held.Name || (held.IsInTransaction && Transactions.Changes(call)));
+
+    // The held actor has committed something that keeps its copy back, and that may expire.
+    private static bool MayHoldLease(TrialResult result)
+    {
+        bool isWithCopy = CallOrders.IsOrder(result.Trial) && result.Trial is { Partner: null, SecondSwitch: null };
+        bool isWithWorker = result.Trial is { IsBackground: true, UsesReplica: true, Hold: LongHold.None };
+        if (!(isWithCopy || isWithWorker) || result.First.FaultedCall is not { Protocol.Role: not ServerRole.Cache } held)
+        {
+            return false;
+        }
+
+        return Transactions.HasCommittedBefore(held, result.First.Calls) && !held.IsInTransaction && !HasCaughtUp(result);
+    }
+}

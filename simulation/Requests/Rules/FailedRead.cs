@@ -1,0 +1,63 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// A read has failed, and the application takes that for an answer such as "not found". For example, a worker cancels a payout that has
+/// been paid, because its lookup timed out. For a default in the usual rows of a request, see <see cref="FallbackValue"/>.
+/// </summary>
+internal sealed class FailedRead : RequestRule
+{
+    public override string Name => "failed-read";
+
+    public override string Claim => "A failed read causes no lasting change that no execution without faults makes.";
+
+    public override string Predicate => "makes a lasting change after a failed read";
+
+    public override string Repair => "Distinguish a failed call from an empty answer. Leave the data as it is, and try again later.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new StoredFailure()];
+
+    public override string FamilyOf(Evidence evidence) => "lost";
+
+    public override Breach? Check(Evidence evidence)
+    {
+        if (evidence.Kind is not (CallFailureTrial or TimeoutTrial)
+            || evidence is not { IsDirect: false, FaultedCall: { Writes: false } read, Fault: { } fault })
+        {
+            return null;
+        }
+
+        bool isReportedOrDefault = !evidence.IsBackground && (fault.MayHaveFailed || fault.MarksFailure);
+        if (read.IsDelivery() || evidence.Trial.IsResumed || !MayChangeData(evidence, read))
+        {
+            return null;
+        }
+
+        // A further attempt may leave a note of the first, such as a count or an error, which replaces no data.
+        bool isReadAgain = evidence.CallsAfterFault.Any(call => call.Name == read.Name && call is { IsError: false, Answer: not null });
+        Effect novel = evidence.Committed.Rows.Where(part => !evidence.Expected.Known.Contains(part));
+        Effect lasting = novel.Where(part => part.IsDeletion || OverwritesOtherData(part, evidence)
+            || (!isReadAgain && !isReportedOrDefault && fault.Missing.At(part).Any()));
+        if (lasting.IsEmpty)
+        {
+            return null;
+        }
+
+        return new Breach(lasting.Has(static part => part.IsDeletion) ? Harm.Defect : Harm.StoredDefault, lasting);
+    }
+
+    // A job that merely stays as it was is lost work, which other rules report.
+    private static bool MayChangeData(Evidence evidence, ObservedCall read) => evidence.CallsAfterFault
+        .Where(call => call.Owner == read.Owner && call is { IsError: false, HasNoRows: false })
+        .Any(static call => TableNames.WrittenBy(call).Any());
+
+    private static bool OverwritesOtherData(EffectPart part, Evidence evidence) =>
+        part is { IsUpdate: true, Growth: not 1, Cells: [{ Old: not null } cell] }
+        && Values.TimeOf(cell.Old) is null
+        && !evidence.Expected.Known.Tables.Contains(part.Subject);
+}

@@ -1,0 +1,37 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// Two requests are accepted, and a worker never does the job of one. For example, it remembers the highest ID that it has seen, and a row
+/// with a lower one commits later. Or it marks all rows as done, also one that arrived after its query.
+/// </summary>
+internal sealed class MissedJob : RequestRule
+{
+    public override string Name => "missed-job";
+
+    public override string Claim => "A worker does each job, whenever that is committed.";
+
+    public override string Predicate => "has a job that its worker skips";
+
+    public override string Repair =>
+        "Mark or delete exactly the rows that were read. A highest ID or time is no safe position, because rows commit out of order.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new LookupCall()];
+
+    public override Breach? Check(Evidence evidence)
+    {
+        bool meetsWorker = evidence.IsBackground || evidence.Trial.Trial.Hold == LongHold.Period;
+        if (!meetsWorker || !evidence.Expected.KeepsJobsApart || evidence.Overlap is not { HasRefusal: false } overlap)
+        {
+            return null;
+        }
+
+        bool lacksWork = overlap.Missing.Beyond(overlap.Surplus).Plus(overlap.Missing.Where(evidence.Expected.IsAmount))
+            .Has(part => evidence.Expected.IsBackground(new Effect([part])));
+        return lacksWork ? overlap.ToBreach() with { SharedCause = $"{Name} {Workers.PlaceOf(evidence)}" } : null;
+    }
+}

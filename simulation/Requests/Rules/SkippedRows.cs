@@ -1,0 +1,81 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// There are more rows than the <c>LIMIT</c> of a query, and some are never processed. For example, a loop raises its <c>OFFSET</c>
+/// although the rows of each page leave the query.
+/// </summary>
+internal sealed class SkippedRows : RequestRule
+{
+    public override string Name => "skipped-rows";
+
+    public override string Claim => "Rows beyond the limit of a query fare like those within it.";
+
+    public override string Predicate => "skips rows";
+
+    public override string Repair =>
+        "Continue after the unique key of the last row, or take the first page again if the processed rows leave the query.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new OneBatch()];
+
+    public override Breach? Check(Evidence evidence)
+    {
+        if (evidence is not { State: { Kind: StateKind.ManyRows or StateKind.ManyJobs } state, Answer: < AnswerKind.OtherFlag }
+            || !evidence.Expected.CanCompare(evidence.Trial))
+        {
+            return null;
+        }
+
+        // An answer such as {"processed": 100} tells the client that it must ask again.
+        if (OneBatch.IsSingleQuery(evidence) && evidence.Answer != AnswerKind.Usual)
+        {
+            return null;
+        }
+
+        Func<RequestOutcome, Evidence, string?> find = state.Kind == StateKind.ManyRows ? FindUnchangedCopies : FindUndoneJobs;
+        string?[] lacks = [.. evidence.Trial.Later.Prepend(evidence.Trial.First).Select(moment => find(moment, evidence))];
+        return lacks.Contains(null) ? null : new Breach { Observation = lacks[0] };
+    }
+
+    private static string? FindUnchangedCopies(RequestOutcome outcome, Evidence evidence)
+    {
+        string table = evidence.State!.Table!;
+        ILookup<string, RowChange> now = outcome.Rows.Where(row => row.Table == table).ToLookup(static row => row.Key);
+        RowChange[] originals = [.. evidence.Expected.Alone.Rows.Where(IsOriginal)];
+        IReadOnlyList<RowChange> copies = evidence.Trial.CopiedRows;
+        int all = copies.Count + originals.Length;
+        int changed =
+            outcome.Rows.Count(IsOriginal) + copies.Count(copy => !now[copy.Key].Any(row => row.Columns.SequenceEqual(copy.Columns)));
+
+        // A request that changes less than a page selects its rows in another way, as one does that takes the first free seat.
+        return changed >= evidence.State.Count && changed > originals.Length && changed < all
+            ? $"It succeeds, but changes only {changed} of {all} rows of {table}. Without the copies, it leaves none out."
+            : null;
+
+        bool IsOriginal(RowChange row) => row.Table == table && row.Kind != RowChangeKind.Inserted;
+    }
+
+    private static string? FindUndoneJobs(RequestOutcome outcome, Evidence evidence)
+    {
+        Expectation expected = evidence.Expected;
+        int jobs = evidence.State!.Count + 1;
+        IEnumerable<string> lacks =
+            from part in expected.Once.Parts
+            let perJob = expected.Once.At(part).Count()
+            where expected.Twice.At(part).Count() == 2 * perJob && expected.IsBackground(new Effect([part]))
+
+            // A worker may also trim its table to the latest rows.
+            where !outcome.Calls.DistinctBy(static call => call.Name).Any(call => TableNames.IsModified(part.Subject, call))
+            let done = expected.Reader.Read(outcome).At(part).Count() / perJob
+            where done < jobs
+            select $"{jobs} requests succeed, but only {done} have their usual effect: {EffectText.Of(new Effect([part]), Effect.None)}.";
+        return lacks.FirstOrDefault();
+    }
+}

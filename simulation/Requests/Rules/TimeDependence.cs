@@ -1,0 +1,73 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// A request fails only because time has passed, or ends differently across a change of the clocks. For example, a singleton keeps a
+/// session that has expired, or a worker compares local times and skips the hour that occurs twice.
+/// </summary>
+internal sealed class TimeDependence : RequestRule
+{
+    public override string Name => "time-dependence";
+
+    public override string Claim => "A request still works after time has passed, and across a change of the clocks.";
+
+    public override string Predicate => "does not work as before";
+
+    public override string Repair => "Renew what expires, and store and compare times in UTC.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new FixedOffset(), new ToleratedAnswer()];
+
+    public override Breach? Check(Evidence evidence)
+    {
+        TrialResult trial = evidence.Trial;
+        if (evidence.State is { ChangesClocks: true })
+        {
+            return CompareSequences(evidence);
+        }
+
+        if (evidence.State?.Kind != StateKind.Later || !Statuses.IsServerError(trial.First.Status) || trial.First.HasHostStopped)
+        {
+            return null;
+        }
+
+        // If a new host fails too, the data of the test may have expired, and only the status is wrong.
+        bool isInMemory = trial.Fresh is { } fresh && Statuses.IsSuccess(fresh.Status);
+        return new Breach(isInMemory ? Harm.Defect : Harm.WrongAnswer)
+        {
+            Observation = $"It gets {trial.First.Status}, also when it is repeated.{(isInMemory ? " On a new host, it succeeds." : null)}",
+            WrongAnswer = "a server error after that time",
+            Exception = evidence.Errors.LastOrDefault(),
+        };
+    }
+
+    private static Breach? CompareSequences(Evidence evidence)
+    {
+        Expectation expected = evidence.Expected;
+        if (expected.Orders is not [{ Second: { } usual } order] || !expected.CanCompare(evidence.Trial))
+        {
+            return null;
+        }
+
+        RequestOutcome second = evidence.Trial.Second!;
+        return !AreAlike(evidence.Trial.First, order.First) || AreAlike(second, usual) ? null : new Breach
+        {
+            Observation = $"One copy runs just before the change, and one just after it. That gets {Describe(second, usual)}\n"
+                + $"On another day, it gets {Describe(usual, second)}",
+            Exception = evidence.Errors.LastOrDefault(),
+        };
+
+        // The references have run on another date, so values may differ.
+        bool AreAlike(RequestOutcome one, RequestOutcome other) => one.Status == other.Status && ShapeOf(one).SequenceEqual(ShapeOf(other));
+
+        IEnumerable<string> ShapeOf(RequestOutcome one) => expected.Reader.Read(one).WithoutTimestamps().Parts
+            .Select(static part => $"{part.Row?.Kind} {part.Name}").Order(StringComparer.Ordinal);
+
+        string Describe(RequestOutcome one, RequestOutcome other) =>
+            $"{one.Status}, and both commit {EffectText.Of(expected.Reader.Read(one), expected.Reader.Read(other))}.";
+    }
+}

@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// The client repeats a request as HTTP allows, and the rows change again. For example, each <c>DELETE /orders/7</c> returns the items of
+/// that order to the stock.
+/// </summary>
+internal sealed class UnsafeRepetition : RequestRule
+{
+    public override string Name => "unsafe-repetition";
+
+    public override string Claim => "A repeated PUT or DELETE, or a request with the same idempotency key, changes no more data.";
+
+    public override string Predicate => "is applied twice";
+
+    public override string Repair => "Change the data only if the request finds the old state, or store its key in the same transaction.";
+
+    public override bool ShowsRetry => true;
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new LogTable(), new SingleAttempt()];
+
+    public override Breach? Check(Evidence evidence)
+    {
+        if (evidence is not { Kind: RepetitionTrial, Fault: { Missing.IsEmpty: true, Retried: { } both } })
+        {
+            return null;
+        }
+
+        // A PUT may raise a version, and add a row to a history, each time.
+        Effect doubled = both.Where(part =>
+            evidence.Once.At(part).Any(usual => usual.Growth is not (null or 0 or 1) && part.Growth == 2 * usual.Growth));
+        Effect again = evidence.Expected.Plan.HasIdempotencyKey ? doubled.Plus(both.DuplicatesOf(evidence.Once).Rows) : doubled;
+        return again.IsEmpty ? null : new Breach(Harm.Copy, again);
+    }
+}

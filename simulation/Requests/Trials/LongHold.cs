@@ -1,0 +1,13 @@
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>For what a call stays held beyond the usual <see cref="RequestTrial.HoldTime"/>.</summary>
+internal enum LongHold
+{
+    None,
+
+    /// <summary>After the second actor has run, each worker polls once more.</summary>
+    Period,
+
+    /// <summary>It is held almost until its default timeout, so that a lock or a lease of its caller expires.</summary>
+    Lease,
+}

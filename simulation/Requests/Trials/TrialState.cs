@@ -1,0 +1,40 @@
+namespace SimGraph.Hosting.Requests.Trials;
+
+// A state is a recipe, and holds no rows or keys. So a recording can keep it without secrets, and a replay reaches it again.
+/// <summary>A state that production has and the test lacks. Null stands for the state that the test has left.</summary>
+internal sealed record TrialState(StateKind Kind)
+{
+    /// <summary>The virtual time from the start of a run to its change of the clocks.</summary>
+    public static TimeSpan UntilClockChange => TimeSpan.FromMinutes(10);
+
+    /// <summary>The number of earlier requests whose rows remain, or of copied rows.</summary>
+    public int Count { get; init; }
+
+    /// <summary>The <see cref="Outcomes.PartnerRole.FreshCopy"/> that is repeated; null to repeat the request as it is.</summary>
+    public int? Partner { get; init; }
+
+    /// <summary>The status of the first request beyond a boundary.</summary>
+    public int Refusal { get; init; }
+
+    /// <summary>The time since the earlier request.</summary>
+    public TimeSpan Time { get; init; }
+
+    /// <summary>The name of the query with the limit, or of the call with which a host begins to insert its initial rows.</summary>
+    public string? Call { get; init; }
+
+    /// <summary>The table in which SimGraph edits or copies a row that the request changes; null if it only sends requests.</summary>
+    public string? Table { get; init; }
+
+    /// <summary>The column of that row that is set to <see cref="Value"/>, because its boundary is too far for real requests.</summary>
+    public string? Column { get; init; }
+
+    public string? Value { get; init; }
+
+    /// <summary>Whether a request of the test has inserted the row that is copied.</summary>
+    public bool CopiesRequest { get; init; }
+
+    /// <summary>Whether the application itself might never have these rows.</summary>
+    internal bool IsEdited => Table is not null && !CopiesRequest;
+
+    internal bool ChangesClocks => Kind is StateKind.ClocksForward or StateKind.ClocksBack;
+}

@@ -1,0 +1,44 @@
+using Microsoft.AspNetCore.Mvc;
+
+namespace Market;
+
+/// <summary>Routes that are wrong only with another actor or in another order.</summary>
+public static class Orders
+{
+    public static void Map(RouteGroupBuilder routes, bool isSound)
+    {
+        // Each copy stands back if it sees the other, so that neither wins. That takes two switches.
+        routes.MapPost("/bid", () =>
+        {
+            var key = Guid.NewGuid();
+            Db.Run($"INSERT INTO bids (key) VALUES ('{key}')");
+            if (isSound ? $"{Db.Run("SELECT key FROM bids ORDER BY id")[0]}" != $"{key}" : Db.Number("SELECT count(*) FROM bids") > 1)
+            {
+                Db.Run($"DELETE FROM bids WHERE key = '{key}'");
+            }
+        });
+
+        string? current = null;
+        routes.MapGet("/profile", ([FromHeader] string user) =>
+        {
+            Volatile.Write(ref current, user);
+            Db.Run("SELECT name FROM roles");
+            return isSound ? user : Volatile.Read(ref current);
+        });
+
+        routes.MapPost("/placed/{key}", static (string key) => { Db.Run($"INSERT OR IGNORE INTO orders VALUES ('{key}', 'open')"); });
+        routes.MapPost("/paid/{key}", (string key) =>
+            Db.Run($"UPDATE orders SET state = 'paid' WHERE key = '{key}' RETURNING key") is [] && isSound
+                ? Results.NotFound()
+                : Results.Ok());
+
+        // A host that starts takes the unfinished row of another host for an abandoned one.
+        routes.MapPost("/upload", static () =>
+        {
+            Db.Run("INSERT OR IGNORE INTO orders VALUES ('upload', 'open')");
+            Db.Run("UPDATE orders SET state = 'done'");
+        });
+
+        routes.MapPut("/refund", () => { Db.Run($"UPDATE refunds SET sum = {(isSound ? "30" : "sum + 30")}"); });
+    }
+}
