@@ -65,6 +65,7 @@ part_servers() {
     step "install servers" install_packages mariadb-server nginx-light etcd-server zookeeper rabbitmq-server
     command -v mongod || step "install MongoDB" micromamba create -qy -p "$logs/conda" --override-channels -c conda-forge mongodb=8.3.7
     step "servers" env PATH="$PATH:$logs/conda/bin" .ci/check-databases mariadb mongodb nginx etcd zookeeper rabbitmq kafka-client
+    step "documents under faults" env PATH="$PATH:$logs/conda/bin" .ci/check-nosql mongo
 }
 
 part_conda() {
@@ -86,6 +87,7 @@ part_images() {
 
 part_applications() {
     step "tests under faults" .ci/check-faults
+    step "keys under faults" .ci/check-nosql redis
     step "sample Wallet" .ci/check-wallet
     step "Aspire" .ci/check-aspire
 }

@@ -11,11 +11,14 @@ internal sealed record CallProtocol(string Name, ServerRole Role)
     /// <summary>The InMemory provider of EF Core, whose calls are written like SQL.</summary>
     public static CallProtocol InMemory { get; } = new("InMemory", ServerRole.Database) { HasRows = true };
 
-    /// <summary>Whether it has transactions of SQL, and rows that trials compare and restore.</summary>
+    /// <summary>Whether it has the statements, transactions and rows of SQL.</summary>
     public bool HasRows { get; init; }
 
     /// <summary>Whether its clients send a request before the previous one is answered.</summary>
     public bool IsPipelined { get; init; }
+
+    /// <summary>How to keep overlapping requests from spoiling its data; null if the advice for SQL fits.</summary>
+    public string? ConflictRepair { get; init; }
 
     /// <summary>For a cache: a command that sets its entries aside, and brings them back if it is sent again.</summary>
     public string? SwapCommand { get; init; }

@@ -17,6 +17,9 @@ internal abstract class Conversation
     /// <summary>Set when the rest of the connection cannot be decoded. It receives the name of the server.</summary>
     public Func<string, CoverageGap>? Obstacle { get; protected set; }
 
+    /// <summary>The password that the client has sent, if the simulator needs it for its own session. Not for output.</summary>
+    public string? Password { get; protected set; }
+
     /// <summary>Whether <see cref="MakeFail"/> keeps all that precedes the failing statement, which may not have begun yet.</summary>
     public virtual bool CanFailAfterFirstWrite => false;
 

@@ -16,6 +16,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted or cut off. Not for output.</summary>
     public IReadOnlyList<string> Statements { get; init; } = [Name];
 
+    /// <summary>The keys or collections that it uses; none if any is unknown, and for SQL.</summary>
+    public IReadOnlyList<DataAccess> Accesses { get; init; } = [];
+
     /// <summary>How many parameters of its statements are null. A NULL in their text is part of <see cref="Statements"/>.</summary>
     public int NullParameters { get; init; }
 

@@ -33,23 +33,35 @@ internal static partial class TableNames
     /// <summary>Whether a call changes the schema, or reads the catalog.</summary>
     public static bool ConcernsSchema(ObservedCall call) => call.Statements.Any(Schema.IsMatch);
 
-    public static IEnumerable<string> ReadBy(ObservedCall call) => Find(Source, call);
+    /// <summary>Collections and the patterns of keys count as tables.</summary>
+    public static IEnumerable<string> ReadBy(ObservedCall call) =>
+        Find(Source, call).Concat(Accessed(call, static kind => kind == DataAccessKind.Read));
 
-    /// <summary>Triggers and functions may write further tables.</summary>
-    public static IEnumerable<string> WrittenBy(ObservedCall call) => Find(Target, call);
+    /// <summary>Triggers, functions and scripts may write further tables.</summary>
+    public static IEnumerable<string> WrittenBy(ObservedCall call) =>
+        Find(Target, call).Concat(Accessed(call, static kind => kind != DataAccessKind.Read));
+
+    /// <summary>Whether a call writes a known table or collection, and not just a key, which may be a lock or a cached value.</summary>
+    public static bool WritesTable(ObservedCall call) => call.Protocol.Role != ServerRole.Cache && WrittenBy(call).Any();
+
+    /// <summary>Like <see cref="WritesTable"/>, for reads.</summary>
+    public static bool ReadsTable(ObservedCall call) => call.Protocol.Role != ServerRole.Cache && ReadBy(call).Any();
 
     public static bool IsRead(string table, ObservedCall call) => ReadBy(call).Any(name => Matches(name, table));
 
     public static bool IsWritten(string table, ObservedCall call) => WrittenBy(call).Any(name => Matches(name, table));
 
     /// <summary>Whether a statement updates or deletes rows of a table.</summary>
-    public static bool IsModified(string table, ObservedCall call) => Find(ModifiedTable, call).Any(name => Matches(name, table));
+    public static bool IsModified(string table, ObservedCall call) => Find(ModifiedTable, call)
+        .Concat(Accessed(call, static kind => kind is not (DataAccessKind.Read or DataAccessKind.Append)))
+        .Any(name => Matches(name, table));
 
     /// <summary>Whether a statement asks if a column is null.</summary>
     public static bool IsTested(string column, ObservedCall call) => Find(NullTest, call).Any(name => Matches(name, column));
 
     /// <summary>Whether a condition asks if a column has a given value, as <c>WHERE code = ?</c> does.</summary>
-    public static bool IsCompared(string column, ObservedCall call) => Find(Equality, call).Any(name => Matches(name, column));
+    public static bool IsCompared(string column, ObservedCall call) =>
+        Find(Equality, call).Concat(call.Accesses.SelectMany(static access => access.Filter)).Any(name => Matches(name, column));
 
     /// <summary>Whether a statement asks if a column is below a value.</summary>
     public static bool IsLimited(string column, ObservedCall call) => Find(UpperLimit, call).Any(name => Matches(name, column));
@@ -60,6 +72,9 @@ internal static partial class TableNames
         IEnumerable<string> parts = Enumerable.Reverse(name.Split('.')).Select(static part => part.Trim('"', '`'));
         return parts.Zip(Enumerable.Reverse(table.Split('.')), StringComparer.OrdinalIgnoreCase.Equals).All(static isEqual => isEqual);
     }
+
+    private static IEnumerable<string> Accessed(ObservedCall call, Predicate<DataAccessKind> matches) =>
+        call.Accesses.Where(access => matches(access.Kind)).Select(static access => access.Name).Distinct();
 
     private static IEnumerable<string> Find(Regex clause, ObservedCall call) =>
         call.Statements.SelectMany(statement => clause.Matches(statement)).Select(static match => match.Groups["name"].Value);

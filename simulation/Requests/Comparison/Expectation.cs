@@ -36,7 +36,8 @@ internal sealed class Expectation
         OtherAnswers = partnerAlone is [] ? Answers : new AnswerReader(partnerAlone);
 
         // The reader learns what is generated from groups of executions that have sent the same requests.
-        Reader = new EffectReader([.. seconds.Concat(firsts).Select(static group => group.ToArray())], IsAccepted, IsQuery ? null : Alone);
+        RequestOutcome[][] groups = [.. seconds.Concat(firsts).Select(static group => group.ToArray())];
+        Reader = new EffectReader(groups, IsAccepted, IsQuery ? null : Alone, IsQuery ? null : KeysOf(references, partnerAlone));
         Once = Reader.Read(Alone);
 
         bool IsAccepted(string table) => plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table));
@@ -165,5 +166,13 @@ internal sealed class Expectation
     {
         ObservedCall[] usual = [.. Known.At(call).Select(static part => part.Call!)];
         return usual.Any(static one => one.Creates) || usual.DistinctBy(static one => one.Result).Skip(1).Any();
+    }
+
+    // Only a second copy shows whether a request changes a key again, so executions without one count only if there is no other.
+    private ComparedKeys KeysOf(TrialResult[] references, RequestOutcome[] partnerAlone)
+    {
+        (RequestOutcome, RequestOutcome?)[] copies =
+            [.. from one in references where one is { Trial.Partner: null, Second: not null } select (one.First, one.Second)];
+        return new([.. copies.DefaultIfEmpty((Alone, null)), .. partnerAlone.Select(static one => (one, (RequestOutcome?)null))]);
     }
 }

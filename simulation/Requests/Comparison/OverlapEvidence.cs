@@ -60,7 +60,10 @@ internal sealed class OverlapEvidence
     private Effect Committed => _evidence.Committed;
 
     /// <summary>Returns the breach whose harm is the <see cref="Difference"/>.</summary>
-    public Breach ToBreach() => new(Harm.Conflict, Difference);
+    public Breach ToBreach() => new(Harm.Conflict, Difference)
+    {
+        Repair = Expected.Alone.Calls.FirstOrDefault(call => Difference.Has(part => part.MayBeMadeBy(call)))?.Protocol.ConflictRepair,
+    };
 
     private Effect DifferenceTo(Effect allowed)
     {

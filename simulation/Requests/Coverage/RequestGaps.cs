@@ -92,8 +92,8 @@ internal static class RequestGaps
         $"An ignored failure cannot be judged, because {test} fails whenever its request takes some seconds.",
         "Let the test's assertions tolerate a slow request.");
 
-    public static CoverageGap Contents(string server) =>
-        new(GapKind.NotCompared, $"What it writes to {server} is neither compared nor restored.", Assert);
+    public static CoverageGap UncertainKeys(string pattern) =>
+        new(GapKind.NotCompared, $"The keys {pattern} are not compared, because they may only be a cache or a limit.", Assert);
 
     public static CoverageGap Varies(string name) =>
         new(GapKind.NotCompared, $"{name} is not compared, because its changes vary even without a fault.", Assert);

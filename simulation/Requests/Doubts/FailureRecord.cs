@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Simulation.Faults;
@@ -42,7 +43,7 @@ internal sealed class FailureRecord : Doubt
     private static bool IsNoCopyOfUsualRow(Effect rows, Evidence evidence)
     {
         // After a lost answer, the first row was committed as if nothing had failed. Any further row is then a true duplicate.
-        if (evidence.FaultedCall is { Fault: MachineFaultKind.AnswerLost, Protocol.HasRows: true, Writes: true })
+        if (evidence.FaultedCall is { Fault: MachineFaultKind.AnswerLost, Protocol.Role: ServerRole.Database, Writes: true })
         {
             return false;
         }

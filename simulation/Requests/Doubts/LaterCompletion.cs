@@ -72,7 +72,7 @@ internal sealed class LaterCompletion : Doubt
         }
 
         bool lostItsMessage = lost.Where(static part => part.IsMessage).Has(part => part.Subject == evidence.FaultedCall?.Name);
-        bool markedAfterwards = evidence.CallsAfterFault.Where(static call => TableNames.WrittenBy(call).Any())
+        bool markedAfterwards = evidence.CallsAfterFault.Where(TableNames.WritesTable)
             .Any(call => marks.Any(mark => mark.Name == call.Name));
         return lostItsMessage && markedAfterwards;
     }

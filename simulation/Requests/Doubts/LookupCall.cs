@@ -64,7 +64,7 @@ internal sealed partial class LookupCall : DoubtAboutChanges
     // does a mail that is then marked as sent, but a second request does not send that again.
     private static bool IsCheckBeforeWrite(ObservedCall call, HashSet<string?> sent, Expectation expected)
     {
-        IEnumerable<ObservedCall> beforeFirstWrite = expected.Alone.Calls.TakeWhile(static one => !TableNames.WrittenBy(one).Any());
+        IEnumerable<ObservedCall> beforeFirstWrite = expected.Alone.Calls.TakeWhile(static one => !TableNames.WritesTable(one));
         bool comesFirst = !expected.Once.Rows.IsEmpty && beforeFirstWrite.Any(one => one.Name == call.Name);
         bool isMadeByEachRequest = expected.Orders.All(order =>
             order.Second!.Effects.Count(one => one.Effect == call.Effect) > order.First.Effects.Count(one => one.Effect == call.Effect));

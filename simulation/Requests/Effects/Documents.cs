@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
+using SimGraph.Hosting.Requests.Calls;
 
 namespace SimGraph.Hosting.Requests.Effects;
 
@@ -20,6 +21,9 @@ internal static class Documents
             .Select(WithoutGeneratedNames)
             .OrderBy(static cell => cell.Path, StringComparer.Ordinal);
     }
+
+    /// <summary>Returns the members of a call with an effect.</summary>
+    public static Cell[] Of(ObservedCall call) => [.. Compare("address", null, call.Address), .. Compare("body", null, call.Body)];
 
     // The keys of a dictionary may be generated too.
     private static Cell WithoutGeneratedNames(Cell cell) =>

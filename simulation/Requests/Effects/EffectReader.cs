@@ -19,13 +19,16 @@ internal sealed class EffectReader
     /// <param name="groups">The executions without faults. Those of a group have sent the same requests.</param>
     /// <param name="isOmitted">Whether the changes of a table are left out.</param>
     /// <param name="command">An execution of the request alone; null for a query.</param>
-    public EffectReader(IReadOnlyList<RequestOutcome[]> groups, Func<string, bool> isOmitted, RequestOutcome? command)
+    /// <param name="keys">The keys of Redis that count; null for none.</param>
+    public EffectReader(
+        IReadOnlyList<RequestOutcome[]> groups, Func<string, bool> isOmitted, RequestOutcome? command, ComparedKeys? keys = null)
     {
+        ComparedKeys = keys ?? new ComparedKeys([]);
         _isOmitted = isOmitted;
         _hasSingleExecution = groups.All(static group => group.Length == 1);
         foreach (RequestOutcome[] group in groups)
         {
-            _keys.Learn(group.Select(static outcome => outcome.Rows.Select(static row => (KindOf(row), (string?)row.Key))));
+            _keys.Learn(group.Select(outcome => ComparedKeys.RowsOf(outcome).Select(static row => (KindOf(row), (string?)row.Key))));
         }
 
         foreach (RequestOutcome[] group in groups)
@@ -47,6 +50,8 @@ internal sealed class EffectReader
             _unsteady.UnionWith(varying.Select(static part => (part.Name, part.Row?.Kind)));
         }
     }
+
+    public ComparedKeys ComparedKeys { get; }
 
     /// <summary>What is omitted, because some executions without a fault change it and others do not.</summary>
     public string[] Unsteady => [.. _unsteady.Select(static one => one.Name).Distinct().Order(StringComparer.Ordinal)];
@@ -105,11 +110,7 @@ internal sealed class EffectReader
         Documents.Compare(column.Name, column.Old, column.New)
             .Select(cell => cell.Name == column.Name ? cell with { Column = column } : cell);
 
-    private static Change ChangeOf(ObservedCall call)
-    {
-        Cell[] cells = [.. Documents.Compare("address", null, call.Address), .. Documents.Compare("body", null, call.Body)];
-        return new Change(call.Effect!, call.Effect!, cells) { Call = call };
-    }
+    private static Change ChangeOf(ObservedCall call) => new(call.Effect!, call.Effect!, Documents.Of(call)) { Call = call };
 
     private Change ChangeOf(RowChange row)
     {
@@ -118,15 +119,15 @@ internal sealed class EffectReader
         {
             { Kind: not RowChangeKind.Deleted } => row.Columns,
 
-            // Only its values identify a deleted row that has no key.
-            { Key: "" } => row.Columns.Select(static column => column with { Old = null, New = column.Old }),
+            // Only its values identify a deleted row that has no key, or an element of a list or a set.
+            { Key: "" } or { Life: not null } => row.Columns.Select(static column => column with { Old = null, New = column.Old }),
             _ => [],
         };
         return new Change(row.Table, $"{KindOf(row)} {key}", columns.SelectMany(CellsOf)) { Row = row };
     }
 
     private IEnumerable<Change> ChangesOf(RequestOutcome outcome) =>
-        from change in outcome.Rows.Select(ChangeOf).Concat(outcome.Effects.Select(ChangeOf))
+        from change in ComparedKeys.RowsOf(outcome).Select(ChangeOf).Concat(outcome.Effects.Select(ChangeOf))
         where !_isOmitted(change.Subject)
         select change;
 
@@ -158,7 +159,8 @@ internal sealed class EffectReader
         Cell Masked(Change change, Cell cell)
         {
             string place = PlaceOf(change, cell);
-            Mask mask = namesNewRow(cell) ? Mask.All : _values.At(place) ?? Guess(change, cell);
+            bool isGeneratedKey = namesNewRow(cell) || ComparedKeys.IsNumbered(change.Subject, cell);
+            Mask mask = isGeneratedKey ? Mask.All : _values.At(place) ?? Guess(change, cell);
             decimal? seconds = mask == Mask.None ? null : Values.SecondsUntil(cell.New, outcome.ClockTicks);
             if (change.Row?.Kind == RowChangeKind.Updated && _deadlines.Describe(place, seconds) is { } deadline)
             {

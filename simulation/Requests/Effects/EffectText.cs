@@ -35,7 +35,7 @@ internal static class EffectText
     /// <summary>Describes one place at which two effects differ.</summary>
     public static RowTable.Row RowOf(EffectPart place, Effect actual, Effect expected)
     {
-        string name = place.IsUpdate || place.IsDeletion ? $"{place.Subject} {KeyOf(place.Row!)}".TrimEnd() : place.Subject;
+        string name = place.IsUpdate || place.IsDeletion ? NameOf(place.Row!) : place.Subject;
         return new(name, place.IsUpdate ? place.Cells[0].Path : string.Empty, ChangeIn(actual, expected), ChangeIn(expected, actual));
 
         string ChangeIn(Effect effect, Effect other) => effect.At(place).ToArray() switch
@@ -78,7 +78,7 @@ internal static class EffectText
             return $"new {part.Subject}{Of(part.Cells.Where(IsShown), others, secrecy)}";
         }
 
-        string row = $"{part.Subject} {KeyOf(part.Row!)}".TrimEnd();
+        string row = NameOf(part.Row!);
         IEnumerable<string> updates = parts.OrderBy(one => parts.Length > CellsMax && other.Contains(one))
             .Select(one => $"{one.Cells[0].Path} {UpdateOf(one, other)}");
         return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
@@ -101,6 +101,15 @@ internal static class EffectText
     }
 
     private static Cell[] CellsAt(EffectPart part, Effect other) => [.. other.At(part).Take(PartsMax).SelectMany(static one => one.Cells)];
+
+    // The row 7 of the pattern cart:* is known to the user as cart:7. A slash adds a database or a member.
+    private static string NameOf(RowChange row)
+    {
+        bool isWholeKey = row.Life is not null && !row.Key.Contains('/', StringComparison.Ordinal);
+        return isWholeKey && row.Table.Split('*') is [var start, var end]
+            ? start + KeyOf(row) + end
+            : $"{row.Table} {KeyOf(row)}".TrimEnd();
+    }
 
     // The first digits of a GUID may be a time, which many rows share.
     private static string KeyOf(RowChange row) => row switch

@@ -136,7 +136,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
 
         ObservedCall? previous = evidence.Trial.First.Calls.TakeWhile(static one => one.Fault is null)
             .LastOrDefault(static one => one.Owner == CallOwners.Request);
-        if (previous?.OuterSource is null || !TableNames.WrittenBy(call).Any())
+        if (previous?.OuterSource is null || !TableNames.WritesTable(call))
         {
             return null;
         }

@@ -7,6 +7,11 @@ internal interface IMarkedDatabase
 {
     string Name { get; }
 
+    /// <summary>Whether the other databases are still compared if this one cannot be marked.</summary>
+    bool IsOptional => false;
+
+    bool MayBeCache => false;
+
     /// <summary>Whether it also takes care of the rows of another session with its server.</summary>
     bool Adopt(DatabaseLogin other) => false;
 

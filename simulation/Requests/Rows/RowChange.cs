@@ -18,6 +18,9 @@ internal sealed record RowChange(string Table, string Key)
     /// <summary>The other columns of an updated row, except those with long values. They show by what a query may have found it.</summary>
     public IReadOnlyList<ColumnChange> Unchanged { get; init; } = [];
 
+    /// <summary>Null unless it belongs to a key of Redis, whose <see cref="KeyPattern"/> is its table.</summary>
+    public KeyLife? Life { get; init; }
+
     /// <summary>Whether a foreign key refers to the table.</summary>
     public bool IsReferenced { get; init; }
 

@@ -84,7 +84,7 @@ internal sealed class DoubleUse : RequestRule
     {
         Expectation expected = evidence.Expected;
         ObservedCall? lookup = expected.Alone.Calls.Where(static call => call.Owner == CallOwners.Request)
-            .FirstOrDefault(static call => TableNames.ReadBy(call).Any());
+            .FirstOrDefault(TableNames.ReadsTable);
         if (lookup is null || expected is not { Alone.IsAnonymous: true, Plan.IsDeletion: false })
         {
             return false;

@@ -6,11 +6,11 @@ namespace SimGraph.Hosting.Requests.Rules;
 /// <summary>The lists of doubts that several rules have in common. In each, the most specific doubt comes first.</summary>
 internal static class SharedDoubts
 {
-    /// <summary>These depend on the test or on the kind of request, and not on what is wrong.</summary>
+    /// <summary>These depend on the test, or on the kind of request or store, and not on what is wrong.</summary>
     public static IReadOnlyList<Doubt> OfAllRules { get; } =
     [
         new ShortCalls(), new OneInstance(), new EditedRows(), new SoftLimit(), new SkippedTransaction(), new AbruptEnd(),
-        new CaughtFailure(), new OptionalQuery(),
+        new CaughtFailure(), new OptionalQuery(), new ExpiringKey(),
     ];
 
     /// <summary>For every <see cref="Harm.Conflict"/>, so that the rules about overlaps agree on what is an error.</summary>

@@ -36,7 +36,8 @@ internal sealed class WriteSkew : RequestRule
         if (!overlap.Difference.IsEmpty)
         {
             bool isInOtherService = overlap.Difference.HasOnly(static part => part.Call?.Protocol.Role == ServerRole.Service);
-            return overlap.ToBreach() with { Repair = isInOtherService && evidence.Once.Rows.IsEmpty ? RepairOfService : null };
+            Breach breach = overlap.ToBreach();
+            return isInOtherService && evidence.Once.Rows.IsEmpty ? breach with { Repair = RepairOfService } : breach;
         }
 
         return MisleadsLoser(evidence) ? new Breach() : null;

@@ -100,6 +100,13 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
         AssertPasses("mariadb.yaml", "EditTests", "MariaDb");
     }
 
+    [Fact]
+    public void Keys_of_all_types_are_compared_and_restored_with_their_times_to_live()
+    {
+        InstalledPrograms.RequireServer("redis");
+        AssertPasses("redis.yaml", "KeyTests", "Types", "Lifetimes", "Limits");
+    }
+
     /// <summary>Runs tests that call the simulator and check its answers themselves.</summary>
     private void AssertPasses(string compose, string type, params string[] methods)
     {

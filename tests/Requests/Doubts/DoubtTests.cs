@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Tests.Requests.Effects;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
@@ -52,6 +53,10 @@ public sealed class DoubtTests
             "the code expects this exception, and skips nothing that matters",
             (Sale, Late(Trial(Sale.Once), Disposed with { IsCaughtByType = true })),
             (Sale, Late(Trial("200", kind: new SlowTaskTrial()), Disposed with { IsCaughtByType = true }))),
+        ["expiring-key"] = new(
+            "the keys k only hold temporary state that may be inexact",
+            (ComparedKeysTests.Request("Read Replace", "k!Hours:v=9>8", "k!Hours:v=9>7"), Overlap("200/200 k!Hours:v=9>8")),
+            (ComparedKeysTests.Request("Read Replace", "k!Days:v=9>8", "k!Days:v=9>7"), Overlap("200/200 k!Days:v=9>8"))),
         ["failure-record"] = new(
             "all readers ignore rows that are left in this state",
             (new("200 +pays:state=ok"), Trial("500 +pays:state=new", "200 +pays:state=new +pays:state=ok")),

@@ -19,6 +19,7 @@ namespace SimGraph.Tests.Requests.Judging;
 ///         "201 stock#1:count=50&gt;48 +orders:sum=30"));              // the retry, with the changes of both requests
 /// </code>
 /// List calls as the guest reports them, which has already merged the copies that have one key.
+/// A key of Redis has its <see cref="KeyLife"/> before the colon: <c>+cart!Days:value=a</c>.
 /// </summary>
 internal sealed record JudgedRequest(string Once)
 {
@@ -177,7 +178,7 @@ internal sealed record JudgedRequest(string Once)
     private static RowChange Row(string text)
     {
         string[] parts = text.TrimStart('+', '-').Split(':', 2);
-        string[] name = parts[0].Split('#');
+        string[] head = parts[0].Split('!'), name = head[0].Split('#');
         ILookup<bool, string> columns = parts.Skip(1).SelectMany(static list => list.Split(','))
             .ToLookup(static column => column.Contains("==", StringComparison.Ordinal));
         return new RowChange(name[0], name.ElementAtOrDefault(1) ?? string.Empty)
@@ -189,6 +190,8 @@ internal sealed record JudgedRequest(string Once)
                 '?' => RowChangeKind.Unknown,
                 _ => RowChangeKind.Updated,
             },
+            Life = head is [_, var life] ? Enum.Parse<KeyLife>(life) : null,
+            KeyName = head is [_] ? string.Empty : "key",
             Columns = [.. columns[false].Select(Column)],
             Unchanged = [.. columns[true].Select(Column).Select(static column => column with { Old = column.New })],
         };

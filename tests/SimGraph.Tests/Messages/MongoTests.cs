@@ -38,6 +38,16 @@ public sealed class MongoTests
     }
 
     [Fact]
+    public void A_command_names_its_database_and_collection_also_beside_the_name_of_a_secret()
+    {
+        byte[] request = Encoding.Latin1.GetBytes(Message(2, 0, Text("find", "tokens") + Text("$db", "shop")));
+        var conversation = new MongoConversation();
+
+        Assert.Equal("shop", conversation.SessionIn(request)?.Database);
+        Assert.Equal("tokens", Assert.Single(conversation.Describe(request, [])!.Accesses).Name);
+    }
+
+    [Fact]
     public void Compressed_and_streamed_messages_are_decoded()
     {
         Conversation talk = Streams();

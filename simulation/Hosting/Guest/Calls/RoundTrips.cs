@@ -145,7 +145,7 @@ internal sealed class RoundTrips
 
         if (Caller.Unsimulated(() => _conversation.SessionIn(trip.Sent)) is var (user, database))
         {
-            _connection.OnSession(_conversation.Protocol, user, database);
+            _connection.OnSession(_conversation.Protocol, new(user, database, _conversation.Password));
         }
 
         if (Caller.Unsimulated(() => _conversation.Describe(trip.Sent, [])) is { } call)

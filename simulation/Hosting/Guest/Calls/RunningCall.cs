@@ -84,6 +84,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     {
         Text = whole.Text,
         Statements = whole.Statements,
+        Accesses = whole.Accesses,
         NullParameters = whole.NullParameters,
         Writes = whole.Writes,
         Answer = whole.Answer,

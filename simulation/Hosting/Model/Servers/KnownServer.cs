@@ -29,6 +29,7 @@ internal sealed class KnownServer
             Local = new LocalRedis(),
             Decoder = new RedisProtocol(),
             CreateConversation = static () => new RedisConversation(),
+            CreateRows = static (server, login, _) => new RedisRows(server, login),
         },
         new() { Preset = new ValkeyPreset() },
         new() { Preset = new NatsPreset() },
@@ -39,7 +40,12 @@ internal sealed class KnownServer
             CreateConversation = static () => new MySqlConversation(),
             CreateRows = static (server, login, gaps) => new MySqlRows(server, login, gaps),
         },
-        new() { Decoder = new MongoProtocol(), CreateConversation = static () => new MongoConversation() },
+        new()
+        {
+            Decoder = new MongoProtocol(),
+            CreateConversation = static () => new MongoConversation(),
+            CreateRows = static (server, login, gaps) => new MongoRows(server, login, gaps),
+        },
     ];
 
     /// <summary>Lets an installed server stand in for its image.</summary>

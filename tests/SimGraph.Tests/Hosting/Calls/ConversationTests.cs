@@ -2,6 +2,7 @@ using System.Text;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
@@ -86,6 +87,21 @@ public sealed class ConversationTests
         AssertEndsOnlyWhenComplete(conversation, request, conversation.Refuse(request, []));
         conversation.OnAnswered("*1\r\n$5\r\nMULTI\r\n"u8, "+OK\r\n"u8);
         Assert.DoesNotContain(MachineFaultKind.TransientError, conversation.Describe(request, [])!.Faults);
+    }
+
+    [Theory]
+    [InlineData("SELECT 2; MGET a:1 b; hset c:7 f v", "a:* b", "c:*")]
+    [InlineData("MULTI; MSET a 1 b 2; EXEC", "", "a b")]
+    [InlineData("EVALSHA 0f 1 a b", "", "a")]
+    [InlineData("GET a; EVAL script 0", "", "")]
+    [InlineData("SET a 1; FLUSHDB", "", "")]
+    public void A_call_to_Redis_names_all_of_its_keys_or_none(string commands, string read, string written)
+    {
+        byte[] request = RedisCommands.Encode(commands.Split("; ").Select(static command => command.Split(' ')));
+
+        ObservedCall call = new RedisConversation().Describe(request, [])!;
+
+        Assert.Equal((read, written), (string.Join(' ', TableNames.ReadBy(call)), string.Join(' ', TableNames.WrittenBy(call))));
     }
 
     [Theory]

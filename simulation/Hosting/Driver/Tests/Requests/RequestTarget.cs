@@ -16,7 +16,8 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
 
     public HashSet<string> Tables { get; } = TablesOf(Request.Calls);
 
-    public HashSet<string> WrittenTables { get; } = new(Request.Calls.SelectMany(TableNames.WrittenBy), StringComparer.OrdinalIgnoreCase);
+    public HashSet<string> WrittenTables { get; } =
+        new(WithoutAssistingKeys(Request.Calls).SelectMany(TableNames.WrittenBy), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether it writes through a function, whose tables no statement names.</summary>
     public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.HasRows);
@@ -45,11 +46,17 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     private static string OutlineOf(ObservedCall call) =>
         string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
 
+    // A rate limit or a session would give all routes a key in common, and so hide which of them share a table.
+    private static IEnumerable<ObservedCall> WithoutAssistingKeys(IReadOnlyList<ObservedCall> calls) =>
+        calls.Any(static call => call.Protocol.Role == ServerRole.Database)
+            ? calls.Where(static call => call.Protocol.Role != ServerRole.Cache)
+            : calls;
+
     private static HashSet<string> TablesOf(IEnumerable<ObservedCall> calls) =>
         new(calls.SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))), StringComparer.OrdinalIgnoreCase);
 
     private static IEnumerable<string> WritesOf(IEnumerable<ObservedCall> calls) =>
-        calls.SelectMany(TableNames.WrittenBy).GroupBy(static table => table)
+        calls.Where(TableNames.WritesTable).SelectMany(TableNames.WrittenBy).GroupBy(static table => table)
             .SelectMany(static same => same.Select(static (table, index) => $"{index} {table}"));
 
     // A copy that lacks the current user, for example, writes NULL where the original has written a name.

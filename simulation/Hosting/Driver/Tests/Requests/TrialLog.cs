@@ -99,9 +99,9 @@ internal sealed class TrialLog(Route route)
         Add(expected.Plan.IsDirect ? [RequestGaps.Direct] : []);
         Add(expected.Reader.Unsteady.Select(RequestGaps.Varies));
         Add(expected.Once.Parts.Where(HidesData).Select(static part => RequestGaps.Varies(part.Name)));
-        Add(from call in expected.Alone.Calls
-            where call is { Writes: true, Protocol: { HasRows: false, Role: ServerRole.Database or ServerRole.Cache } }
-            select RequestGaps.Contents(call.Protocol.Name));
+        Add(from pattern in expected.Reader.ComparedKeys.UncertainIn(expected.Alone)
+            where !expected.Plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, pattern))
+            select RequestGaps.UncertainKeys(pattern));
         Add(from change in idle
             where writes.Any(call => TableNames.IsWritten(change.Subject, call))
             where !expected.Plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, change.Subject))

@@ -25,6 +25,7 @@ internal sealed class RequestRun
     private (bool IsKnown, string? Name) _skipped;
     private int _nextOwner = CallOwners.FirstListed;
     private TestMethod? _test;
+    private int? _partner;
     private (ArmedFault? Fault, long Step) _armed;
     private (int Web, int Direct, int Handler) _counts;
 
@@ -170,6 +171,7 @@ internal sealed class RequestRun
     public ArmedFault? Arm(RequestTrial trial)
     {
         SharedContexts.Trial++;
+        _partner = trial.Partner;
         _armed.Step = World.Scheduler.Steps;
 
         // The trials are listed from such an execution.
@@ -199,7 +201,10 @@ internal sealed class RequestRun
             Rows = Rows.Changes(),
             ClockTicks = Session.Process.Machine.Clock.WallTime.UtcTicks,
         };
-        return Caller.Unsimulated(() => IdleChange.Remove(IdleChanges, outcome));
+        return Caller.Unsimulated(() => IdleChange.Remove(IdleChanges, CacheFills.Remove(outcome, IsQuery)));
+
+        bool IsQuery(int owner) =>
+            owner == CallOwners.Other && _partner is { } index ? Plan.Partners[index].Method is "GET" or "HEAD" : Plan.IsQuery;
     }
 
     // Only the references need it.

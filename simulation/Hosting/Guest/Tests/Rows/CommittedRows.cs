@@ -34,8 +34,8 @@ internal sealed class CommittedRows
 
     public IReadOnlyList<CoverageGap> Gaps => _gaps.All;
 
-    /// <summary>Grows if the process opens another database.</summary>
-    public int Databases => _databases.Count + _calls.Memory.Stores.Count;
+    /// <summary>Grows if the process opens another database. A cache does not count, because it is marked only at its first use.</summary>
+    public int Databases => _databases.Count(static database => !database.MayBeCache) + _calls.Memory.Stores.Count;
 
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
@@ -140,8 +140,8 @@ internal sealed class CommittedRows
         }
         catch (DatabaseException failure)
         {
-            Report(GapKind.Unreadable, database, "compared", failure);
-            _lacksDatabase = true;
+            Report(database.IsOptional ? GapKind.NotCompared : GapKind.Unreadable, database, "compared", failure);
+            _lacksDatabase |= !database.IsOptional;
             database.Close();
         }
 

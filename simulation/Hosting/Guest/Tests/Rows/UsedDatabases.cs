@@ -24,12 +24,12 @@ internal sealed class UsedDatabases(
     /// <param name="mark">Returns false if the database does not exist. It blocks, so other threads may change all lists.</param>
     public void MarkNew(Predicate<IMarkedDatabase> mark)
     {
-        foreach ((CallProtocol protocol, Machine server, int port, string user, string name) in calls.Sessions.ToArray())
+        foreach ((CallProtocol protocol, Machine server, int port, DatabaseLogin login) in calls.Sessions.ToArray())
         {
             // A database that is missing now may be created later. Its next session then counts as new.
-            if (!server.IsOn || !TryMark(protocol, server, port, new DatabaseLogin(user, name), mark))
+            if (!server.IsOn || !TryMark(protocol, server, port, login, mark))
             {
-                calls.Sessions.Remove((protocol, server, port, user, name));
+                calls.Sessions.Remove((protocol, server, port, login));
             }
         }
 

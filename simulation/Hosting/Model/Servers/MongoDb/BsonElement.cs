@@ -6,6 +6,9 @@ namespace SimGraph.Hosting.Model.Servers.MongoDb;
 /// <summary>A field of a BSON document, with its value as text. A field with the name of a secret has no value.</summary>
 internal sealed record BsonElement(string Name, string Text)
 {
+    /// <summary>The field of a command that names its database.</summary>
+    public const string DatabaseField = "$db";
+
     private const int DepthMax = 12;
     private const int Double = 1, String = 2, Document = 3, Array = 4, Binary = 5, Undefined = 6, ObjectId = 7, Boolean = 8, Date = 9,
         Null = 10, Pattern = 11, Code = 13, Symbol = 14, Int32 = 16, Timestamp = 17, Int64 = 18, Decimal = 19, MaxKey = 127, MinKey = 255;
@@ -30,7 +33,7 @@ internal sealed record BsonElement(string Name, string Text)
             // A value may also follow the name of its secret, as in a comparison or in a collection of settings.
             bool isSecret = Secrets.AreMentionedIn(key) || (type == String && children is [.., { Children: [] } previous]
                 && Secrets.AreMentionedIn(previous.Text));
-            children.Add(isSecret ? new BsonElement(key, Secrets.Mask) : child);
+            children.Add(isSecret && key != DatabaseField ? new BsonElement(key, Secrets.Mask) : child);
         }
 
         return Of(name, children, isArray);
@@ -44,7 +47,7 @@ internal sealed record BsonElement(string Name, string Text)
         return new BsonElement(name, isArray ? $"[{list}]" : $"{{{list}}}") { Children = children };
     }
 
-    private static string ReadScalar(ref ByteReader body, long type) => type switch
+    public static string ReadScalar(ref ByteReader body, long type) => type switch
     {
         Double => Invariant($"{BitConverter.Int64BitsToDouble(body.LittleEndian(8))}"),
         String or Code or Symbol => $"\"{MessageText.Line(MessageText.Decode(body.Take(body.LittleEndian(4)).TrimEnd((byte)0)))}\"",

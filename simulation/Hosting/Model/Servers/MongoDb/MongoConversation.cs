@@ -11,11 +11,23 @@ internal sealed class MongoConversation : Conversation
 
     private readonly MongoProtocol _protocol = new();
 
-    public static CallProtocol Traits { get; } = new("MongoDB", ServerRole.Database);
+    public static CallProtocol Traits { get; } = new("MongoDB", ServerRole.Database)
+    {
+        ConflictRepair = "Let the database decide: use a unique index, an operator such as $inc, or the old value in the update's filter.",
+    };
 
     public override CallProtocol Protocol => Traits;
 
     public override bool Recognizes(ReadOnlySpan<byte> first) => _protocol.Read(first, []) is not null;
+
+    // Each command names its database. The exception is bulkWrite, which goes to "admin" and lists its collections.
+    public override (string User, string Database)? SessionIn(ReadOnlySpan<byte> request)
+    {
+        BsonElement? command = CommandOf(request);
+        BsonElement? name = command?["nsInfo"]?.Children.FirstOrDefault()?["ns"] ?? command?[BsonElement.DatabaseField];
+        string? database = name?.Text is ['"', .. var text, '"'] ? text.Split('.')[0] : null;
+        return database is null or "admin" or "config" or "local" or "$external" ? null : (string.Empty, database);
+    }
 
     public override bool IsComplete(ReadOnlySpan<byte> request) =>
         request.Length > sizeof(int) && request.Length >= BitConverter.ToInt32(request);
@@ -35,6 +47,7 @@ internal sealed class MongoConversation : Conversation
         return Combine([name], messages, [0]) with
         {
             Writes = command.Command is "insert" or "update" or "delete" or "findAndModify" or "bulkWrite" or "commitTransaction",
+            Accesses = command.Collection is "" ? [] : AccessesOf(command, CommandOf(request)!),
             Faults = command.IsOneWay
                 ? CallFault.With(CallPart.Request, CallAction.Lose, CallAction.Hold)
                 : CallFault.OfRoundTrip(canBeRefused: false),
@@ -50,6 +63,37 @@ internal sealed class MongoConversation : Conversation
     }
 
     public override byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer) => throw new UnreachableException();
+
+    private static BsonElement? CommandOf(ReadOnlySpan<byte> request)
+    {
+        var reader = new ByteReader(request);
+        return MongoMessage.Read(ref reader).Document;
+    }
+
+    private static DataAccess[] AccessesOf(ProtocolMessage message, BsonElement command)
+    {
+        DataAccessKind[] kinds = message.Command switch
+        {
+            "find" or "count" or "distinct" => [DataAccessKind.Read],
+            "aggregate" when !Descendants(command).Any(UsesOtherCollection) => [DataAccessKind.Read],
+            "insert" => [DataAccessKind.Append],
+            "update" or "delete" => [DataAccessKind.Other],
+            "findAndModify" => [DataAccessKind.Read, DataAccessKind.Other],
+            _ => [],
+        };
+        string[] filter =
+        [
+            .. Descendants(command).Where(static one => one.Name is "filter" or "query" or "q" or "$match").SelectMany(Descendants)
+                .Where(static one => one.Children is [] or [{ Name: "$eq" }]).Select(static one => one.Name).Distinct(),
+        ];
+        return Array.ConvertAll(kinds, kind => new DataAccess(message.Collection, kind) { Filter = filter });
+    }
+
+    private static bool UsesOtherCollection(BsonElement stage) =>
+        stage.Name is "$lookup" or "$graphLookup" or "$unionWith" or "$out" or "$merge";
+
+    private static IEnumerable<BsonElement> Descendants(BsonElement element) =>
+        element.Children.SelectMany(static child => Descendants(child).Prepend(child));
 
     private static bool IsCompressed(ReadOnlySpan<byte> request) =>
         request.Length >= OperationOffset + sizeof(int) && BitConverter.ToInt32(request[OperationOffset..]) == Compressed;

@@ -15,18 +15,11 @@ internal sealed class LocalRedis : ILocalServer
 
     public IReadOnlyList<string> Command => ["redis-server", "--user", Administrator, "on", "nopass", "+@all"];
 
-    /// <summary>Each need is an encoded command.</summary>
-    public string[] NeedsOf(byte[] sent)
-    {
-        // A login is the first command of a connection. A line with its length precedes each word.
-        return Encoding.Latin1.GetString(sent).Split("\r\n") switch
-        {
-            ["*2", _, "AUTH", _, var password, ..] => [AddUser("default", password)],
-            ["*3", _, "AUTH", _, var user, _, var password, ..] => [AddUser(user, password)],
-            [_, _, "HELLO", _, _, _, "AUTH", _, var user, _, var password, ..] => [AddUser(user, password)],
-            _ => [],
-        };
-    }
+    /// <summary>Each need is an encoded command. A login is the first command of a connection.</summary>
+    public string[] NeedsOf(byte[] sent) =>
+        RedisCommands.Decode(sent) is [var first, ..] && RedisCommands.LoginOf(first) is var (user, password)
+            ? [AddUser(user, password)]
+            : [];
 
     public void Create(IDatabaseServer server, IReadOnlyList<string> needs)
     {
@@ -51,6 +44,5 @@ internal sealed class LocalRedis : ILocalServer
     private static string AddUser(string user, string password) =>
         Encode("ACL", "SETUSER", user, "on", $">{password}", "~*", "&*", "+@all");
 
-    private static string Encode(params string[] words) =>
-        $"*{words.Length}\r\n{string.Concat(words.Select(static word => $"${word.Length}\r\n{word}\r\n"))}";
+    private static string Encode(params string[] words) => Encoding.Latin1.GetString(RedisCommands.Encode(words));
 }

@@ -1,0 +1,121 @@
+// Redis holds data, but also caches, locks and rate limits, which may rightly differ after a fault. A single execution cannot tell them
+// apart: GET, SELECT and SET fill a cache, or add an item to a cart. So the executions without faults decide for each pattern, and that
+// holds for all trials. A key that none of them leaves changed, such as a lock, is never compared.
+
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+
+namespace SimGraph.Hosting.Requests.Effects;
+
+/// <summary>Selects the keys of Redis that belong to an effect.</summary>
+internal sealed partial class ComparedKeys
+{
+    private readonly HashSet<string> _steady;
+    private readonly HashSet<string> _sequences = [];
+    private readonly HashSet<(string Subject, string Cell)> _numbered = [];
+    private readonly Dictionary<string, KeyLife> _data = [];
+
+    /// <param name="references">Each request alone, and with a second copy of itself if it has had one.</param>
+    public ComparedKeys(IReadOnlyList<(RequestOutcome Once, RequestOutcome? Twice)> references)
+    {
+        _steady =
+        [
+            .. references.SelectMany(static one => PatternsOf(one.Once).Union(NamedBy(one.Once))).CountBy(static pattern => pattern)
+                .Where(count => count.Value > 1 || references.Count == 1).Select(static count => count.Key),
+        ];
+        RequestOutcome[] all = [.. references.SelectMany(static one => new[] { one.Once, one.Twice }).OfType<RequestOutcome>()];
+        var patterns = (
+            from reference in references
+            from pattern in PatternsOf(reference.Once).Where(_steady.Contains)
+            group new KeyUsage(pattern, reference.Once, reference.Twice) by pattern).ToArray();
+        foreach (IGrouping<string, KeyUsage> usages in patterns)
+        {
+            bool isSequence = usages.All(static usage => usage.IsCounter) && TryAddSequence(usages.Key, all);
+            if (!isSequence && usages.All(static usage => usage.HoldsData))
+            {
+                _data[usages.Key] = usages.Min(static usage => usage.Life);
+            }
+        }
+
+        // Beside a change that lives longer, a key that expires only assists, as a session or a rate limit does.
+        KeyLife longest = Array.Exists(all, KeyUsage.WritesElsewhere) ? KeyLife.Permanent : _data.Values.DefaultIfEmpty().Max();
+        _data = _data.Where(pattern => pattern.Value == longest).ToDictionary();
+    }
+
+    [GeneratedRegex(@"(?<![\dA-Fa-f])0*(\d+)$")]
+    private static partial Regex FinalNumber { get; }
+
+    /// <summary>Returns the rows of all other stores, and the keys that hold data.</summary>
+    public IEnumerable<RowChange> RowsOf(RequestOutcome outcome) =>
+        outcome.Rows.Select(row => row.Life is null ? row : AsData(row)).OfType<RowChange>();
+
+    /// <summary>Whether a counter in Redis numbers this value. The counter is restored, so the references do not show that.</summary>
+    public bool IsNumbered(string subject, Cell cell) => _numbered.Contains((subject, cell.Name));
+
+    /// <summary>Returns the patterns that are left out although they may be data: they never expire, or are the only change.</summary>
+    public IEnumerable<string> UncertainIn(RequestOutcome outcome)
+    {
+        bool hasEffect = outcome.Effects is not [] || RowsOf(outcome).Any();
+        return outcome.Rows.Where(row => row.Life is not null && AsData(row) is null && !_sequences.Contains(row.Table))
+            .Where(row => !hasEffect || row.Life == KeyLife.Permanent).Select(static row => row.Table).Distinct();
+    }
+
+    private static IEnumerable<string> PatternsOf(RequestOutcome outcome) =>
+        outcome.Rows.Where(static row => row.Life is not null).Select(static row => row.Table).Distinct();
+
+    private static IEnumerable<string> NamedBy(RequestOutcome outcome) =>
+        outcome.Calls.SelectMany(static call => call.Accesses).Select(static access => access.Name);
+
+    private static IEnumerable<(string Subject, Cell Cell)> CellsOf(RequestOutcome outcome)
+    {
+        IEnumerable<(string, Cell)> stored =
+            from row in outcome.Rows
+            from column in row.Columns
+            where !column.IsKey
+            from cell in Documents.Compare(column.Name, column.Old, column.New)
+            where cell.Old is null
+            select (row.Table, cell);
+        return stored.Concat(from call in outcome.Effects from cell in Documents.Of(call) select (call.Effect!, cell));
+    }
+
+    private RowChange? AsData(RowChange row)
+    {
+        if (!_steady.Contains(row.Table) && _data.Keys.FirstOrDefault(known => KeyPattern.Covers(known, row.Table)) is { } pattern)
+        {
+            // A random name has no digit this time.
+            ColumnChange[] others = [.. row.Columns.Where(column => column.Name != row.KeyName)];
+            bool isNew = row.Kind == RowChangeKind.Inserted;
+            row = row with { Table = pattern, Columns = isNew ? [new(row.KeyName, Old: null, row.Table), .. others] : others };
+        }
+
+        // A lock may have the same pattern as the data that it guards.
+        bool isData = _data.TryGetValue(row.Table, out KeyLife life) && (life != KeyLife.Permanent || row.Life == life);
+        return isData ? row with { Life = life } : null;
+    }
+
+    // Like a sequence of SQL, a counter that numbers new rows may skip a number after a fault.
+    private bool TryAddSequence(string pattern, RequestOutcome[] references)
+    {
+        IEnumerable<(string, string)>? common = null;
+        foreach (RequestOutcome outcome in references.Where(static outcome => Statuses.IsSuccess(outcome.Status)))
+        {
+            if (KeyUsage.CellsOf(outcome.Rows.Where(row => row.Table == pattern)).ToArray() is [{ Old: var old, New: { } number }])
+            {
+                // Each number is used once. A second counter that happens to be equal has only the latest one.
+                decimal? taken = Values.NumberOf(number) - Values.NumberOf(old ?? "0");
+                IEnumerable<(string, string)> places =
+                    from one in CellsOf(outcome)
+                    where one.Subject != pattern
+                    group FinalNumber.Match(one.Cell.New ?? string.Empty).Groups[1].Value by (one.Subject, one.Cell.Name) into numbers
+                    where numbers.Contains(number) && numbers.Count() >= taken
+                    select numbers.Key;
+                common = common?.Intersect(places) ?? places;
+            }
+        }
+
+        (string, string)[] numbered = [.. common ?? []];
+        _numbered.UnionWith(numbered);
+        return numbered is not [] && _sequences.Add(pattern);
+    }
+}

@@ -1,0 +1,4 @@
+services:
+  cache:
+    image: ${REDIS_IMAGE:-redis:7}
+    command: [--requirepass, secret]
