@@ -22,7 +22,9 @@ internal sealed class CacheEvidence
         get
         {
             RequestOutcome[] stale = [Next, .. _evidence.Trial.Later.TakeWhile(later => !Differ(Next, later))];
-            return Renewed is not null && stale is [.., var earlier, var last] ? TimeSpan.FromMinutes(last.MinutesSince(earlier)) : default;
+            return Renewed is not null && stale is [.., var earlier, var last]
+                ? TimeSpan.FromTicks(last.ClockTicks - earlier.ClockTicks)
+                : default;
         }
     }
 

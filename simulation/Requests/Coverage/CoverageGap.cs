@@ -4,4 +4,8 @@ namespace SimGraph.Hosting.Requests.Coverage;
 /// <param name="Kind">Its kind.</param>
 /// <param name="Reason">A sentence that says what is missing, and why.</param>
 /// <param name="Remedy">A sentence that says what the user can do.</param>
-internal sealed record CoverageGap(GapKind Kind, string Reason, string Remedy);
+internal sealed record CoverageGap(GapKind Kind, string Reason, string Remedy)
+{
+    /// <summary>Whether it leaves out only the trials with a new host.</summary>
+    internal bool ConcernsHosts { get; init; }
+}

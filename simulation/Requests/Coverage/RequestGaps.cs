@@ -4,7 +4,6 @@ namespace SimGraph.Hosting.Requests.Coverage;
 internal static class RequestGaps
 {
     private const string UseHttp = "If no checked route calls it, add a test that reaches it through HTTP, or as a service of a new scope.";
-    private const string NoNewHosts = "Restarts, crashes and a second replica are not tried";
     private const string Assert = "Check it in the test, after the request.";
 
     public static CoverageGap Unfinished =>
@@ -40,6 +39,10 @@ internal static class RequestGaps
     public static CoverageGap StateNotReached => NotTried(
         "A further state, such as the last item in stock, was found but could not be reached again for its trials.",
         "Add a test that begins in that state.");
+
+    public static CoverageGap LimitInMemory => NotTried(
+        "Its last success is not tried, because something in the memory of the host refuses its repetitions first.",
+        "Switch off rate limits in the test.");
 
     public static CoverageGap StartNotRepeated => NotTried(
         "Two starts do not overlap, because a further host of the test's factory does not insert the same rows into the same database.",
@@ -102,12 +105,8 @@ internal static class RequestGaps
         GapKind.NotCompared, $"{name} is not compared, because the idle host changes it too.",
         "Switch that background work off in the test.");
 
-    /// <summary>Whether a gap leaves out an actor, and no trial of the remaining ones.</summary>
-    public static bool ConcernsOnlyOtherActors(CoverageGap gap) =>
-        gap == CheckLimits.Partners.Gap || gap.Reason.StartsWith(NoNewHosts, StringComparison.Ordinal);
-
     private static CoverageGap NotTried(string reason, string remedy) => new(GapKind.NotTried, reason, remedy);
 
     private static CoverageGap NoNewHost(string reason, string remedy) =>
-        NotTried($"{NoNewHosts}, because {reason}.", remedy);
+        NotTried($"Restarts, crashes and a second replica are not tried, because {reason}.", remedy) with { ConcernsHosts = true };
 }

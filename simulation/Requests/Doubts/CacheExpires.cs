@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -26,6 +27,6 @@ internal sealed class CacheExpires : Doubt
             return cache.TimeInUse is null ? "the entry expires" : "the entry expires later even if it stays in use";
         }
 
-        return $"clients accept it until it expires, within {renewed.MinutesSince(cache.Next)} minutes";
+        return $"clients accept it until it expires, within {MessageText.Count(Math.Max(1, renewed.MinutesSince(cache.Next)), "minute")}";
     }
 }

@@ -12,5 +12,7 @@ internal sealed class EditedRows : Doubt
 
     public override bool AppliesTo(Breach breach, Evidence evidence) => evidence.State is { IsEdited: true };
 
-    public override string Condition(Breach breach, Evidence evidence) => $"{evidence.State!.Table} never has such rows in production";
+    public override string Condition(Breach breach, Evidence evidence) => evidence.State is { Column: { } column } state
+            ? $"{state.Table}.{column} never reaches {state.Value}"
+            : $"{evidence.State!.Table} never has so many such rows";
 }

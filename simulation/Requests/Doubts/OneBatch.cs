@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
@@ -11,16 +12,14 @@ internal sealed class OneBatch : Doubt
 {
     public override string Name => "one-batch";
 
-    public override bool AppliesTo(Breach breach, Evidence evidence) => IsSingleQuery(evidence);
+    public override bool AppliesTo(Breach breach, Evidence evidence) =>
+        evidence.State?.Kind == StateKind.ManyRows && IsSingleQuery(evidence);
 
     public override string Condition(Breach breach, Evidence evidence) =>
         $"one request is meant to process at most {evidence.State!.Count} rows";
 
-    /// <summary>Whether the request itself has made the query with the limit, and has not asked for a second page.</summary>
-    public static bool IsSingleQuery(Evidence evidence)
-    {
-        ObservedCall[] calls = evidence.Trial.First.CallsOf(CallOwners.Request);
-        return calls.Any(call => call.Name == evidence.State!.Call)
-            && calls.Count(call => SqlText.LimitOf(call.Text) == evidence.State!.Count) == 1;
-    }
+    /// <summary>Whether no second page was asked for. A worker may repeat the same page, as one does that marks the top ten.</summary>
+    public static bool IsSingleQuery(Evidence evidence) => !evidence.Trial.First.Calls
+        .Where(call => SqlText.LimitOf(call.Text) == evidence.State!.Count && TableNames.IsRead(evidence.State.Table!, call))
+        .SkipWhile(static call => call.HasNoRows).DistinctBy(static call => (call.Text, call.Answer)).Skip(1).Any();
 }

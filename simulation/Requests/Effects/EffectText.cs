@@ -40,15 +40,13 @@ internal static class EffectText
 
         string ChangeIn(Effect effect, Effect other) => effect.At(place).ToArray() switch
         {
-            [] when place.IsUpdate && effect.Has(one => one.IsDeletion && IsSameRow(one.Row!, place.Row!)) => "deleted",
+            [] when place.IsUpdate && effect.Has(one => one.IsDeletion && one.Row!.IsOfSameRow(place.Row!)) => "deleted",
             [] => place.IsUpdate ? "unchanged" : place.IsDeletion ? "kept" : "none",
             [{ IsUpdate: true } part] => UpdateOf(part, other),
             [{ IsDeletion: true }] => "deleted",
             var parts => Of(new Effect(parts), other),
         };
     }
-
-    private static bool IsSameRow(RowChange one, RowChange other) => (one.Table, one.Key) == (other.Table, other.Key);
 
     private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>
         others.Any(other => other.Path == cell.Path && other.Compared == cell.Compared);

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
@@ -39,6 +40,14 @@ internal sealed partial class RequestStory
         _calls = [.. _calls.Index().DistinctBy(one =>
             IsIdle(one.Item) || IsRoundOfLongHold(one.Item, result.First) ? $"{one.Item.Name} {one.Item.Answer}" : $"{one.Index}")
             .Select(static one => one.Item)];
+
+        // Nor do the many equal calls of a full batch, or the migrations of a start.
+        _calls = _trial.State?.Kind switch
+        {
+            StateKind.ManyJobs or StateKind.ManyRows => [.. _calls.DistinctBy(static call => (call.Name, call.Answer))],
+            StateKind.BeforeStart => Array.FindAll(_calls, call => call.Fault is not null || !Seeding.IsOfMigration(call, all)),
+            _ => _calls,
+        };
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
@@ -68,7 +77,12 @@ internal sealed partial class RequestStory
     public CallPlaces Places { get; }
 
     /// <summary>The line that says where the trial begins; null for the state that the test has left.</summary>
-    public string? State => _trial.State is { } state ? $"State: {TrialText.Describe(state)}." : null;
+    public string? State => _trial switch
+    {
+        { State: { } state } => $"State: {TrialText.Describe(state)}.",
+        { IsSwap: true } => "Order: the second of the test's two requests is sent before the first. Both have a new key.",
+        _ => null,
+    };
 
     public IReadOnlyList<StoryEntry> Entries => _lines;
 
@@ -188,8 +202,7 @@ internal sealed partial class RequestStory
         _ when call.IsOfReplica => "replica",
         CallOwners.Background => "background",
         _ when _trial.ChecksCache => call.Owner == CallOwners.Other ? "writer" : "reader",
-        _ when _trial.IsSwap => call.Owner == CallOwners.Other ? "first" : "second",
         CallOwners.Other => "second",
-        _ => _trial.Kind is OverlapTrial ? "first" : "api",
+        _ => _trial is { Kind: OverlapTrial } or { IsSwap: true } ? "first" : "api",
     };
 }

@@ -120,6 +120,7 @@ internal sealed class OutcomeText(Evidence evidence)
         string own = Describe(outcome.Status, outcome.Answer, Expected.Answers);
         return outcome switch
         {
+            { OtherStatus: RequestOutcome.Returned, Status: RequestOutcome.Returned } when Expected.Plan.IsStart => "Both hosts start.",
             { OtherStatus: { } other } => $"The answers are {own} and {Describe(other, outcome.OtherAnswer, Expected.OtherAnswers)}.",
             { Status: RequestOutcome.Hung } => $"There is no answer after {RequestOutcome.TimeoutSeconds} s.",
             { Status: RequestOutcome.Dropped } when Trial.Trial.Kind.ReplacesHost => "The client gets no answer.",

@@ -28,8 +28,9 @@ internal static class FreshKeys
                where isHeader || columns is not []
                let isLookedUp = columns.Any(column => expected.Alone.Calls.Any(call => TableNames.IsCompared(column.Name, call)))
                let isText = Values.NumberOf(value.Value) is null
-               orderby !isHeader, !isLookedUp, value.Place.StartsWith("path", StringComparison.Ordinal), !isText
-               select (value.Place, isText),
+               orderby !isHeader, columns.All(static column => column.IsKey), !isLookedUp,
+               value.Place.StartsWith("path", StringComparison.Ordinal), !isText
+               select (value.Place, isText && (isHeader || columns.Any(static column => !column.IsKey))),
         ];
         List<string[]> guesses = [.. keys.Take(SingleGuesses).Select(static key => new[] { key.Place })];
         string[] texts = [.. keys.Where(static key => key.IsText).Select(static key => key.Place)];
@@ -40,10 +41,10 @@ internal static class FreshKeys
     public static bool InsertsAgain(Effect both, Expectation expected) =>
         expected.Once.Where(static part => part.IsInsertion).HasOnly(row => both.At(row).Count() > expected.Once.At(row).Count());
 
-    /// <summary>Returns the columns of new rows that store a value, and that refer to no other row.</summary>
+    /// <summary>Returns the columns of new rows that store a value.</summary>
     public static ColumnChange[] ColumnsWith(string value, RequestOutcome outcome) =>
     [
         .. outcome.Rows.Where(static row => row.Kind == RowChangeKind.Inserted).SelectMany(static row => row.Columns)
-            .Where(column => !column.IsKey && value is not [] && value.Equals(column.New, StringComparison.OrdinalIgnoreCase)),
+            .Where(column => !column.IsSerial && value is not [] && value.Equals(column.New, StringComparison.OrdinalIgnoreCase)),
     ];
 }

@@ -12,7 +12,7 @@ internal static class Interference
     public static bool Exists(TrialResult requestFirst, TrialResult partnerFirst)
     {
         RequestOutcome request = requestFirst.First, partner = partnerFirst.First;
-        bool shareRow = request.Rows.Any(one => partner.Rows.Any(other => other.Table == one.Table && other.Key == one.Key));
+        bool shareRow = request.Rows.Any(one => partner.Rows.Any(one.IsOfSameRow));
         return shareRow || IsInfluenced(request, partnerFirst) || IsInfluenced(partner, requestFirst);
     }
 

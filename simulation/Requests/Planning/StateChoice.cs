@@ -23,7 +23,8 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
     // Entity Framework asks for one row in First, and for two in Single.
     private const int SmallestPage = 3;
 
-    private static readonly TimeSpan Day = TimeSpan.FromHours(25), Month = TimeSpan.FromDays(32), Margin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan BeyondDay = TimeSpan.FromHours(25), BeyondMonth = TimeSpan.FromDays(32);
+    private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
     private RequestOutcome Usual => expected.Alone;
 
@@ -31,9 +32,11 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
 
     private int? Partner => freshCopy?.Orders[0].Trial.Partner;
 
+    private IEnumerable<ObservedCall> ConditionalWrites => Usual.CallsOf(CallOwners.Request).Where(static call => call.HasImplicitCommit);
+
     private bool AcceptsCopy => Copies.Orders is [var order, ..] && Copies.AcceptsSecond(order);
 
-    /// <summary>Returns the state whose count says how often the request is repeated at most, in search of a refusal.</summary>
+    /// <summary>Returns the states whose counts say how often the request is repeated at most, in search of a refusal.</summary>
     public IEnumerable<TrialState> Boundaries()
     {
         if (!AcceptsCopy || Usual.LacksGuard)
@@ -44,22 +47,22 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
         var state = new TrialState(StateKind.Boundary) { Partner = Partner, Count = Repetitions };
         Effect guarded = expected.Once.Where(IsChecked);
         Effect amounts = guarded.Where(part => Values.NumberOf(part.Cells.ElementAtOrDefault(0)?.Old) is not null && IsDoubled(part));
-        if (amounts.Parts.Where(static part => StepsLeft(part) is not null).MinBy(StepsLeft) is { } nearest)
-        {
-            decimal steps = StepsLeft(nearest)!.Value;
-            return [steps < Repetitions ? state with { Count = (int)steps + RepetitionsOfCounter } : Edited(state, nearest, steps)];
-        }
+        (EffectPart Amount, decimal Steps)[] guesses =
+            [.. from amount in amounts.Parts from steps in StepsLeft(amount) orderby steps select (amount, steps)];
 
         // A count or a sum of the rows that the request inserts may be compared with a quota.
         TrialResult sequence = Copies.Orders[0];
-        bool countsRows =
-            Interference.ReadsOtherData(sequence.First, sequence.Second!) || Usual.Calls.Any(static call => call.HasImplicitCommit);
-        if (countsRows && Copies.Twice.DuplicatesOf(guarded).Has(static part => part.IsInsertion))
+        bool countsRows = (Interference.ReadsOtherData(sequence.First, sequence.Second!) || ConditionalWrites.Any())
+            && Copies.Twice.DuplicatesOf(guarded).Has(static part => part.IsInsertion);
+        if (!countsRows && amounts.IsEmpty)
         {
-            return [state];
+            return [];
         }
 
-        return amounts.IsEmpty ? [] : [state with { Count = RepetitionsOfCounter }];
+        int farthest = (int)guesses.LastOrDefault(static guess => guess.Steps < Repetitions).Steps;
+        IEnumerable<TrialState> edited =
+            from guess in guesses where guess.Steps >= Repetitions select Edited(state, guess.Amount, guess.Steps);
+        return [countsRows ? state : state with { Count = farthest + RepetitionsOfCounter }, .. edited.Take(1)];
     }
 
     /// <param name="earlier">The calls of the test's earlier requests.</param>
@@ -78,11 +81,11 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
             if (row is not null && CheckLimits.CopiedRows.Allows(limit, report))
             {
                 bool isOfRequest = earlier.Any(call => MayHaveInserted(call, row));
-                yield return new(StateKind.ManyRows) { Call = query.Name, Count = limit, Table = row.Table, CopiesRequest = isOfRequest };
+                yield return new(StateKind.ManyRows) { Count = limit, Table = row.Table, IsRowOfRequest = isOfRequest };
             }
             else if (row is null && takesJobs && CheckLimits.WaitingJobs.Allows(limit, report))
             {
-                yield return new(StateKind.ManyJobs) { Call = query.Name, Count = limit, Partner = Partner };
+                yield return new(StateKind.ManyJobs) { Count = limit, Partner = Partner };
             }
         }
     }
@@ -95,18 +98,23 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
         IEnumerable<TimeSpan> ofRows =
             from cell in expected.Once.Rows.Parts.SelectMany(static part => part.Cells)
             let seconds = cell.Mask == Mask.None ? null : Values.SecondsUntil(cell.New, Usual.ClockTicks)
-            where seconds > 1 && seconds < (decimal)Month.TotalSeconds
+            where seconds > 1 && seconds < (decimal)BeyondMonth.TotalSeconds
             select TimeSpan.FromSeconds((long)seconds!.Value);
         IEnumerable<TimeSpan> ofTokens =
             from token in Usual.Tokens where Usual.Calls.Any(call => call.SentToken == token.Hash) select token.Lifetime;
-        TimeSpan longest = ofTimers.Where(static time => time < Month).Append(Day).Max();
+        TimeSpan longest = ofTimers.Where(static time => time < BeyondMonth).Append(BeyondDay).Max();
 
         // Rows with many different deadlines need no state for each, so one stands for all that are less than twice as long.
         return
             from lifetime in ofTokens.Concat(ofKeys).Concat(ofRows).Append(longest).Order()
-            where lifetime < Month
+            where lifetime < BeyondMonth
             group TimeSpan.FromMinutes(Math.Ceiling(lifetime.TotalMinutes)) + Margin by Math.ILogB(lifetime.TotalMinutes + 1) into similar
-            select new TrialState(StateKind.Later) { Time = similar.Max(), Count = expected.Orders.Any(expected.AcceptsSecond) ? 1 : 0 };
+            select new TrialState(StateKind.Later)
+            {
+                Time = similar.Max(),
+                KeepsRows = expected.Orders.Any(expected.AcceptsSecond),
+                HasTraffic = ofTokens.Any() && similar.Max() < longest,
+            };
     }
 
     /// <summary>For a request that uses the local time. Each of these needs a run of its own, which begins on another date.</summary>
@@ -140,8 +148,20 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
             .. expected.Plan.References.Skip(1).SelectMany(static one => one.Outcomes()).SelectMany(static one => one.Calls)
                 .Concat(Usual.Calls.Where(static call => call.Effect is null)).Select(static call => call.Name),
         ];
-        return state.Time < 2 * Day && Statuses.IsSuccess(later.Status)
+        return state.Time < 2 * BeyondDay && Statuses.IsSuccess(later.Status)
             && later.CallsOf(CallOwners.Request).Any(call => call.Writes && !tried.Contains(call.Name));
+    }
+
+    /// <summary>Whether a repetition has changed each table that all references change. A refusal may have any status and answer.</summary>
+    public static bool HasUsualWrites(IEnumerable<ObservedCall> repetition, IEnumerable<RequestOutcome> references)
+    {
+        return !references.Select(static usual => TablesOf(usual.Calls.Where(call => !LaterWork.IsLater(call, usual))))
+            .Aggregate(static (common, next) => common.Intersect(next)).Except(TablesOf(repetition)).Any();
+
+        // Keys of a cache may be generated, or be written only now and then.
+        static IEnumerable<string> TablesOf(IEnumerable<ObservedCall> calls) =>
+            calls.Where(static call => call is { IsError: false, HasNoRows: false }).Where(TableNames.WritesTable)
+                .SelectMany(TableNames.WrittenBy);
     }
 
     /// <summary>Whether a changed row was there before the request, and can be found by its key.</summary>
@@ -151,18 +171,18 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
         TableNames.IsWritten(row.Table, call) && !TableNames.IsModified(row.Table, call)
         && row.Columns.Concat(row.Unchanged).Any(column => call.Text.Contains($"'{column.Old}'", StringComparison.Ordinal));
 
-    /// <summary>Returns how many requests take an amount to zero, or up to a larger number of its row, such as a capacity.</summary>
-    private static decimal? StepsLeft(EffectPart amount)
+    /// <summary>Returns how many requests take an amount to zero, or up to each larger number of its row, such as a capacity.</summary>
+    private static IEnumerable<decimal> StepsLeft(EffectPart amount)
     {
         (decimal value, decimal growth) = (Values.NumberOf(amount.Cells[0].Old)!.Value, amount.Growth!.Value);
         if (growth < 0)
         {
-            return value > 0 ? Math.Floor(value / -growth) : null;
+            return value > 0 ? [Math.Floor(value / -growth)] : [];
         }
 
         return amount.Row!.Unchanged.Where(column => !column.IsKey && column.Name != amount.Row.KeyName)
             .Select(static column => Values.NumberOf(column.Old)).Where(limit => limit >= value + (2 * growth))
-            .Min(limit => (decimal?)Math.Floor((limit!.Value - value) / growth));
+            .Select(limit => Math.Floor((limit!.Value - value) / growth));
     }
 
     private static TrialState Edited(TrialState state, EffectPart amount, decimal steps)
@@ -178,8 +198,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
     }
 
     private bool IsChecked(EffectPart change) =>
-        Interference.ChecksOf(Usual).Concat(Usual.Calls.Where(static call => call.HasImplicitCommit))
-        .Any(query => TableNames.IsRead(change.Subject, query));
+        Interference.ChecksOf(Usual).Concat(ConditionalWrites).Any(query => TableNames.IsRead(change.Subject, query));
 
     private bool IsDoubled(EffectPart part) =>
         part.Growth is not (null or 0) && Copies.Twice.At(part).Any(both => both.Growth == 2 * part.Growth);

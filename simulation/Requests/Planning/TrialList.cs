@@ -12,6 +12,9 @@ namespace SimGraph.Hosting.Requests.Planning;
 /// <summary>Lists the trials of one request in one state.</summary>
 internal static class TrialList
 {
+    // Below this timeout, a long hold is hardly longer than the usual one.
+    private const int ShortestTimeoutSeconds = 3;
+
     /// <summary>Lists the trials that start no host. A fault in background work may end a worker, so those come last.</summary>
     public static List<RequestTrial> WithOneHost(TrialSelection selection)
     {
@@ -104,6 +107,12 @@ internal static class TrialList
         if (MayHoldLease(result))
         {
             next.Add(result.Trial with { Hold = LongHold.Lease });
+        }
+
+        if (result is { Trial: { Hold: LongHold.Lease, Timeout: null },
+            TimedOutAfter.TotalSeconds: >= ShortestTimeoutSeconds and var seconds })
+        {
+            next.Add(result.Trial with { Timeout = TimeSpan.FromSeconds(Math.Round(seconds)) });
         }
 
         return next is [] || CheckLimits.Orders.Allows(known.Count(static trial => trial.IsDerived) + next.Count, report) ? next : [];

@@ -10,6 +10,11 @@ internal static class TrialScope
     {
         RequestTrial trial = result.Trial;
 
+        if (!plan.IsStart)
+        {
+            yield return new(TriedScope.States, TrialText.Describe(state: null));
+        }
+
         // A boundary counts when trials have begun there, and not when a probe has found it.
         if (result.FoundState?.Kind != StateKind.Boundary)
         {

@@ -26,4 +26,6 @@ internal sealed record RowChange(string Table, string Key)
 
     /// <summary>What the whole row says about secrets, with its unchanged columns. Only the output may use it.</summary>
     public SecretScope Secrecy { get; init; }
+
+    public bool IsOfSameRow(RowChange other) => (Table, Key) == (other.Table, other.Key);
 }

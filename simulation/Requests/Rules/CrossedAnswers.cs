@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
@@ -29,6 +30,13 @@ internal sealed class CrossedAnswers : RequestRule
 
         TrialResult usual = expected.Orders.First(static one => !Expectation.IsPartnerFirst(one));
         TrialResult opposite = expected.Orders.First(Expectation.IsPartnerFirst);
+
+        // Two users who edit one row may well read back the change of the other.
+        if (usual.First.Rows.Any(row => row.Kind == RowChangeKind.Updated && opposite.First.Rows.Any(row.IsOfSameRow)))
+        {
+            return null;
+        }
+
         Cell[] foreign =
         [
             .. Foreign(evidence.Trial.First.Answer, [usual.First, opposite.Second!], opposite.First),

@@ -25,8 +25,12 @@ internal sealed class ExceededLimit : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        return evidence is { State.Kind: StateKind.Boundary, Overlap: { AcceptsTooMany: true, Difference.IsEmpty: false } overlap }
-            ? overlap.ToBreach()
-            : null;
+        if (evidence is not { State.Kind: StateKind.Boundary, Overlap: { HasRefusal: false, Difference.IsEmpty: false } overlap })
+        {
+            return null;
+        }
+
+        // A refusal may have status 200, and then shows only in the missing effect.
+        return overlap.AcceptsTooMany || evidence.Expected.Twice.Is(evidence.Once) ? overlap.ToBreach() : null;
     }
 }

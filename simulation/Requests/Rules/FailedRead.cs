@@ -32,17 +32,24 @@ internal sealed class FailedRead : RequestRule
             return null;
         }
 
-        bool isReportedOrDefault = !evidence.IsBackground && (fault.MayHaveFailed || fault.MarksFailure);
         if (read.IsDelivery() || evidence.Trial.IsResumed || !MayChangeData(evidence, read))
         {
             return null;
         }
 
-        // A further attempt may leave a note of the first, such as a count or an error, which replaces no data.
         bool isReadAgain = evidence.CallsAfterFault.Any(call => call.Name == read.Name && call is { IsError: false, Answer: not null });
+        if (!evidence.IsBackground && (isReadAgain || fault.HasFailed))
+        {
+            // The request has dealt with the failure, or has reported it. What it leaves then is a partial write.
+            return null;
+        }
+
+        bool mayBeDefault = !evidence.IsBackground && (fault.MayHaveFailed || fault.MarksFailure);
         Effect novel = evidence.Committed.Rows.Where(part => !evidence.Expected.Known.Contains(part));
+
+        // A further attempt may leave a note of the first in its job, such as a count or an error.
         Effect lasting = novel.Where(part => part.IsDeletion || OverwritesOtherData(part, evidence)
-            || (!isReadAgain && !isReportedOrDefault && fault.Missing.At(part).Any()));
+            || (!isReadAgain && !mayBeDefault && fault.Missing.At(part).Any()));
         if (lasting.IsEmpty)
         {
             return null;

@@ -13,9 +13,9 @@ internal sealed class MissedJob : RequestRule
 {
     public override string Name => "missed-job";
 
-    public override string Claim => "A worker does each job, whenever that is committed.";
+    public override string Claim => "A worker does each job, in whatever order the jobs are committed.";
 
-    public override string Predicate => "has a job that its worker skips";
+    public override string Predicate => "loses a job";
 
     public override string Repair =>
         "Mark or delete exactly the rows that were read. A highest ID or time is no safe position, because rows commit out of order.";

@@ -16,7 +16,7 @@ internal sealed class SkippedRows : RequestRule
 {
     public override string Name => "skipped-rows";
 
-    public override string Claim => "Rows beyond the limit of a query fare like those within it.";
+    public override string Claim => "Rows beyond the limit of a query are treated like those within it.";
 
     public override string Predicate => "skips rows";
 
@@ -34,7 +34,7 @@ internal sealed class SkippedRows : RequestRule
         }
 
         // An answer such as {"processed": 100} tells the client that it must ask again.
-        if (OneBatch.IsSingleQuery(evidence) && evidence.Answer != AnswerKind.Usual)
+        if (state.Kind == StateKind.ManyRows && OneBatch.IsSingleQuery(evidence) && evidence.Answer != AnswerKind.Usual)
         {
             return null;
         }
@@ -56,7 +56,7 @@ internal sealed class SkippedRows : RequestRule
 
         // A request that changes less than a page selects its rows in another way, as one does that takes the first free seat.
         return changed >= evidence.State.Count && changed > originals.Length && changed < all
-            ? $"It succeeds, but changes only {changed} of {all} rows of {table}. Without the copies, it leaves none out."
+            ? $"It succeeds, but changes only {changed} of {all} rows of {table}. Each copy should have changed."
             : null;
 
         bool IsOriginal(RowChange row) => row.Table == table && row.Kind != RowChangeKind.Inserted;
@@ -74,7 +74,9 @@ internal sealed class SkippedRows : RequestRule
             // A worker may also trim its table to the latest rows.
             where !outcome.Calls.DistinctBy(static call => call.Name).Any(call => TableNames.IsModified(part.Subject, call))
             let done = expected.Reader.Read(outcome).At(part).Count() / perJob
-            where done < jobs
+
+            // The application may do less for many requests on purpose, such as at most five mails a day.
+            where done < (evidence.Trial.Control is { } control ? expected.Reader.Read(control).At(part).Count() / perJob : jobs)
             select $"{jobs} requests succeed, but only {done} have their usual effect: {EffectText.Of(new Effect([part]), Effect.None)}.";
         return lacks.FirstOrDefault();
     }

@@ -40,7 +40,7 @@ internal sealed class TimeDependence : RequestRule
         return new Breach(isInMemory ? Harm.Defect : Harm.WrongAnswer)
         {
             Observation = $"It gets {trial.First.Status}, also when it is repeated.{(isInMemory ? " On a new host, it succeeds." : null)}",
-            WrongAnswer = "a server error after that time",
+            WrongAnswer = "a server error after that time, or another service renews the data before",
             Exception = evidence.Errors.LastOrDefault(),
         };
     }
@@ -54,9 +54,10 @@ internal sealed class TimeDependence : RequestRule
         }
 
         RequestOutcome second = evidence.Trial.Second!;
-        return !AreAlike(evidence.Trial.First, order.First) || AreAlike(second, usual) ? null : new Breach
+        bool isAsOnOtherDays = AreAlike(second, usual) || (evidence.Trial.Control is { } control && AreAlike(second, control));
+        return isAsOnOtherDays || !AreAlike(evidence.Trial.First, order.First) ? null : new Breach
         {
-            Observation = $"One copy runs just before the change, and one just after it. That gets {Describe(second, usual)}\n"
+            Observation = $"One copy runs just before the change, and one just after it. The second gets {Describe(second, usual)}\n"
                 + $"On another day, it gets {Describe(usual, second)}",
             Exception = evidence.Errors.LastOrDefault(),
         };
@@ -68,6 +69,6 @@ internal sealed class TimeDependence : RequestRule
             .Select(static part => $"{part.Row?.Kind} {part.Name}").Order(StringComparer.Ordinal);
 
         string Describe(RequestOutcome one, RequestOutcome other) =>
-            $"{one.Status}, and both commit {EffectText.Of(expected.Reader.Read(one), expected.Reader.Read(other))}.";
+            $"{one.Status}. Committed by both: {EffectText.Of(expected.Reader.Read(one), expected.Reader.Read(other))}.";
     }
 }

@@ -21,7 +21,7 @@ internal sealed class UnsafeRepetition : RequestRule
 
     public override bool ShowsRetry => true;
 
-    public override IReadOnlyList<Doubt> Doubts { get; } = [new LogTable(), new SingleAttempt()];
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new LogTable(), new WriteCounter(), new SingleAttempt()];
 
     public override Breach? Check(Evidence evidence)
     {
@@ -31,9 +31,11 @@ internal sealed class UnsafeRepetition : RequestRule
         }
 
         // A PUT may raise a version, and add a row to a history, each time.
-        Effect doubled = both.Where(part =>
-            evidence.Once.At(part).Any(usual => usual.Growth is not (null or 0 or 1) && part.Growth == 2 * usual.Growth));
-        Effect again = evidence.Expected.Plan.HasIdempotencyKey ? doubled.Plus(both.DuplicatesOf(evidence.Once).Rows) : doubled;
+        Effect doubled =
+            both.Where(part => part.Growth is not (null or 0) && evidence.Once.At(part).Any(one => part.Growth == 2 * one.Growth));
+        Effect again = evidence.Expected.Plan.HasIdempotencyKey
+            ? doubled.Plus(both.DuplicatesOf(evidence.Once).Rows)
+            : doubled.Where(part => evidence.Once.At(part).All(static usual => usual.Growth != 1));
         return again.IsEmpty ? null : new Breach(Harm.Copy, again);
     }
 }

@@ -68,6 +68,9 @@ internal sealed record RequestTrial
 
     public LongHold Hold { get; init; }
 
+    /// <summary>The timeout that a long hold must stay below, if the application has shown a shorter one than the default.</summary>
+    public TimeSpan? Timeout { get; init; }
+
     /// <summary>Whether a second host receives the second request. Without such a request, it starts while the call is held.</summary>
     public bool UsesReplica { get; init; }
 

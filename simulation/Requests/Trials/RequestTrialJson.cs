@@ -29,6 +29,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             ChecksCache = recorded.ChecksCache,
             SecondSwitch = recorded.SecondSwitch,
             Hold = recorded.Hold,
+            Timeout = recorded.Timeout,
             State = recorded.State,
             UsesReplica = recorded.HasReplica,
             IsOfPartner = recorded.IsOfPartner || (recorded.ChecksCache && kind is CallFailureTrial),
@@ -49,6 +50,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             ChecksCache = value.ChecksCache,
             SecondSwitch = value.SecondSwitch,
             Hold = value.Hold,
+            Timeout = value.Timeout,
             State = value.State,
             HasReplica = value.UsesReplica,
             HasBacklog = hasBacklog,
@@ -90,6 +92,9 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public LongHold Hold { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public TimeSpan? Timeout { get; init; }
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public TrialState? State { get; init; }

@@ -9,7 +9,9 @@ namespace SimGraph.Hosting.Requests.Trials;
 /// <param name="First">The state after the first request, or after both requests of an overlap.</param>
 internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 {
-    /// <summary>Whether its fault has occurred. False for a reference, and if a cache has made the call needless.</summary>
+    /// <summary>
+    /// Whether it has taken place. False for a reference, if its call has not occurred, and if it is left to a run of its own.
+    /// </summary>
     public bool IsInjected { get; init; }
 
     /// <summary>
@@ -52,6 +54,12 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     /// <summary>Whether it shows nothing, because its state could not be reached, or the caller gave up during a long hold.</summary>
     public bool IsVoid { get; init; }
+
+    /// <summary>The same requests of a probe without its peculiarity: with no full batch, or at another full hour.</summary>
+    public RequestOutcome? Control { get; init; }
+
+    /// <summary>After how much of a long hold the application's own timeout has ended the call; null if it has not.</summary>
+    public TimeSpan? TimedOutAfter { get; init; }
 
     /// <summary>A state that this probe has found, and that is worth a screening of its own.</summary>
     public TrialState? FoundState { get; init; }

@@ -7,7 +7,7 @@ internal sealed record TrialState(StateKind Kind)
     /// <summary>The virtual time from the start of a run to its change of the clocks.</summary>
     public static TimeSpan UntilClockChange => TimeSpan.FromMinutes(10);
 
-    /// <summary>The number of earlier requests whose rows remain, or of copied rows.</summary>
+    /// <summary>The number of repetitions or of copied rows. The probe for a boundary makes at most so many repetitions.</summary>
     public int Count { get; init; }
 
     /// <summary>The <see cref="Outcomes.PartnerRole.FreshCopy"/> that is repeated; null to repeat the request as it is.</summary>
@@ -19,7 +19,13 @@ internal sealed record TrialState(StateKind Kind)
     /// <summary>The time since the earlier request.</summary>
     public TimeSpan Time { get; init; }
 
-    /// <summary>The name of the query with the limit, or of the call with which a host begins to insert its initial rows.</summary>
+    /// <summary>Whether the rows of that request remain. They are restored if they would refuse the next one.</summary>
+    public bool KeepsRows { get; init; }
+
+    /// <summary>Whether requests arrive during that time, which keep an entry of a cache alive.</summary>
+    public bool HasTraffic { get; init; }
+
+    /// <summary>The name of the call with which a host begins to insert its initial rows.</summary>
     public string? Call { get; init; }
 
     /// <summary>The table in which SimGraph edits or copies a row that the request changes; null if it only sends requests.</summary>
@@ -31,10 +37,10 @@ internal sealed record TrialState(StateKind Kind)
     public string? Value { get; init; }
 
     /// <summary>Whether a request of the test has inserted the row that is copied.</summary>
-    public bool CopiesRequest { get; init; }
+    public bool IsRowOfRequest { get; init; }
 
     /// <summary>Whether the application itself might never have these rows.</summary>
-    internal bool IsEdited => Table is not null && !CopiesRequest;
+    internal bool IsEdited => Table is not null && !IsRowOfRequest;
 
     internal bool ChangesClocks => Kind is StateKind.ClocksForward or StateKind.ClocksBack;
 }

@@ -104,7 +104,7 @@ internal static class TrialText
 
     private static string ConditionOf(TrialState state) => state.Kind switch
     {
-        StateKind.ManyRows or StateKind.ManyJobs => $"there are more than {state.Count}",
+        StateKind.ManyRows or StateKind.ManyJobs => $"they exceed the LIMIT of {state.Count}",
         StateKind.ClocksForward => "the clocks go forward",
         StateKind.ClocksBack => "the clocks go back",
         StateKind.BeforeStart => "two hosts start together",

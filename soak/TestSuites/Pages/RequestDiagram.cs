@@ -28,9 +28,10 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private bool HasOther => Outcome.OtherStatus is not null || Outcome.Calls.Any(static call => call.Owner == CallOwners.Other);
 
-    private Lane First => new(HasOther ? "first request" : "request", LaneRole.Host);
+    private Lane First => new(finding.Trial.ChecksCache ? "reader" : HasOther ? "first request" : "request", LaneRole.Host);
 
-    private Lane Second => new("second request", finding.Trial.UsesReplica ? LaneRole.Replica : LaneRole.Host);
+    private Lane Second =>
+        new(finding.Trial.ChecksCache ? "writer" : "second request", finding.Trial.UsesReplica ? LaneRole.Replica : LaneRole.Host);
 
     public List<SequenceStep> Steps()
     {

@@ -140,7 +140,7 @@ public sealed class DoubtTests
             (new($"200 {Paid},n=11>12"), Trial($"200 {Paid},n=11>13")),
             (new("200 orders#1:n=11>12"), Trial("200 orders#1:n=11>13"))),
         ["edited-rows"] = new(
-            "stock never has such rows in production", (LastItem, AtBoundary(Oversold, edited: "stock")), (LastItem, AtBoundary(Oversold))),
+            "stock never has so many such rows", (LastItem, AtBoundary(Oversold, edited: "stock")), (LastItem, AtBoundary(Oversold))),
         ["fixed-offset"] = new(
             "the time zone of the application has no daylight saving time",
             (Mailing, Probe(StateKind.ClocksBack, Mailing.Once, "200 +jobs +jobs /mails")),

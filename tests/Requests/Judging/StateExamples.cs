@@ -60,11 +60,11 @@ internal static class StateExamples
     /// <summary>The request of <see cref="Purge"/> finds three copies. Those that it leaves count as inserted.</summary>
     public static TrialResult WithCopies(string outcome, int pages)
     {
-        var state = new TrialState(StateKind.ManyRows) { Table = "files", Count = 3, Call = Page.Name, CopiesRequest = true };
+        var state = new TrialState(StateKind.ManyRows) { Table = "files", Count = 3, IsRowOfRequest = true };
         TrialResult trial = In(state, Probe(state.Kind, outcome));
         return trial with
         {
-            First = trial.First with { Calls = [.. Enumerable.Repeat(Page, pages)] },
+            First = trial.First with { Calls = [.. Enumerable.Range(0, pages).Select(static page => Page with { Answer = $"{page}" })] },
             CopiedRows = Trial("200 +files#2 +files#3 +files#4").First.Rows,
         };
     }

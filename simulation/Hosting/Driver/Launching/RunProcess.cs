@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -89,7 +90,7 @@ internal sealed class RunProcess : IDisposable
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
-                    tests = Secrets.Hide(RecordCodec.Decode<TestRunResult>(content));
+                    tests = HideInTrials(Secrets.Hide(RecordCodec.Decode<TestRunResult>(content)));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
                     tests = content;
@@ -139,6 +140,17 @@ internal sealed class RunProcess : IDisposable
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
         Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
         return ResultOf(seed, abort.IsCancellationRequested ? null : Secrets.Hide(failure));
+    }
+
+    // The listed requests keep their secrets, because they are sent again as partners, and no report shows them.
+    private TestRunResult HideInTrials(TestRunResult result)
+    {
+        return Secrets.IsEmpty || result.Requests is not { } report
+            ? result
+            : result with { Requests = report with { References = Hide(report.References), Trials = Hide(report.Trials) } };
+
+        TrialResult[] Hide(IEnumerable<TrialResult> all) =>
+            [.. all.Select(one => RecordCodec.WithTexts(one, Secrets.HideWithVariants) with { Trial = one.Trial })];
     }
 
     private void Kill(object? sender, EventArgs e) => _process.Kill();

@@ -11,11 +11,17 @@ namespace SimGraph.Hosting.Model.Channel;
 /// </summary>
 internal static class RecordCodec
 {
-    public static string Encode(object record)
+    public static string Encode(object record) => EncodeWith(record, replace: null);
+
+    /// <summary>Returns a copy in which each text is replaced.</summary>
+    public static T WithTexts<T>(T record, Func<string, string> replace)
+        where T : notnull => Decode<T>(EncodeWith(record, replace));
+
+    private static string EncodeWith(object record, Func<string, string>? replace)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        Write(writer, record.GetType(), record);
+        Write(writer, record.GetType(), record, replace);
         return Convert.ToHexString(bytes.ToArray());
     }
 
@@ -25,39 +31,42 @@ internal static class RecordCodec
         return (T)Read(reader, typeof(T))!;
     }
 
-    private static void Write(BinaryWriter writer, Type type, object? value)
+    private static void Write(BinaryWriter writer, Type type, object? value, Func<string, string>? replace)
     {
         writer.Write(value is not null);
         switch (value)
         {
             case null:
                 break;
+            case string text when replace is not null:
+                writer.Write(replace(text));
+                break;
             case IConvertible scalar:
                 writer.Write(scalar.ToString(CultureInfo.InvariantCulture));
                 break;
             case IDictionary map:
-                WriteItems(writer, type.GenericTypeArguments[0], map.Keys);
-                WriteItems(writer, type.GenericTypeArguments[1], map.Values);
+                WriteItems(writer, type.GenericTypeArguments[0], map.Keys, replace);
+                WriteItems(writer, type.GenericTypeArguments[1], map.Values, replace);
                 break;
             case ICollection items:
-                WriteItems(writer, type.GenericTypeArguments[0], items);
+                WriteItems(writer, type.GenericTypeArguments[0], items, replace);
                 break;
             default:
                 foreach (FieldInfo field in FieldsOf(Nullable.GetUnderlyingType(type) ?? type))
                 {
-                    Write(writer, field.FieldType, field.GetValue(value));
+                    Write(writer, field.FieldType, field.GetValue(value), replace);
                 }
 
                 break;
         }
     }
 
-    private static void WriteItems(BinaryWriter writer, Type type, ICollection items)
+    private static void WriteItems(BinaryWriter writer, Type type, ICollection items, Func<string, string>? replace)
     {
         writer.Write(items.Count);
         foreach (object? item in items)
         {
-            Write(writer, type, item);
+            Write(writer, type, item, replace);
         }
     }
 

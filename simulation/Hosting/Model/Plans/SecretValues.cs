@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -10,6 +11,7 @@ namespace SimGraph.Hosting.Model.Plans;
 internal sealed class SecretValues(IEnumerable<string> values)
 {
     private const int LengthMin = 6;
+    private const int VariedLength = 4;
     private const int WordLengthMax = 15;
 
     private readonly string[] _values =
@@ -20,6 +22,8 @@ internal sealed class SecretValues(IEnumerable<string> values)
     ];
 
     public static SecretValues None { get; } = new([]);
+
+    public bool IsEmpty => _values is [];
 
     /// <summary>Whether a value is unlikely to occur by chance. Hiding every "postgres" or "true" would make reports unreadable.</summary>
     public static bool IsDistinctive(string value) => value.Length > WordLengthMax
@@ -36,10 +40,27 @@ internal sealed class SecretValues(IEnumerable<string> values)
     public TestRunResult Hide(TestRunResult result) =>
         result with { Message = Hide(result.Message), Explanation = [.. result.Explanation.Select(Hide)] };
 
+    /// <summary>Also hides the fresh keys that trials derive from a secret, which differ from it only at the end.</summary>
+    public string HideWithVariants(string text) => _values.Aggregate(text, static (rest, value) =>
+    {
+        string start = value[..Math.Max(VariedLength, value.Length - VariedLength)];
+        return rest.Contains(start, StringComparison.Ordinal)
+            ? Regex.Replace(rest, Regex.Escape(start) + string.Concat(value.Skip(start.Length).Select(ClassOf)), Secrets.Mask)
+            : rest;
+    });
+
     public TraceRecord Hide(TraceRecord happened) => _values is [] ? happened : happened with
     {
         Text = happened.Text is { } text ? Hide(text) : null,
         Payload = happened.Payload is { } payload ? _values.Aggregate(payload, HideInBytes) : null,
+    };
+
+    private static string ClassOf(char character) => character switch
+    {
+        >= '0' and <= '9' => "[0-9]",
+        >= 'a' and <= 'z' => "[a-z]",
+        >= 'A' and <= 'Z' => "[A-Z]",
+        _ => Regex.Escape($"{character}"),
     };
 
     // The lengths within a message must stay valid.

@@ -146,9 +146,13 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
                 yield return run;
 
                 // Screening derives the further orders only from the trials that it has executed itself.
-                if (!wasScreened && run.Result.Requests?.Trials is [var result, ..])
+                TrialResult? result = wasScreened ? null : run.Result.Requests?.Trials.ElementAtOrDefault(0);
+                foreach (RequestTrial further in result is null ? [] : TrialList.After(result, known, gap => Log.Add(gap)))
                 {
-                    TrialList.After(result, known, gap => Log.Add(gap)).FindAll(known.Add).ConvertAll(SuspectOf).ForEach(suspects.Enqueue);
+                    if (known.Add(further))
+                    {
+                        suspects.Enqueue(SuspectOf(further));
+                    }
                 }
             }
         }

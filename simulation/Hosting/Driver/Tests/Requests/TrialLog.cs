@@ -52,9 +52,10 @@ internal sealed class TrialLog(Route route)
 
     private bool HasFaultedCall => Tried.Any(static trial => trial.Kind is not (SlowTaskTrial or UndisturbedTrial));
 
-    // The gaps of new hosts and of comparisons leave the orders on one host complete.
+    // A missing partner, host or comparison leaves the orders of the other actors complete.
     private bool LacksOrders => !IsFinished
-        || _gaps.Exists(static gap => gap.Kind is GapKind.NotTried or GapKind.Limited && !RequestGaps.ConcernsOnlyOtherActors(gap));
+        || _gaps.Except([CheckLimits.Partners.Gap])
+            .Any(static gap => gap is { Kind: GapKind.NotTried or GapKind.Limited, ConcernsHosts: false });
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
 

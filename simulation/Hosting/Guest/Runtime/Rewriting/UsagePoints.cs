@@ -1,11 +1,12 @@
+// Test frameworks read clocks and draw random numbers for every test, so system calls cannot show what a test depends on. The calls are
+// therefore recognized where the program and its packages make them. The inserted code never switches threads.
+
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
-// Test frameworks read clocks and draw random numbers for every test, so system calls cannot show what a test depends on. The calls are
-// therefore recognized where the program and its packages make them. The inserted code never switches threads.
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

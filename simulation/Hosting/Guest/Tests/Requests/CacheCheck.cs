@@ -15,11 +15,14 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>After a trial with a query and a write, reads again: with the cache, without it, and while time passes.</summary>
 internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
-    // With a pause of four minutes, these reads cover more than a day.
-    private const int SteadyReads = 400;
+    // With a pause of a minute, these reads cover more than a day.
+    private const int SteadyReads = 1600;
+
+    // Each wait ends within this multiple of the one before. So steady reads outlast a fixed expiry that those waits have met.
+    private const int ReadsBeyondExpiry = 40;
 
     // An entry that outlasts the last of these waits counts as permanent.
-    private static readonly int[] WaitMinutes = [1, 4, 9, 47, 24 * 60, 31 * 24 * 60];
+    private static readonly double[] WaitMinutes = [0.25, 1, 4, 9, 47, 24 * 60, 31 * 24 * 60];
 
     private readonly int _databases = run.Rows.Databases;
 
@@ -53,7 +56,7 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
         TimeSpan period = run.Plan.ReadPeriod;
         if (period == TimeSpan.Zero)
         {
-            foreach (int minutes in WaitMinutes.TakeWhile(_ => later.LastOrDefault(next).Answer != fresh.Answer))
+            foreach (double minutes in WaitMinutes.TakeWhile(_ => later.LastOrDefault(next).Answer != fresh.Answer))
             {
                 copies.Background.Skip(TimeSpan.FromMinutes(minutes));
                 later.Add(copies.Complete(trial, CallOwners.Request));
@@ -62,16 +65,20 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
             return later;
         }
 
-        TimeSpan end = run.World.Now + CacheEvidence.Permanence;
+        int readsOfDay = (int)Math.Ceiling(CacheEvidence.Permanence / period);
+        int reads = readsOfDay is > ReadsBeyondExpiry and <= SteadyReads ? readsOfDay : ReadsBeyondExpiry;
+        var servers = new IdleServers(run);
         bool hasLoaded = false;
-        for (int read = 0; read < SteadyReads && run.World.Now < end && !hasLoaded; read++)
+        for (int read = 0; read < reads && !hasLoaded; read++)
         {
+            servers.Pause();
             copies.Background.Jump(period);
             run.Calls.Begin();
             hasLoaded =
                 copies.SendCopy([], 0) != next.Status || LoadsOf(next with { Calls = run.Calls.Calls }).Length > LoadsOf(next).Length;
         }
 
+        servers.End();
         return [copies.Complete(trial, CallOwners.Request)];
     }
 

@@ -33,6 +33,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     private bool _answersEarly;
     private bool _repeatsSuccess;
     private bool _isVoid;
+    private TimeSpan? _timedOutAfter;
 
     public RequestTrial Trial => trial;
 
@@ -48,7 +49,8 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private TimeSpan Round => copies.Background.Period + RequestTrial.HoldTime;
 
-    private TimeSpan LongestHold => Call.Protocol.Role == ServerRole.Service ? LongestHttpCall : LongestQuery;
+    private TimeSpan LongestHold =>
+        (trial.Timeout - (2 * RequestTrial.HoldTime)) ?? (Call.Protocol.Role == ServerRole.Service ? LongestHttpCall : LongestQuery);
 
     private bool PartnerBegins => trial is { IsOfPartner: true, Kind: HeldCallTrial };
 
@@ -82,6 +84,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         {
             IsInjected = IsInjected,
             IsVoid = _isVoid,
+            TimedOutAfter = _timedOutAfter,
             AnswersEarly = _answersEarly,
             Second = canRepeat && wantsToRepeat ? copies.Retry(trial, CallOwners.Request) : null,
             Stop = _stop ?? (_hasStopBegun ? _host.Survivor : null),
@@ -164,7 +167,10 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         }
 
         // The partner has not made the call at which it should be held.
-        _ = _request ?? SendAsync(CallOwners.Request);
+        if (_request is null)
+        {
+            _ = SendAsync(CallOwners.Request);
+        }
     }
 
     private void OnInjected(RunningCall call)
@@ -195,6 +201,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         {
             kind.Disturb(this);
             _answersEarly = IsAnswered;
+            _timedOutAfter = trial.Hold == LongHold.None ? null : run.Errors.FindTimeout(after: Call.At) - Call.At;
             _isVoid = trial.Hold != LongHold.None && IsHeldTooLong();
         }
 
@@ -210,7 +217,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     // The application may have a shorter timeout than the default. What follows that is the subject of TimeoutTrial.
     private bool IsHeldTooLong() => (trial.Hold == LongHold.Period && Round > LongestHold)
         || (!trial.IsBackground && IsAnswered)
-        || run.Errors.HasTimeout;
+        || _timedOutAfter is not null;
 
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 

@@ -18,6 +18,9 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
 
     private RequestOutcome Alone => run.References[0].First;
 
+    private Expectation Expected =>
+        field ??= Caller.Unsimulated(() => new Expectation(run.Plan with { References = [.. run.References] }, null));
+
     /// <summary>Returns why the request cannot have trials, or null.</summary>
     public CoverageGap? AddOwn()
     {
@@ -37,7 +40,11 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
         if (run.Plan.IsStart)
         {
             bool seedsAgain = run.References.TrueForAll(static one => one.First is { Status: RequestOutcome.Returned, Rows: [_, ..] });
-            return seedsAgain && !trials.IsDamaged && run.Rows.Databases == databases ? null : RequestGaps.StartNotRepeated;
+            bool isRepeated = seedsAgain && !trials.IsDamaged && run.Rows.Databases == databases;
+
+            // A host that has replaced the database has also caused all other gaps.
+            run.FrozenGaps = isRepeated ? null : [];
+            return isRepeated ? null : RequestGaps.StartNotRepeated;
         }
 
         // Npgsql sends BEGIN with the first statement, so only a later execution shows this.
@@ -56,10 +63,18 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
     }
 
     /// <summary>Returns the indexes of the partners with which the request overlaps.</summary>
-    public int[] AddPartners()
+    public List<int> AddPartners()
     {
         FindFreshCopy();
-        int[] partners = [.. Candidates().Where(index => run.Plan.RoleOf(index) != PartnerRole.Successor && AddPartner(index))];
+        List<int> partners = [];
+        foreach (int index in Candidates().Where(index => run.Plan.RoleOf(index) != PartnerRole.Successor))
+        {
+            if (AddPartner(index))
+            {
+                partners.Add(index);
+            }
+        }
+
         if (run.Plan.State is null && Caller.Unsimulated(() => WorkerTrials.BacklogOf(Alone)) is { } backlog)
         {
             foreach (int? partner in ((int?[])[null, .. partners]).TakeWhile(_ => !trials.IsDamaged))
@@ -76,12 +91,19 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
     }
 
     /// <summary>Returns a swap for each later request of the test that is accepted even before this one has created their row.</summary>
-    public RequestTrial[] AddSuccessors() =>
-    [
-        .. from index in Candidates()
-           where run.Plan.State is null && run.Plan.RoleOf(index) == PartnerRole.Successor && AddSuccessor(index)
-           select new RequestTrial(new UndisturbedTrial()) { Partner = index, IsOfPartner = true },
-    ];
+    public List<RequestTrial> AddSuccessors()
+    {
+        List<RequestTrial> swaps = [];
+        foreach (int index in Candidates().Where(index => run.Plan.State is null && run.Plan.RoleOf(index) == PartnerRole.Successor))
+        {
+            if (AddSuccessor(index))
+            {
+                swaps.Add(new RequestTrial(new UndisturbedTrial()) { Partner = index, IsOfPartner = true });
+            }
+        }
+
+        return swaps;
+    }
 
     private static bool ContinuesTransaction(RequestOutcome outcome) =>
         outcome.Calls.FirstOrDefault(static call => call is { Owner: CallOwners.Request, Protocol.HasRows: true })
@@ -99,7 +121,7 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
             return;
         }
 
-        Expectation expected = Caller.Unsimulated(() => new Expectation(run.Plan with { References = run.References }, partner: null));
+        Expectation expected = Expected;
         foreach (string[] keys in Caller.Unsimulated(() => FreshKeys.Guess(request, expected)).TakeWhile(_ => !trials.IsDamaged))
         {
             var sequence = new RequestTrial(Reference.Sequence);
@@ -125,7 +147,8 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
         }
 
         TrialResult before = trials.TryReference(Reference.PartnerFirst, index);
-        bool matters = before.First.Rows is not [] || (isOtherUser && before.First.Answer != Alone.Answer);
+        bool isCopy = run.Plan.Partners[index].Route == run.Plan.Route && ActsAsRequest(before.First);
+        bool matters = (isOtherUser || before.First.Rows is not []) && !isCopy;
         if (!matters || trials.IsDamaged || before is { Second: null } or { First.LacksGuard: true })
         {
             return false;
@@ -144,10 +167,18 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
         return true;
     }
 
+    // Another token may stand for the same user.
+    private bool ActsAsRequest(RequestOutcome partner)
+    {
+        Expectation expected = Expected;
+        return Caller.Unsimulated(() => expected.Reader.Read(partner).Is(expected.Once) && expected.Answers.NewsIn(partner.Answer) is []);
+    }
+
     private bool AddSuccessor(int index)
     {
         bool createsRow = Caller.Unsimulated(() =>
-            RequestValues.At(copies.Original!, run.Plan.Partners[index].Keys[0]) is { } key && FreshKeys.ColumnsWith(key, Alone) is not []);
+            RequestValues.At(copies.Original!, run.Plan.Partners[index].Keys[0]) is { } key
+                && FreshKeys.ColumnsWith(key, Alone).Any(static one => !one.IsKey));
         if (!createsRow || trials.TryReference(Reference.PartnerFirst, index).Second?.Status != Alone.Status)
         {
             return false;

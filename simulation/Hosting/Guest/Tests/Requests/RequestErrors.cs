@@ -39,15 +39,15 @@ internal sealed class RequestErrors
     /// <summary>Whether requests have been sent since <see cref="Clear"/>, and all have their answers.</summary>
     public bool IsAfterAnswer => _answers is not [] && _answers.TrueForAll(static isAnswered => isAnswered());
 
-    /// <summary>Whether an operation has timed out or was cancelled since <see cref="Clear"/>.</summary>
-    public bool HasTimeout => _thrown.Exists(static one => one.Exception is TimeoutException)
-        || Last(static one => one.Exception is OperationCanceledException && IsOfCall(one.Exception)) is not null;
-
     public void Clear()
     {
         _thrown.Clear();
         _answers.Clear();
     }
+
+    /// <summary>Returns when the first call after a moment has timed out or was cancelled; null if none has.</summary>
+    public TimeSpan? FindTimeout(TimeSpan after) => Caller.Unsimulated(() => _thrown.Where(one => one.At > after)
+        .FirstOrDefault(static one => one.Exception is TimeoutException || IsCancelledCall(one.Exception))?.At);
 
     public void AddRequest(Func<bool> isAnswered) => _answers.Add(isAnswered);
 
@@ -79,8 +79,8 @@ internal sealed class RequestErrors
         new StackTrace(exception).GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodBase>();
 
     // A loop that renews a lease ends with the cancellation of its delay, which is no timeout.
-    private static bool IsOfCall(Exception exception) =>
-        exception.InnerException is not null || MethodsIn(exception).Any(static method => method.Module.ScopeName == "System.Net.Http.dll");
+    private static bool IsCancelledCall(Exception exception) => exception is OperationCanceledException
+        && (exception.InnerException is not null || MethodsIn(exception).Any(static one => one.Module.ScopeName == "System.Net.Http.dll"));
 
     private static bool IsCaughtByType(Exception exception) =>
         MethodsIn(exception).LastOrDefault() is { } last && CatchClauses.NameTypeOf(exception, last);
@@ -119,11 +119,11 @@ internal sealed class RequestErrors
             _thrown.RemoveAt(0);
         }
 
-        _thrown.Add(new(exception, owner, IsAfterAnswer));
+        _thrown.Add(new(exception, owner, IsAfterAnswer, _process.Machine.World.Now));
     }
 
     private RequestError? Last(Predicate<Thrown> matches) =>
         Caller.Unsimulated(() => _thrown.FindLast(matches) is { } last ? Describe(last.Exception) : null);
 
-    private sealed record Thrown(Exception Exception, int Owner, bool IsLate);
+    private sealed record Thrown(Exception Exception, int Owner, bool IsLate, TimeSpan At);
 }

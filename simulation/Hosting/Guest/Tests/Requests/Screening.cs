@@ -17,6 +17,16 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     private readonly RestoredTrials _restored = new(run, trials, copies);
     private StateChoice? _states;
 
+    private enum Stage
+    {
+        Requests,
+        Probes,
+        FaultsOfWorkers,
+        Replicas,
+        Restarts,
+        PassingTime,
+    }
+
     private IEnumerable<RequestTrial> Known => [.. run.Plan.Skipped, .. run.Remaining, .. run.Trials.Select(static one => one.Trial)];
 
     public void Execute()
@@ -27,7 +37,8 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             return;
         }
 
-        (int[] partners, RequestTrial[] swaps) = (references.AddPartners(), references.AddSuccessors());
+        List<int> partners = references.AddPartners();
+        List<RequestTrial> swaps = references.AddSuccessors();
         var selection = new TrialSelection(WithoutSetUp(run.References[0].First))
         {
             Plan = run.Plan with { References = [.. run.References] },
@@ -52,14 +63,14 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
     }
 
-    private static int StageOf(RequestTrial trial) => trial switch
+    private static Stage StageOf(RequestTrial trial) => trial switch
     {
-        { IsProbe: true, State.Kind: StateKind.Later } => 5,
-        { Kind.ReplacesHost: true } => 4,
-        { UsesReplica: true } => 3,
-        { IsProbe: true } => 1,
-        { IsShared: true } => 2,
-        _ => 0,
+        { IsProbe: true, State.Kind: StateKind.Later } => Stage.PassingTime,
+        { Kind.ReplacesHost: true } => Stage.Restarts,
+        { UsesReplica: true } => Stage.Replicas,
+        { IsProbe: true } => Stage.Probes,
+        { IsShared: true } => Stage.FaultsOfWorkers,
+        _ => Stage.Requests,
     };
 
     private RequestTrial[] NewAmong(Func<IEnumerable<RequestTrial>> list) => Caller.Unsimulated(() => list().Except(Known).ToArray());
@@ -186,11 +197,19 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             RequestOutcome? write = _restored.IsDamaged ? null : _restored.TryReference(Reference.PartnerFirst, index).First;
             ObservedCall? load =
                 Caller.Unsimulated(() => Array.Find(cached, call => write?.Rows.Any(row => TableNames.IsRead(row.Table, call)) == true));
-            if (load is not null && CheckLimits.CachePartners.Allows(++found, run.Gaps.Add))
+            if (load is null || !CheckLimits.CachePartners.Allows(++found, run.Gaps.Add))
             {
-                // A cache in the memory of the host stays filled when the rows are restored.
-                Action<Func<IEnumerable<RequestTrial>>> add = Has(sequence.First, load) ? Plan : LeaveToOwnRuns;
-                add(() => TrialList.OfCache(cold, load, write!, index));
+                continue;
+            }
+
+            // Keys in Redis are restored with the rows, but a cache in the memory of the host stays filled.
+            if (Has(sequence.First, load))
+            {
+                Plan(() => TrialList.OfCache(cold, load, write!, index));
+            }
+            else
+            {
+                LeaveToOwnRuns(() => TrialList.OfCache(cold, load, write!, index));
             }
         }
 

@@ -1,6 +1,8 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
@@ -10,7 +12,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
 internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
-    private static readonly TimeSpan Hour = TimeSpan.FromMinutes(61);
+    private static readonly TimeSpan BeyondHour = TimeSpan.FromMinutes(61);
 
     // The timers that a long pause has made due need this time.
     private static readonly TimeSpan Awakening = TimeSpan.FromSeconds(10);
@@ -40,7 +42,9 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return null;
         }
 
-        AnswerReader answers = Caller.Unsimulated(() => new AnswerReader([run.References[0].First, run.References[1].First]));
+        RequestOutcome[] usual =
+            run.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == State.Partner).Outcomes();
+        run.Calls.Begin();
         int successes = 0, status = 0;
         while (successes < State.Count && IsAccepted(status = _setup.SendRepetition(State, successes)))
         {
@@ -61,6 +65,11 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         // A rate limit in memory refuses the request even with the rows of the test.
         RequestOutcome? again = run.Rows.Restore() ? Send() : null;
         bool isInRows = successes > 1 && again is not null && IsAccepted(again.Status);
+        if (successes > 1 && !isInRows)
+        {
+            run.Gaps.Add(RequestGaps.LimitInMemory);
+        }
+
         return new TrialResult(trial, new RequestOutcome(status))
         {
             Second = again,
@@ -69,7 +78,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         };
 
         bool IsAccepted(int code) =>
-            Caller.Unsimulated(() => answers.KindOf(code, RequestCopies.ContentOf(copies.LatestAnswer))) < AnswerKind.OtherFlag;
+            Statuses.IsSuccess(code) && Caller.Unsimulated(() => StateChoice.HasUsualWrites(run.Calls.Calls, usual));
     }
 
     private TrialResult? WithManyRows()
@@ -91,7 +100,20 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         int status = copies.SendCopy([], 0);
         run.Calls.Disarm();
         TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
-        return areAccepted ? result : null;
+        return areAccepted ? result with { Control = run.Plan.Trial is null ? null : InTwoBatches() } : null;
+    }
+
+    private RequestOutcome? InTwoBatches()
+    {
+        if (!run.Rows.Restore())
+        {
+            return null;
+        }
+
+        run.Calls.Begin();
+        copies.SendCopy([], 0);
+        copies.Background.Settle();
+        return _setup.Repeat(State) ? AwaitWorkers(RequestOutcome.Returned) : null;
     }
 
     // A worker may take its time after a full batch, so the run that confirms a finding gives it an hour.
@@ -103,7 +125,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return result;
         }
 
-        copies.Background.Skip(Hour);
+        copies.Background.Skip(BeyondHour);
         return result with { Later = [AwaitWorkers(answered.Status)] };
     }
 
@@ -164,6 +186,14 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return null;
         }
 
+        TrialResult result = SendPairAt(begin);
+
+        // The clocks change at a full hour, at which a quota or a bucket may begin on any day.
+        return result with { Control = run.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null };
+    }
+
+    private TrialResult SendPairAt(TimeSpan begin)
+    {
         copies.Background.Jump(begin - Awakening - run.World.Now);
         run.Sleep(begin - run.World.Now);
         run.Calls.Begin();

@@ -12,6 +12,12 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
 {
     // The request and its partner keep the first two keys.
     private const int FirstSpareKey = 2;
+    private const int RequestsPerLifetime = 4;
+
+    // A day then passes in steps of two minutes.
+    private const int StepsOfTime = 750;
+
+    private static readonly TimeSpan ShortestStep = TimeSpan.FromSeconds(20);
 
     /// <summary>Reaches the state of a plan, and makes it the one to which the rows are restored.</summary>
     public bool Enter(TrialState state)
@@ -41,15 +47,21 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
         }
     }
 
-    /// <summary>Sends the request once, and lets the time pass. Its rows remain unless they would refuse the next one.</summary>
+    /// <summary>Sends the request once, and lets the time pass.</summary>
     public bool Age(TrialState state)
     {
-        if (!Statuses.IsSuccess(SendOnce().Status) || (state.Count == 0 && !run.Rows.Restore()))
+        int requests = state.HasTraffic ? RequestsPerLifetime : 1;
+        for (int sent = 0; sent < requests; sent++)
         {
-            return false;
+            bool hasSucceeded = Statuses.IsSuccess(SendOnce().Status);
+            if ((sent == 0 && !hasSucceeded) || (!state.KeepsRows && !run.Rows.Restore()))
+            {
+                return false;
+            }
+
+            LetPass(state.Time / requests);
         }
 
-        copies.Background.Skip(state.Time);
         return !copies.HasHostStopped;
     }
 
@@ -80,9 +92,28 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
     public int SendRepetition(TrialState state, int number) =>
         copies.SendCopy(state.Partner is { } index ? run.Plan.Partners[index].Keys : [], FirstSpareKey + number);
 
+    // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
+    private void LetPass(TimeSpan time)
+    {
+        int steps = run.Plan.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
+        var servers = new IdleServers(run);
+        for (int step = 1; step < steps; step++)
+        {
+            servers.Pause();
+            copies.Background.Jump(time / steps);
+        }
+
+        servers.End();
+        copies.Background.Skip(time / steps);
+    }
+
     // A transfer changes one column in two rows, and only the debit moves toward the boundary.
-    private static bool Moves(ColumnChange column, TrialState state) => column.Name == state.Column && Caller.Unsimulated(() =>
-        Values.NumberOf(column.New) < Values.NumberOf(column.Old) == Values.NumberOf(state.Value) < Values.NumberOf(column.Old));
+    private static bool Moves(ColumnChange column, TrialState state)
+    {
+        return column.Name == state.Column && IsBelowOld(column.New) == IsBelowOld(state.Value);
+
+        bool IsBelowOld(string? value) => Caller.Unsimulated(() => Values.NumberOf(value) < Values.NumberOf(column.Old));
+    }
 
     private RequestOutcome SendOnce() => copies.Complete(new RequestTrial(Reference.Once), CallOwners.Request);
 }
