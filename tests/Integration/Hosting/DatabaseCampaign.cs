@@ -6,8 +6,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class DatabaseCampaign(PatchingFixture fixture) : IDisposable
 {
     private const string Sarif = "findings.sarif";
-    private const string Filter = "ClassName!~Localhost&ClassName!~Greeting&ClassName!~Doomed&ClassName!~Broken&"
-        + "ClassName!~RowTests&ClassName!~CallTests&ClassName!~WalletTests&ClassName!~SchemaTests&ClassName!~LoginTests";
+    private const string Filter = "ClassName~AccountTests|ClassName~TransferTests";
 
     private HostedTool? _tool;
     private string? _report;
