@@ -71,6 +71,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
         IEnumerable<string> rules =
             from other in neighbors
             where (other.Verdict.Cause, other.Verdict.IsError) == (Verdict.Cause, Verdict.IsError)
+            where !IsConsequence(other)
             select other.Verdict.Rule.Name;
         return this with
         {
@@ -83,6 +84,9 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
 
     /// <summary>The message of its violation, which a recording keeps.</summary>
     public override string ToString() => string.Join('\n', [Verdict.Title, Verdict.Explanation, .. Verdict.Advice]);
+
+    // A sale that loses an update of the stock also sells the last item twice. A baseline that accepts the first accepts both.
+    private bool IsConsequence(RequestFinding other) => Trial.State is null && other.Trial.State?.Kind == StateKind.Boundary;
 
     // A worker that polls would find its job again if it had not ended. A job from a queue in memory is lost either way.
     private bool ExplainsWaitingJob(RequestFinding loss)
