@@ -3,6 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Stops.Plans;
 using Xunit;
@@ -13,6 +14,9 @@ public sealed class PropertyCheckTests
 {
     private const int StepsMax = 1000;
     private const int Stages = 4;
+
+    public PropertyCheckTests() =>
+        Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session starts every test to list it, and these take no seeds");
 
     [Theory]
     [InlineData(20, 10)]

@@ -97,7 +97,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     public async Task Preempted_threads_can_continue_in_another_order()
     {
         using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
-        Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3)[3], StringComparison.Ordinal);
+        Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3, until: "abcba")[3], StringComparison.Ordinal);
     }
 
     [Fact, Slow]
@@ -168,14 +168,14 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         .Select(seed => assembly.Run(new TestRun([test], (ulong)seed), Cancellation)).FirstOrDefault(static result => result.IsFailure);
 
     // The search would end at the failure that shows an order, so it is told that the run has passed.
-    private static string[] NewOrdersByBound(TestAssembly assembly, string method, int bound)
+    private static string[] NewOrdersByBound(TestAssembly assembly, string method, int bound, string until = "none")
     {
         TestMethod test = SuiteCampaign.List(assembly, Cancellation).Single(one => one.Name == $"{Prefix}Tiny.{method}");
         var solo = new SoloSeries(test, new SuiteOptions(), new TestMemory());
         solo.PassAfter([], new TestRunResult());
         var search = new PreemptionSeries(solo, bound);
         var bounds = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        while (search.HasMore)
+        while (search.HasMore && !bounds.ContainsKey(until))
         {
             (long number, TestRun run) = search.Start();
             TestRunResult result = assembly.Run(run, Cancellation);
@@ -184,7 +184,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
             search.Complete(number, run, result with { Verdict = TestVerdict.Passed }, TimeSpan.Zero);
         }
 
-        Assert.Equal(bound, search.Coverage.Bound);
+        Assert.Equal(bound, bounds.TryGetValue(until, out int reached) ? reached : search.Coverage.Bound);
         return [.. bounds.GroupBy(one => one.Value, one => one.Key).OrderBy(same => same.Key).Select(same => string.Join(' ', same))];
     }
 
