@@ -6,13 +6,13 @@ namespace SimGraph.Hosting.Requests.Calls;
 internal sealed record CallProtocol(string Name, ServerRole Role)
 {
     /// <summary>SQLite is a library, so it has no folder among the servers.</summary>
-    public static CallProtocol Sqlite { get; } = new("SQLite", ServerRole.Database) { HasRows = true };
+    public static CallProtocol Sqlite { get; } = new("SQLite", ServerRole.Database) { IsSql = true };
 
     /// <summary>The InMemory provider of EF Core, whose calls are written like SQL.</summary>
-    public static CallProtocol InMemory { get; } = new("InMemory", ServerRole.Database) { HasRows = true };
+    public static CallProtocol InMemory { get; } = new("InMemory", ServerRole.Database) { IsSql = true };
 
     /// <summary>Whether it has the statements, transactions and rows of SQL.</summary>
-    public bool HasRows { get; init; }
+    public bool IsSql { get; init; }
 
     /// <summary>Whether its clients send a request before the previous one is answered.</summary>
     public bool IsPipelined { get; init; }

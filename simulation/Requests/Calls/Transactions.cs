@@ -39,7 +39,7 @@ internal static class Transactions
 
         // A query with a function, such as max(), only may write.
         static bool ChangesData(ObservedCall one) =>
-            one is { Writes: true, HasNoRows: false } && (!one.Protocol.HasRows || one.Statements.Any(SqlText.Changes));
+            one is { Writes: true, HasNoRows: false } && (!one.Protocol.IsSql || one.Statements.Any(SqlText.Changes));
 
         static bool LeavesTransactionOpen(ObservedCall one) => one.Statements.Aggregate(false, SqlText.IsInTransactionAfter);
     }
@@ -57,7 +57,7 @@ internal static class Transactions
             return false;
         }
 
-        if (writes.Skip(index).FirstOrDefault(static one => one.Protocol.HasRows) is not { IsInTransaction: true } next)
+        if (writes.Skip(index).FirstOrDefault(static one => one.Protocol.IsSql) is not { IsInTransaction: true } next)
         {
             return true;
         }

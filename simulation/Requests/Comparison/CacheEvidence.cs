@@ -56,13 +56,18 @@ internal sealed class CacheEvidence
             bool keepsOldValue = onlyInNext.Except(OnlyIn(Next, old)).Any();
             bool lacksNewValue = OnlyIn(Fresh, Next).Intersect(OnlyIn(Fresh, old))
                 .ExceptBy(onlyInNext.Select(static cell => cell.Name), static cell => cell.Name).Any();
-            return Next.Status != Fresh.Status || keepsOldValue || lacksNewValue;
+            bool isSteady = _evidence.Trial.Control is not { } afterwards || !Differ(Next, afterwards);
+            return isSteady && (Next.Status != Fresh.Status || keepsOldValue || lacksNewValue);
         }
     }
 
     /// <summary>Returns null unless the trial has compared a cached answer with a fresh one.</summary>
     public static CacheEvidence? Of(Evidence evidence) =>
         evidence.Trial is { Second: { } next, Fresh: { } fresh } ? new CacheEvidence(evidence, next, fresh) : null;
+
+    /// <summary>Returns the status of an answer, and what distinguishes it from another.</summary>
+    public string Describe(RequestOutcome one, RequestOutcome other) =>
+        $"{one.Status}{EffectText.Of(OnlyIn(one, other), OnlyIn(other, one))}";
 
     public bool Differ(RequestOutcome one, RequestOutcome other) =>
         one.Status != other.Status || OnlyIn(one, other).Concat(OnlyIn(other, one)).Any();

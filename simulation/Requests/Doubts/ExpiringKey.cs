@@ -5,14 +5,14 @@ using SimGraph.Hosting.Requests.Rows;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A key of Redis that expires within hours may hold state that is allowed to be inexact. For example, the sessions of ASP.NET Core have
+/// A key of Redis that expires may hold state that is allowed to be inexact. For example, the sessions of ASP.NET Core have
 /// no lock, so the later of two requests overwrites the other by design.
 /// </summary>
 internal sealed class ExpiringKey : DoubtAboutChanges
 {
     public override string Name => "expiring-key";
 
-    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence) => change.Row?.Life <= KeyLife.Hours;
+    public override bool Excuses(EffectPart change, Breach breach, Evidence evidence) => change.Row?.Life < KeyLife.Permanent;
 
     // One store of sessions serves many routes.
     public override Breach Refine(Breach breach, Evidence evidence) => breach with { Site = Breach.CauseOf(breach.Difference.Tables) };

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A request may tidy up on the side. For example, a sign-in also runs <c>DELETE FROM sessions WHERE expires &lt; now()</c>. If that fails,
-/// the next sign-in deletes the same rows.
+/// the next sign-in deletes the same rows. Likewise, the next <c>LTRIM</c> shortens a list that has grown too long.
 /// </summary>
 internal sealed class LaterCleanup : DoubtAboutChanges
 {
@@ -14,6 +14,11 @@ internal sealed class LaterCleanup : DoubtAboutChanges
 
     public override bool Excuses(EffectPart change, Breach breach, Evidence evidence)
     {
+        if (OnlyLacksTrim(change.Subject, evidence))
+        {
+            return true;
+        }
+
         if (!change.IsDeletion || evidence.Fault?.Missing.Contains(change) != true)
         {
             return false;
@@ -26,5 +31,20 @@ internal sealed class LaterCleanup : DoubtAboutChanges
         return deletesByAge && isOnTheSide;
     }
 
-    protected override string Condition(Effect excused, Breach breach) => $"a later request deletes the expired rows of {NamesOf(excused)}";
+    protected override string Condition(Effect excused, Breach breach) =>
+        $"a later request deletes the {(excused.Parts[0].Row?.Life is null ? "expired rows" : "oldest elements")} of {NamesOf(excused)}";
+
+    private static bool OnlyLacksTrim(string keys, Evidence evidence)
+    {
+        if (evidence.Fault?.Missing.Parts is not [var removed] || !IsRemovedElement(removed))
+        {
+            return false;
+        }
+
+        bool hasAddedElement = evidence.Committed.Has(part => part.IsInsertion && part.Row!.IsOfSameRow(removed.Row!));
+        bool eachRequestRemovesOne = evidence.Expected.Twice.Where(IsRemovedElement).Parts.Count == 2;
+        return hasAddedElement && eachRequestRemovesOne;
+
+        bool IsRemovedElement(EffectPart part) => part is { IsDeletion: true, Row.Life: not null } && part.Subject == keys;
+    }
 }

@@ -88,7 +88,8 @@ internal sealed class WriteCounter : DoubtAboutChanges
     // the count and a key, and the request reads that count. A count of likes, in contrast, stands in the post to which the like refers.
     private static bool MayLimitRate(EffectPart counter, Expectation expected)
     {
-        ObservedCall? firstWrite = expected.Alone.Calls.FirstOrDefault(TableNames.WritesTable);
+        ObservedCall? firstWrite = expected.Alone.Calls.FirstOrDefault(call =>
+            TableNames.WritesTable(call) || expected.Once.Tables.Any(keys => TableNames.IsWritten(keys, call)));
         Effect purpose = expected.Once.Where(part => part.Subject != counter.Subject);
         if (firstWrite is null || !counter.MayBeMadeBy(firstWrite) || !purpose.HasData)
         {

@@ -11,15 +11,17 @@ namespace SimGraph.Hosting.Requests.Effects;
 /// <summary>Selects the keys of Redis that belong to an effect.</summary>
 internal sealed partial class ComparedKeys
 {
-    private readonly HashSet<string> _steady;
-    private readonly HashSet<string> _sequences = [];
+    private readonly HashSet<string> _recurring;
+    private readonly HashSet<string> _provenSequences = [];
+    private readonly HashSet<string> _rewrittenForDays;
     private readonly HashSet<(string Subject, string Cell)> _numbered = [];
     private readonly Dictionary<string, KeyLife> _data = [];
 
     /// <param name="references">Each request alone, and with a second copy of itself if it has had one.</param>
     public ComparedKeys(IReadOnlyList<(RequestOutcome Once, RequestOutcome? Twice)> references)
     {
-        _steady =
+        // A random name occurs in only one execution, and so is no pattern.
+        _recurring =
         [
             .. references.SelectMany(static one => PatternsOf(one.Once).Union(NamedBy(one.Once))).CountBy(static pattern => pattern)
                 .Where(count => count.Value > 1 || references.Count == 1).Select(static count => count.Key),
@@ -27,7 +29,7 @@ internal sealed partial class ComparedKeys
         RequestOutcome[] all = [.. references.SelectMany(static one => new[] { one.Once, one.Twice }).OfType<RequestOutcome>()];
         var patterns = (
             from reference in references
-            from pattern in PatternsOf(reference.Once).Where(_steady.Contains)
+            from pattern in PatternsOf(reference.Once).Where(_recurring.Contains)
             group new KeyUsage(pattern, reference.Once, reference.Twice) by pattern).ToArray();
         foreach (IGrouping<string, KeyUsage> usages in patterns)
         {
@@ -40,6 +42,7 @@ internal sealed partial class ComparedKeys
 
         // Beside a change that lives longer, a key that expires only assists, as a session or a rate limit does.
         KeyLife longest = Array.Exists(all, KeyUsage.WritesElsewhere) ? KeyLife.Permanent : _data.Values.DefaultIfEmpty().Max();
+        _rewrittenForDays = [.. _data.Keys.Where(pattern => _data[pattern] == KeyLife.Days)];
         _data = _data.Where(pattern => pattern.Value == longest).ToDictionary();
     }
 
@@ -53,12 +56,13 @@ internal sealed partial class ComparedKeys
     /// <summary>Whether a counter in Redis numbers this value. The counter is restored, so the references do not show that.</summary>
     public bool IsNumbered(string subject, Cell cell) => _numbered.Contains((subject, cell.Name));
 
-    /// <summary>Returns the patterns that are left out although they may be data: they never expire, or are the only change.</summary>
+    /// <summary>Returns the patterns that are left out although they may be data: they live long, or are the only change.</summary>
     public IEnumerable<string> UncertainIn(RequestOutcome outcome)
     {
         bool hasEffect = outcome.Effects is not [] || RowsOf(outcome).Any();
-        return outcome.Rows.Where(row => row.Life is not null && AsData(row) is null && !_sequences.Contains(row.Table))
-            .Where(row => !hasEffect || row.Life == KeyLife.Permanent).Select(static row => row.Table).Distinct();
+        return outcome.Rows.Where(row => row.Life is not null && AsData(row) is null && !_provenSequences.Contains(row.Table))
+            .Where(row => !hasEffect || row.Life == KeyLife.Permanent || _rewrittenForDays.Contains(row.Table))
+            .Select(static row => row.Table).Distinct();
     }
 
     private static IEnumerable<string> PatternsOf(RequestOutcome outcome) =>
@@ -81,9 +85,9 @@ internal sealed partial class ComparedKeys
 
     private RowChange? AsData(RowChange row)
     {
-        if (!_steady.Contains(row.Table) && _data.Keys.FirstOrDefault(known => KeyPattern.Covers(known, row.Table)) is { } pattern)
+        if (!_recurring.Contains(row.Table) && _data.Keys.FirstOrDefault(known => KeyPattern.Covers(known, row.Table)) is { } pattern)
         {
-            // A random name has no digit this time.
+            // A random name without a digit gets a pattern of its own, so link:abc is mapped back to link:*.
             ColumnChange[] others = [.. row.Columns.Where(column => column.Name != row.KeyName)];
             bool isNew = row.Kind == RowChangeKind.Inserted;
             row = row with { Table = pattern, Columns = isNew ? [new(row.KeyName, Old: null, row.Table), .. others] : others };
@@ -98,11 +102,12 @@ internal sealed partial class ComparedKeys
     private bool TryAddSequence(string pattern, RequestOutcome[] references)
     {
         IEnumerable<(string, string)>? common = null;
+        bool mayBeChance = true;
         foreach (RequestOutcome outcome in references.Where(static outcome => Statuses.IsSuccess(outcome.Status)))
         {
             if (KeyUsage.CellsOf(outcome.Rows.Where(row => row.Table == pattern)).ToArray() is [{ Old: var old, New: { } number }])
             {
-                // Each number is used once. A second counter that happens to be equal has only the latest one.
+                // A sequence that has grown by n has numbered n values. A second counter that is equal by chance has only one.
                 decimal? taken = Values.NumberOf(number) - Values.NumberOf(old ?? "0");
                 IEnumerable<(string, string)> places =
                     from one in CellsOf(outcome)
@@ -111,11 +116,13 @@ internal sealed partial class ComparedKeys
                     where numbers.Contains(number) && numbers.Count() >= taken
                     select numbers.Key;
                 common = common?.Intersect(places) ?? places;
+                mayBeChance &= number == "1";
             }
         }
 
         (string, string)[] numbered = [.. common ?? []];
         _numbered.UnionWith(numbered);
-        return numbered is not [] && _sequences.Add(pattern);
+        _provenSequences.UnionWith(numbered is [] || mayBeChance ? [] : [pattern]);
+        return numbered is not [];
     }
 }

@@ -79,7 +79,14 @@ internal static class EffectText
         string row = NameOf(part.Row!);
         IEnumerable<string> updates = parts.OrderBy(one => parts.Length > CellsMax && other.Contains(one))
             .Select(one => $"{one.Cells[0].Path} {UpdateOf(one, other)}");
-        return part.IsDeletion ? $"{row} deleted" : parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
+        if (part.IsDeletion)
+        {
+            // Only its value tells an element of a list from the whole key.
+            IEnumerable<Cell> values = part.Cells.Where(cell => part.Row!.Life is not null && cell.Name != part.Row.KeyName);
+            return $"{row}{Of(values, others, secrecy)} deleted";
+        }
+
+        return parts is [_] ? $"{row} {updates.Single()}" : row + Listed(updates);
     }
 
     private static string UpdateOf(EffectPart part, Effect other) =>
@@ -105,8 +112,7 @@ internal static class EffectText
     {
         bool isWholeKey = row.Life is not null && !row.Key.Contains('/', StringComparison.Ordinal);
         return isWholeKey && row.Table.Split('*') is [var start, var end]
-            ? start + KeyOf(row) + end
-            : $"{row.Table} {KeyOf(row)}".TrimEnd();
+            ? Secrets.Hide(start + KeyOf(row) + end) : $"{row.Table} {KeyOf(row)}".TrimEnd();
     }
 
     // The first digits of a GUID may be a time, which many rows share.

@@ -41,8 +41,8 @@ internal sealed class KeyUsage(string pattern, RequestOutcome once, RequestOutco
 
             // A number that grows by one with each write is often the version of cached entries.
             bool mayBeVersion = GrowsByOne && WritesElsewhere(once);
-            bool isCopy = IsCopyIn(once) && (twice is null || IsCopyIn(twice));
-            return (IsRewritten || Only(DataAccessKind.Increment)) && !mayBeVersion && !isCopy;
+            bool mirrorsRow = RepeatsRowValue(once) && (twice is null || RepeatsRowValue(twice));
+            return (IsRewritten || Only(DataAccessKind.Increment)) && !mayBeVersion && !mirrorsRow;
         }
     }
 
@@ -83,7 +83,7 @@ internal sealed class KeyUsage(string pattern, RequestOutcome once, RequestOutco
 
     private bool IsChangedByFirst(RowChange row) => RowsIn(once).Any(first => first.Key == row.Key);
 
-    private bool IsCopyIn(RequestOutcome outcome)
+    private bool RepeatsRowValue(RequestOutcome outcome)
     {
         return ValuesOf(RowsIn(outcome)).Intersect(ValuesOf(outcome.Rows.Where(static row => row.Life is null))).Any();
 

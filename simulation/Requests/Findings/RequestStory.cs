@@ -201,8 +201,8 @@ internal sealed partial class RequestStory
     {
         _ when call.IsOfReplica => "replica",
         CallOwners.Background => "background",
-        _ when _trial.ChecksCache => call.Owner == CallOwners.Other ? "writer" : "reader",
+        _ when _trial.HasWriter => call.Owner == CallOwners.Other ? "writer" : "reader",
         CallOwners.Other => "second",
-        _ => _trial is { Kind: OverlapTrial } or { IsSwap: true } ? "first" : "api",
+        _ => _trial is { Kind: OverlapTrial } or { IsSwap: true } or { PartnerReads: true } ? "first" : "api",
     };
 }

@@ -106,4 +106,6 @@ internal sealed record RequestOutcome(int Status)
 
     /// <summary>Returns the whole minutes since an earlier outcome.</summary>
     public int MinutesSince(RequestOutcome earlier) => (int)((ClockTicks - earlier.ClockTicks) / TimeSpan.TicksPerMinute);
+
+    public bool HasCall(string name) => Calls.Any(call => call.Name == name);
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Outcomes;
 
@@ -40,6 +41,13 @@ internal static class RequestValues
         return Replace(successor, (place, value) =>
             place == successor.SharedKey || (IsDistinctive(value) && value == old) ? key ?? value : value);
     }
+
+    /// <summary>Returns the name by which the application knows a place, such as <c>{tenant}</c> for "path 2".</summary>
+    public static string NameOf(string place, Route route) => place.Split(' ', 2) switch
+    {
+        ["path", var index] => route.Pattern?.Split('/').ElementAtOrDefault(int.Parse(index, CultureInfo.InvariantCulture)) ?? "path",
+        var words => words[^1],
+    };
 
     public static string? At(RequestMessage message, string? place) => Of(message).Find(one => one.Place == place).Value;
 

@@ -37,7 +37,7 @@ internal sealed class Footprint
             }
             else if (IsOpaque(call, namesTables: read.Length + written.Length > 0) || (hasHiddenWrites && call.Writes))
             {
-                all.Add(new Footprint(call, [WholeServer], call.Writes || call.Protocol.HasRows ? [WholeServer] : []));
+                all.Add(new Footprint(call, [WholeServer], call.Writes || call.Protocol.IsSql ? [WholeServer] : []));
             }
             else
             {

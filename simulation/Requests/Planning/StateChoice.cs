@@ -68,7 +68,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
     /// <param name="earlier">The calls of the test's earlier requests.</param>
     public IEnumerable<TrialState> BeyondLimits(IReadOnlyList<ObservedCall> earlier)
     {
-        foreach (ObservedCall query in Usual.Calls.Where(static call => call.Protocol.HasRows).DistinctBy(static call => call.Name))
+        foreach (ObservedCall query in Usual.Calls.Where(static call => call.Protocol.IsSql).DistinctBy(static call => call.Name))
         {
             if (SqlText.LimitOf(query.Text) is not (>= SmallestPage and var limit))
             {

@@ -94,7 +94,7 @@ internal static class TrialList
         return [.. trials.Select(trial => trial with { Partner = partner, ChecksCache = true })];
 
         List<RequestTrial> FailuresOfWriter(MachineFaultKind fault, bool inDatabase) => new TrialSelection(write)
-            .At(CallOwners.Other, new RequestTrial(fault).Kind, call => call.Writes && call.Protocol.HasRows == inDatabase);
+            .At(CallOwners.Other, new RequestTrial(fault).Kind, call => call.Writes && call.Protocol.IsSql == inDatabase);
     }
 
     /// <summary>Lists the trials that only the result of another one can suggest.</summary>

@@ -43,6 +43,7 @@ internal static class TrialScope
     private static string? OrderOf(RequestTrial trial, RequestPlan plan) => trial switch
     {
         { IsSwap: true } => $"{TrialText.PartnerOf(trial, plan)} first",
+        { PartnerReads: true } => "another reader after the cache is filled",
         { Hold: LongHold.Period } => "a call held for a round of the workers",
         { Hold: LongHold.Lease } => "a call held almost until its timeout",
         { Kind: RepetitionTrial } => "a repetition after a lost answer",

@@ -22,8 +22,8 @@ internal static partial class KeyPattern
         List<string> variables = [];
         for (int i = 0; i < segments.Length; i++)
         {
-            // Patterns appear in titles and baselines, which must not have the end of a key such as token:abc.
-            bool isSecret = i > 0 && i == segments.Length - 1 && Secrets.AreMentionedIn(segments[i - 1]);
+            // Patterns appear in titles and baselines, which must not have the secret in a key such as token:abc.
+            bool isSecret = i > 0 && Secrets.AreMentionedIn(segments[i - 1]);
             if (isSecret || Variable.IsMatch(segments[i]))
             {
                 int kept = i == 0 ? Prefix.Match(segments[i]).Length : 0;

@@ -22,9 +22,14 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
     public static string Literal(string? value) => value is null ? "NULL" : $"'{value.Replace("'", "''", StringComparison.Ordinal)}'";
 
     /// <summary>Pairs rows by their primary key, or else by all values. Rows that are in both lists are no change.</summary>
-    public List<RowChange> Compare(IEnumerable<string?[]> before, IEnumerable<string?[]> after)
+    /// <param name="before">The rows that may have changed.</param>
+    /// <param name="after">Those that have taken their place.</param>
+    /// <param name="hadOneRow">Whether the whole table had one row, as one of settings or counters has. That row needs no key.</param>
+    public List<RowChange> Compare(IReadOnlyList<string?[]> before, IReadOnlyList<string?[]> after, bool hadOneRow = false)
     {
-        ILookup<string, string?[]> oldRows = before.ToLookup(IdentityOf), newRows = after.ToLookup(IdentityOf);
+        bool keepsOnlyRow = hadOneRow && !HasKey && (before, after) is ([_], [_]);
+        Func<string?[], string> identityOf = keepsOnlyRow ? static _ => string.Empty : IdentityOf;
+        ILookup<string, string?[]> oldRows = before.ToLookup(identityOf), newRows = after.ToLookup(identityOf);
         List<RowChange> changes = [];
         foreach (string identity in oldRows.Concat(newRows).Select(static rows => rows.Key).Distinct().Order(StringComparer.Ordinal))
         {

@@ -35,7 +35,7 @@ internal sealed class FallbackValue : RequestRule
             return new Breach(Harm.StoredDefault, fault.HandlerWrites);
         }
 
-        bool isQueryOfDatabase = call.Protocol.HasRows && evidence.Once.IsEmpty;
+        bool isQueryOfDatabase = call.Protocol.IsSql && evidence.Once.IsEmpty;
         bool isRepeated = evidence.CallsAfterFault.Any(later => later.Name == call.Name);
         if (!isQueryOfDatabase || isRepeated || evidence.Answer != AnswerKind.OtherData)
         {

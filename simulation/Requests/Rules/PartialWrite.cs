@@ -22,7 +22,8 @@ internal sealed class PartialWrite : RequestRule
 
     public override IReadOnlyList<Doubt> Doubts { get; } =
     [
-        new LogTable(), .. SharedDoubts.OfRemains, new ClientRepeats(), new WriteCounter(), new OptionalTimestamp(), new LaterCleanup(),
+        new LogTable(), .. SharedDoubts.OfRemains, new ClientRepeats(), new WriteCounter(),
+        new SkippedNumber(), new OptionalTimestamp(), new LaterCleanup(),
         new LookupCall(),
     ];
 

@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 internal static class RequestRules
 {
     private static readonly RequestRule OfReplicas = new SingleInstance();
-    private static readonly RequestRule OfCaches = new StaleRead();
+    private static readonly RequestRule OfCaches = new StaleRead(), OfCacheKeys = new IncompleteCacheKey();
     private static readonly RequestRule OfFurtherRequests = new WorkerEnds();
 
     private static readonly RequestRule[] OfUndisturbed = [new SkippedRows(), new ExpiredToken(), new TimeDependence(), new EarlyRequest()];
@@ -48,7 +48,8 @@ internal static class RequestRules
         new WrongStatus(),
     ];
 
-    public static IReadOnlyList<RequestRule> All { get; } = [.. OfOneHost, .. OfUndisturbed, OfReplicas, OfCaches, OfFurtherRequests];
+    public static IReadOnlyList<RequestRule> All { get; } =
+        [.. OfOneHost, .. OfUndisturbed, OfReplicas, OfCaches, OfCacheKeys, OfFurtherRequests];
 
     /// <summary>The doubts of all rules, sorted by name.</summary>
     public static IReadOnlyList<Doubt> Doubts { get; } =
@@ -67,7 +68,7 @@ internal static class RequestRules
         // The second request of such a trial changes the data on purpose, so only the answers can be judged.
         if (evidence.Trial.Trial.ChecksCache)
         {
-            return Apply(OfCaches, evidence);
+            return Apply(evidence.Trial.Trial.PartnerReads ? OfCacheKeys : OfCaches, evidence);
         }
 
         // The same trial without further requests is judged by all other rules.

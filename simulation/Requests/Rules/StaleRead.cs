@@ -1,7 +1,5 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
@@ -43,12 +41,9 @@ internal sealed class StaleRead : RequestRule
         return new Breach
         {
             Repair = readsBeforeCommit ? RepairOfOrder : null,
-            Observation = $"The next answer is {Describe(cache.Next, cache.Fresh)}. "
-                + $"With empty caches, it is {Describe(cache.Fresh, cache.Next)}.{sliding}",
+            Observation = $"The next answer is {cache.Describe(cache.Next, cache.Fresh)}. "
+                + $"With empty caches, it is {cache.Describe(cache.Fresh, cache.Next)}.{sliding}",
             SharedCause = $"{Name} {evidence.Expected.Plan.Route}",
         };
-
-        string Describe(RequestOutcome one, RequestOutcome other) =>
-            $"{one.Status}{EffectText.Of(cache.OnlyIn(one, other), cache.OnlyIn(other, one))}";
     }
 }

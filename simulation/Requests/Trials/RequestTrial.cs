@@ -74,8 +74,16 @@ internal sealed record RequestTrial
     /// <summary>Whether a second host receives the second request. Without such a request, it starts while the call is held.</summary>
     public bool UsesReplica { get; init; }
 
-    /// <summary>Whether the request is a query that is sent again afterwards, with and without its cache.</summary>
+    /// <summary>Whether the request is sent again afterwards, with and without its cache.</summary>
     public bool ChecksCache { get; init; }
+
+    /// <summary>
+    /// With <see cref="ChecksCache"/>: the partner is no writer, but another reader. It is then the one that is sent again.
+    /// </summary>
+    public bool PartnerReads { get; init; }
+
+    /// <summary>Whether its actors are a reader of a cache and a writer of its rows.</summary>
+    public bool HasWriter => ChecksCache && !PartnerReads;
 
     /// <summary>Which of the <see cref="CallOwners"/> makes the call.</summary>
     public int Owner => IsBackground ? CallOwners.Background : IsOfPartner ? CallOwners.Other : CallOwners.Request;

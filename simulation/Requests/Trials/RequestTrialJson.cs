@@ -27,6 +27,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             Part = recorded.Part,
             FurtherRequest = recorded.FurtherRequest,
             ChecksCache = recorded.ChecksCache,
+            PartnerReads = recorded.PartnerReads,
             SecondSwitch = recorded.SecondSwitch,
             Hold = recorded.Hold,
             Timeout = recorded.Timeout,
@@ -48,6 +49,7 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
             Part = value.Part,
             FurtherRequest = value.FurtherRequest,
             ChecksCache = value.ChecksCache,
+            PartnerReads = value.PartnerReads,
             SecondSwitch = value.SecondSwitch,
             Hold = value.Hold,
             Timeout = value.Timeout,
@@ -83,6 +85,9 @@ internal sealed class RequestTrialJson : JsonConverter<RequestTrial>
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool ChecksCache { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool PartnerReads { get; init; }
 
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsOfPartner { get; init; }

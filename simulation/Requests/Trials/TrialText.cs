@@ -27,6 +27,7 @@ internal static class TrialText
         {
             { IsProbe: true } or { State.Kind: StateKind.BeforeStart } => ConditionOf(trial.State!),
             { IsSwap: true } => $"it arrives before {partner}",
+            { PartnerReads: true } => $"{partner} follows it",
             { ChecksCache: true, UsesReplica: true } => $"{plain} on a second replica",
             { UsesReplica: true } => "a second replica runs",
             { IsOfPartner: true, Kind: CallFailureTrial } => $"a call of {partner} fails",

@@ -28,10 +28,10 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private bool HasOther => Outcome.OtherStatus is not null || Outcome.Calls.Any(static call => call.Owner == CallOwners.Other);
 
-    private Lane First => new(finding.Trial.ChecksCache ? "reader" : HasOther ? "first request" : "request", LaneRole.Host);
+    private Lane First => new(finding.Trial.HasWriter ? "reader" : HasOther ? "first request" : "request", LaneRole.Host);
 
     private Lane Second =>
-        new(finding.Trial.ChecksCache ? "writer" : "second request", finding.Trial.UsesReplica ? LaneRole.Replica : LaneRole.Host);
+        new(finding.Trial.HasWriter ? "writer" : "second request", finding.Trial.UsesReplica ? LaneRole.Replica : LaneRole.Host);
 
     public List<SequenceStep> Steps()
     {
@@ -60,7 +60,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         List<SequenceStep> steps =
             [.. _story.State is { } state ? new SequenceStep[] { new(state) } : [], .. _rows.Select(static row => row.Step)];
         steps.AddRange(finding.Verdict.Rows is null || HasOther ? [] : MissingWrites());
-        return (finding.Verdict.Rule.ShowsRetry || finding.Trial.ChecksCache) && finding.Result.Second is { } next
+        return (finding.Verdict.Rule.ShowsRetry || finding.Trial.HasWriter) && finding.Result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 

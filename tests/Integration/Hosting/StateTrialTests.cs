@@ -10,8 +10,7 @@ public sealed class StateTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =
     [
-        "GET /faulty/price single-instance one-instance",
-        "GET /faulty/price stale-read",
+        "GET /faulty/greeting/{language} incomplete-cache-key tolerated-answer",
         "GET /faulty/profile crossed-answers",
         "GET /faulty/token expired-token renewed-on-refusal",
         "IHost.StartAsync duplicate-row one-instance",
@@ -22,6 +21,8 @@ public sealed class StateTrialTests(PatchingFixture fixture)
         "POST /faulty/lease lost-update short-calls",
         "POST /faulty/placed/{key} early-request ordered-clients",
         "POST /faulty/purge skipped-rows",
+        "POST /faulty/quote single-instance one-instance",
+        "POST /faulty/quote stale-read",
         "POST /faulty/seat exceeded-limit",
         "POST /faulty/upload single-instance one-instance",
         "POST /faulty/withdrawal exceeded-limit edited-rows",

@@ -56,7 +56,13 @@ public sealed class DoubtTests
         ["expiring-key"] = new(
             "the keys k only hold temporary state that may be inexact",
             (ComparedKeysTests.Request("Read Replace", "k!Hours:v=9>8", "k!Hours:v=9>7"), Overlap("200/200 k!Hours:v=9>8")),
-            (ComparedKeysTests.Request("Read Replace", "k!Days:v=9>8", "k!Days:v=9>7"), Overlap("200/200 k!Days:v=9>8"))),
+            (ComparedKeysTests.Request("Read Replace", "k!Permanent:v=9>8", "k!Permanent:v=9>7"), Overlap("200/200 k!Permanent:v=9>8"))),
+        ["skipped-number"] = new(
+            "ids.last may skip a number",
+            (new("200 ids#1:last=6>7 +t:n=7") { Twice = "200 ids#1:last=6>8 +t:n=7 +t:n=8" },
+                Trial("500 ids#1:last=6>7", "200 ids#1:last=6>8 +t:n=8")),
+            (new("200 ids#1:last=6>5 +t:n=5") { Twice = "200 ids#1:last=6>4 +t:n=5 +t:n=4" },
+                Trial("500 ids#1:last=6>5", "200 ids#1:last=6>4 +t:n=4"))),
         ["failure-record"] = new(
             "all readers ignore rows that are left in this state",
             (new("200 +pays:state=ok"), Trial("500 +pays:state=new", "200 +pays:state=new +pays:state=ok")),

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Tests.Requests.Judging;
@@ -17,6 +18,7 @@ public sealed class ComparedKeysTests
     [InlineData("Shopabcdefab-0000-0000-0000-000000000001", "Shop*", "abcdefab-0000-0000-0000-000000000001")]
     [InlineData("user:ada@example.org", "user:*", "ada@example.org")]
     [InlineData("token:abcdef", "token:*", "abcdef")]
+    [InlineData("apikeys:abcdef:uses", "apikeys:*:uses", "abcdef")]
     [InlineData("queue:mail", "queue:mail", "")]
     public void The_identifiers_in_a_key_name_its_row(string key, string pattern, string row) =>
         Assert.Equal((pattern, row), KeyPattern.Split(key));
@@ -41,6 +43,24 @@ public sealed class ComparedKeysTests
     [InlineData("a rate limit", "Read Replace", "k!Brief:v=1>2", "k!Brief:v=1>3")]
     public void Keys_that_only_assist_do_not(string design, string calls, string once, string twice) =>
         Assert.False(Request(calls, once, twice).Judge.Expected.Once.Tables.Contains("k"), design);
+
+    [Theory]
+    [InlineData("Read Replace SQL", $"{One} k!Days:v=90>60", $"{Two} k!Days:v=90>30")]
+    [InlineData("Increment SQL", "+k!Permanent:v=1 +votes:poll=1", "+k!Permanent:v=1 +votes:poll=1")]
+    public void A_key_that_may_be_data_is_not_left_out_silently(string calls, string once, string twice)
+    {
+        Expectation expected = Request(calls, once, twice).Judge.Expected;
+
+        Assert.Equal(["k"], expected.Reader.ComparedKeys.UncertainIn(expected.Alone));
+    }
+
+    [Fact]
+    public void The_next_request_may_trim_a_list()
+    {
+        const string Push = "+k!Permanent:v=d", Once = $"{Push} -k!Permanent:v=a>", Twice = $"{Once} {Push} -k!Permanent:v=b>";
+
+        Assert.Equal("partial-write? later-cleanup", Request("Append Other", Once, Twice).VerdictOf(Trial($"500 {Push}", $"200 {Twice}")));
+    }
 
     [Fact]
     public void A_lock_that_remains_is_no_partial_write()

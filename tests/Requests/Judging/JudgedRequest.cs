@@ -105,7 +105,7 @@ internal sealed record JudgedRequest(string Once)
 
     public static ObservedCall Call(string name, ServerRole kind = ServerRole.Database, int owner = CallOwners.Request) => new(name, name)
     {
-        Protocol = new("server", kind) { HasRows = kind == ServerRole.Database },
+        Protocol = new("server", kind) { IsSql = kind == ServerRole.Database },
         Owner = owner,
         Writes = name.Split(' ')[0] is not ("GET" or "SELECT"),
         Removes = name.StartsWith("DEL ", StringComparison.Ordinal),

@@ -5,6 +5,16 @@ namespace SimGraph.Tests.Requests.Rows;
 
 public sealed class TableLayoutTests
 {
+    [Theory]
+    [InlineData(true, "Updated")]
+    [InlineData(false, "Deleted Inserted")]
+    public void A_row_without_a_key_is_recognized_if_it_is_the_only_one(bool hadOneRow, string kinds)
+    {
+        var layout = new TableLayout("counter", "counter", IsReferenced: false) { Columns = { new("value", IsKey: false) } };
+
+        Assert.Equal(kinds, string.Join(' ', layout.Compare([["1"]], [["2"]], hadOneRow).Select(static row => row.Kind)));
+    }
+
     [Fact]
     public void Rows_are_paired_by_their_key()
     {

@@ -15,6 +15,7 @@ public sealed class RuleTests
 {
     private const string One = "stock#1:count=50>49", Two = "stock#1:count=50>48", Order = $"{One} +orders:sum=30";
     private const string Shipped = "orders#1:state=open>shipped";
+    private const string OwnQuery = "SELECT FROM users WHERE id = 1";
 
     private static readonly ObservedCall Claim = Call("UPDATE jobs SET state", owner: CallOwners.Background) with { Worker = "Worker" };
     private static readonly ObservedCall Finish = Claim with { Name = "UPDATE jobs SET done", Statements = ["UPDATE jobs SET done"] };
@@ -68,6 +69,7 @@ public sealed class RuleTests
         ["volatile-work"] = new(Job, Trial("200", kind: new CrashTrial()), Trial(Job.Once, kind: new CrashTrial())),
         ["single-instance"] = new(Sale, OnReplica($"200/200 {One}"), OnReplica($"200/200 {Two}")),
         ["stale-read"] = new(new("200 ~10"), CachedRead(next: "10"), CachedRead(next: "12")),
+        ["incomplete-cache-key"] = new(Profile, ReadByOtherUser("SELECT FROM users WHERE id = 2"), ReadByOtherUser(OwnQuery)),
         ["exceeded-limit"] = new(LastItem, AtBoundary(Oversold), AtBoundary("409/200 stock#1:count=1>0")),
         ["missed-job"] = new(Mailing, Held(LongHold.Period, "200/200 +jobs +jobs /mails"), Held(LongHold.Period, $"200/200 {Both}")),
         ["crossed-answers"] = new(
@@ -114,6 +116,18 @@ public sealed class RuleTests
         Assert.Contains("If-Match", request.Judge.Judge(Overlap("200/200 /blob:4"))!.Repair, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("10", "stale-read")]
+    [InlineData("12", "sound")]
+    public void A_command_is_stale_only_if_the_old_cache_keeps_its_answer(string afterwards, string verdict) => Assert.Equal(
+        verdict, new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { Control = Trial($"200 ~{afterwards}").First }));
+
+    [Theory]
+    [InlineData(1, "sound")]
+    [InlineData(2, "skipped-rows")]
+    public void Less_than_a_full_page_counts_only_if_the_request_asks_for_another(int pages, string verdict) =>
+        Assert.Equal(verdict, Purge.VerdictOf(WithCopies("200 -files#1 +files#3 +files#4", pages)));
+
     private static TrialResult Restart(string outcome) => Trial(outcome, kind: new RestartTrial());
 
     private static TrialResult Redelivery(string outcome) => At(Trial(outcome, kind: new RedeliveryTrial()), Deliver, Deliver, Deliver);
@@ -139,6 +153,19 @@ public sealed class RuleTests
     private static TrialResult CachedRead(string next) =>
         Then(ReadAfterWrite("200 ~10", $"200 ~{next}"), $"200 ~{next}")
             with { Fresh = Trial("200 ~12").First };
+
+    private static TrialResult ReadByOtherUser(string query)
+    {
+        TrialResult trial = ReadAfterWrite("200 ~ann", "200 ~ann");
+        RequestOutcome fresh = Trial("200 ~bob").First;
+        return trial with
+        {
+            Trial = trial.Trial with { PartnerReads = true },
+            First = trial.First with { Calls = [Call(OwnQuery)] },
+            Cold = fresh with { Calls = [Call(query, owner: CallOwners.Other)] },
+            Fresh = fresh,
+        };
+    }
 
     private sealed record Example(JudgedRequest Request, TrialResult Faulty, TrialResult Sound)
     {

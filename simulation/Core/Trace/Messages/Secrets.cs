@@ -15,7 +15,7 @@ internal static partial class Secrets
 
     private const string Name = @"(?:(?:pass(?:word|wd|phrase|code)|secret|credential)[\w-]{0,16}|pwd(?!=/)|" + Token
         + @"|(?:api|access|private|account|subscription|functions|signing|master|encryption|hmac|license|security|(?:jwt|auth)[a-z]{0,8})"
-        + @"[_:.-]{0,2}key|signature|session[_-]?id|requirepass|masterauth)";
+        + @"[_:.-]{0,2}keys?|signature|session[_-]?id|requirepass|masterauth)";
 
     // Most other keys identify data. In text, they are hidden only if their value looks generated.
     private const string OtherKey = @"(?<!(?:idempotency|partition|routing|cache|primary|foreign|sort|row|lock|public)[_:.-]{0,2})key";
@@ -34,7 +34,7 @@ internal static partial class Secrets
     private const string Header = "(?:authorization|cookie)" + Assignment + "(?<secret>" + Hidden + "|" + Quoted
         + @"|(?:=""[^""\r\n]*""|[^\r\n""'])+)";
 
-    private const string Key = "(?<=[?&_:])" + OtherKey + "=" + Generated + "(?<secret>" + Word + ")";
+    private const string Key = "(?:(?<=[?&_:])" + OtherKey + "=|sessions?:)" + Generated + "(?<secret>" + Word + ")";
     private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;
     private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}?" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
         + Quoted + "|" + Word + ")";

@@ -25,7 +25,7 @@ internal sealed class RoundTrip
     public bool FollowsOthers { get; set; }
 
     /// <summary>Whether it is SQL from which trials may be listed, and so far allows no transient error.</summary>
-    public bool MayNeedRefusal => Call is { IsLogged: true, Fault: null, Call.Protocol.HasRows: true }
+    public bool MayNeedRefusal => Call is { IsLogged: true, Fault: null, Call.Protocol.IsSql: true }
         && !Call.Call.Faults.Contains(MachineFaultKind.TransientError);
 
     /// <summary>See <see cref="Conversation.DependsOnRefusal"/>.</summary>

@@ -20,7 +20,7 @@ public sealed class Faulty() : Cases("faulty")
     public Task Upload() => SendAsync("upload", "POST upload");
 
     [Fact]
-    public Task Price() => SendAsync("price", "GET price", "POST price");
+    public Task Price() => SendAsync("price", "POST quote", "POST price");
 }
 
 public sealed class Sound() : Cases("sound");
@@ -59,6 +59,9 @@ public abstract class Cases(string variant)
 
     [Fact]
     public Task Order() => SendAsync("order", "POST placed/a17", "POST paid/a17");
+
+    [Fact]
+    public Task Greeting() => SendAsync("greeting", "GET greeting/en ann", "GET greeting/en bob");
 
     [Fact]
     public Task Refund() => SendAsync("refund", "PUT refund");

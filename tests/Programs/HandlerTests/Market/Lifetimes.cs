@@ -41,7 +41,7 @@ public static class Lifetimes
             }
         });
 
-        routes.MapGet("/price", static (IMemoryCache cache) => cache.GetOrCreate("price", static entry =>
+        routes.MapPost("/quote", static (IMemoryCache cache) => cache.GetOrCreate("price", static entry =>
         {
             entry.SlidingExpiration = TimeSpan.FromMinutes(50);
             return Db.Number("SELECT amount FROM prices");

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Market;
 
@@ -25,6 +26,9 @@ public static class Orders
             Db.Run("SELECT name FROM roles");
             return isSound ? user : Volatile.Read(ref current);
         });
+
+        routes.MapGet("/greeting/{language}", (string language, [FromHeader] string user, IMemoryCache cache) =>
+            cache.GetOrCreate(isSound ? $"{language} {user}" : user, _ => Db.Run($"SELECT '{language} {user}' FROM prices")));
 
         routes.MapPost("/placed/{key}", static (string key) => { Db.Run($"INSERT OR IGNORE INTO orders VALUES ('{key}', 'open')"); });
         routes.MapPost("/paid/{key}", (string key) =>

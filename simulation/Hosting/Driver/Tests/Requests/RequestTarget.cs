@@ -20,7 +20,7 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
         new(WithoutAssistingKeys(Request.Calls).SelectMany(TableNames.WrittenBy), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether it writes through a function, whose tables no statement names.</summary>
-    public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.HasRows);
+    public bool WritesUnknownTables => WrittenTables.Count == 0 && Request.Calls.Any(static call => call.Writes && call.Protocol.IsSql);
 
     /// <summary>Its distinct calls. One that a loop repeats counts twice, because a fault can occur between the two.</summary>
     public (string Call, bool IsRepeated)[] Shape { get; } =

@@ -61,6 +61,10 @@ internal sealed class RequestTargets
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables
             orderby other.Test != target.Test, !sharesTable, other.Test.Class != target.Test.Class
             select other;
+
+        // A PUT that the test has already sent changes nothing if it is sent again, so a later one of its route is better.
+        candidates = candidates.GroupBy(static other => other.Request.Route).SelectMany(route => route.OrderByDescending(other =>
+            other.Test == target.Test && other.Request.Number > target.Request.Number && other.Request.Message!.Method == "PUT"));
         return new PartnerChoice([.. candidates]) { Related = [.. RelatedRequests.Of(target, _successful)] };
     }
 

@@ -40,7 +40,7 @@ internal sealed class CallSurvey(SystemMachines machines, CallInjector injector)
         bool isOfWorkload = call.Protocol.Role == ServerRole.Service && machines.ServiceOf(running.Client).Name == machines.System.Workload;
 
         // The values of a statement select rows, but a path or a key may select an operation.
-        string text = call.Protocol.HasRows ? call.Name : call.Text;
+        string text = call.Protocol.IsSql ? call.Name : call.Text;
         return new ListedCall(running.Client.Name, running.Server!.Name, running.Connection, running.Client.World.Scheduler.Steps)
         {
             Text = running.IsDecoded ? text : null,

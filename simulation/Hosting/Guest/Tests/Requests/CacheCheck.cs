@@ -12,7 +12,7 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
-/// <summary>After a trial with a query and a write, reads again: with the cache, without it, and while time passes.</summary>
+/// <summary>After a trial with a cached load and a partner, reads again: with the cache, without it, and while time passes.</summary>
 internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
     // With a pause of a minute, these reads cover more than a day.
@@ -26,22 +26,27 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
 
     private readonly int _databases = run.Rows.Databases;
 
+    private int Reader => trial.PartnerReads ? CallOwners.Other : CallOwners.Request;
+
     /// <summary>Returns the calls with which a request has loaded rows.</summary>
     public static ObservedCall[] LoadsOf(RequestOutcome outcome) =>
-        [.. outcome.Calls.Where(static call => call is { Owner: not CallOwners.Background, Protocol.HasRows: true })];
+        [.. outcome.Calls.Where(static call => call is { Owner: not CallOwners.Background, Protocol.IsSql: true })];
 
     public TrialResult Complete(TrialResult result)
     {
-        RequestOutcome next = copies.Retry(trial, CallOwners.Request);
+        RequestOutcome next = copies.Retry(trial, Reader);
         result = result with { Second = next };
         int loads = LoadsOf(result.First).Count(static call => call.Owner == CallOwners.Request);
-        if (LoadsOf(next).Length >= loads || !Statuses.IsSuccess(next.Status) || ReadFresh(next) is not { } fresh)
+        if (LoadsOf(next).Length >= loads || !Statuses.IsSuccess(next.Status) || ReadFresh(next) is not var (cold, fresh))
         {
             return result;
         }
 
+        // A command changes data, so its later answers may differ without any cache.
+        result = result with { Cold = cold, Control = run.Plan.IsQuery ? null : copies.Complete(trial, Reader) };
+
         // Screening leaves the wait to the run that confirms it.
-        if (run.Plan.Trial is null || trial.UsesReplica)
+        if (run.Plan.Trial is null || trial.UsesReplica || trial.PartnerReads)
         {
             return result with { Fresh = fresh };
         }
@@ -83,14 +88,18 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
     }
 
     // The second answer comes from the new cache, and so has the same form as that of the old one.
-    private RequestOutcome? ReadFresh(RequestOutcome next)
+    private (RequestOutcome Cold, RequestOutcome Warm)? ReadFresh(RequestOutcome next)
     {
         WatchedConnection[] all = [.. run.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
         WatchedConnection[] caches = Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
         Array.ForEach(caches, Swap);
 
         // Screening tries only the caches that it can restore, and those need no new host.
-        var reader = new RequestTrial(Reference.Once) { UsesReplica = run.Plan.Trial is not null };
+        var reader = new RequestTrial(Reference.Once)
+        {
+            UsesReplica = run.Plan.Trial is not null,
+            Partner = trial.PartnerReads ? trial.Partner : null,
+        };
         if (reader.UsesReplica)
         {
             run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
@@ -106,15 +115,16 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
         bool isFresh = trial.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
         bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
         run.HostGap = isValid ? run.HostGap : RequestGaps.CacheNotChecked;
-        return isValid ? warm : null;
+        return isValid ? (cold, warm) : null;
     }
 
     private static bool Keeps(RequestOutcome after, RequestOutcome before, RequestOutcome load)
     {
         return Read(after).SequenceEqual(Read(before));
 
-        IEnumerable<string> Read(RequestOutcome outcome) =>
-            outcome.Rows.Where(row => LoadsOf(load).Any(call => TableNames.IsRead(row.Table, call))).Select(RecordCodec.Encode);
+        IEnumerable<string> Read(RequestOutcome outcome) => outcome.Rows
+            .Where(row => LoadsOf(load).Any(call => TableNames.IsRead(row.Table, call)))
+            .Where(row => !LoadsOf(before).Any(call => TableNames.IsWritten(row.Table, call))).Select(RecordCodec.Encode);
     }
 
     private void Swap(WatchedConnection cache)

@@ -106,7 +106,7 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
     }
 
     private static bool ContinuesTransaction(RequestOutcome outcome) =>
-        outcome.Calls.FirstOrDefault(static call => call is { Owner: CallOwners.Request, Protocol.HasRows: true })
+        outcome.Calls.FirstOrDefault(static call => call is { Owner: CallOwners.Request, Protocol.IsSql: true })
             is { IsInTransaction: true };
 
     private IEnumerable<int> Candidates() => Enumerable.Range(0, run.Plan.Partners.Count).TakeWhile(_ => !trials.IsDamaged);
@@ -124,11 +124,7 @@ internal sealed class ReferenceRuns(RequestRun run, RestoredTrials trials, Reque
         Expectation expected = Expected;
         foreach (string[] keys in Caller.Unsimulated(() => FreshKeys.Guess(request, expected)).TakeWhile(_ => !trials.IsDamaged))
         {
-            var sequence = new RequestTrial(Reference.Sequence);
-            run.Calls.Begin();
-            copies.SendCopy([], 0);
-            RequestOutcome both = copies.Observe(sequence, copies.SendCopy(keys, number: 1), otherStatus: null, step: 0, earlierCalls: 0);
-            trials.CleanUp(new TrialResult(sequence, both));
+            RequestOutcome both = trials.TryFreshCopy(keys);
             if (both.Status == Alone.Status && Caller.Unsimulated(() => FreshKeys.InsertsAgain(expected.Reader.Read(both), expected)))
             {
                 run.FreshCopy = RequestMessage.FreshCopyOf(run.Plan.Route, keys);

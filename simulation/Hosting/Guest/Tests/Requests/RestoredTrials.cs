@@ -35,6 +35,18 @@ internal sealed class RestoredTrials(RequestRun run, CopyTrials trials, RequestC
         return Try(new RequestTrial(kind) { Partner = partner });
     }
 
+    /// <summary>Sends the request, and then a copy with fresh values at some places. Returns the outcome of that copy.</summary>
+    public RequestOutcome TryFreshCopy(IReadOnlyList<string> places)
+    {
+        var sequence = new RequestTrial(Reference.Sequence);
+        run.Calls.Begin();
+        copies.SendCopy([], 0);
+        int earlierCalls = run.Calls.Count;
+        RequestOutcome both = copies.Observe(sequence, copies.SendCopy(places, number: 1), otherStatus: null, step: 0, earlierCalls);
+        CleanUp(new TrialResult(sequence, both));
+        return both;
+    }
+
     public TrialResult Try(RequestTrial trial)
     {
         TrialResult result = trials.Execute(trial);

@@ -58,7 +58,10 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
         if (!run.Plan.OmitsTrials)
         {
-            PlanCacheTrials(selection.Usual);
+            var cached = new CachedLoads(run, _restored, copies, selection.Usual);
+            cached.FindTrials();
+            Plan(() => cached.Restorable);
+            LeaveToOwnRuns(() => cached.Lasting);
             TryRemaining(selection);
         }
     }
@@ -181,48 +184,11 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         Plan(() => [.. list, .. TrialList.WithStartingHost(selection, restart.First), .. rest]);
     }
 
-    private void PlanCacheTrials(RequestOutcome cold)
-    {
-        TrialResult sequence = run.References.FindLast(static one => one.Trial is { Partner: null, Kind: Reference })!;
-        ObservedCall[] cached = Caller.Unsimulated(() =>
-            Array.FindAll(CacheCheck.LoadsOf(cold), call => TableNames.ReadBy(call).Any() && !Has(sequence.Outcomes()[^1], call)));
-        if (run.Plan is not { IsQuery: true, State: null } || cached is [] || cold.Rows is not [])
-        {
-            return;
-        }
-
-        int found = 0;
-        foreach (int index in Enumerable.Range(0, run.Plan.Partners.Count).Where(index => run.Plan.RoleOf(index) == PartnerRole.Writer))
-        {
-            RequestOutcome? write = _restored.IsDamaged ? null : _restored.TryReference(Reference.PartnerFirst, index).First;
-            ObservedCall? load =
-                Caller.Unsimulated(() => Array.Find(cached, call => write?.Rows.Any(row => TableNames.IsRead(row.Table, call)) == true));
-            if (load is null || !CheckLimits.CachePartners.Allows(++found, run.Gaps.Add))
-            {
-                continue;
-            }
-
-            // Keys in Redis are restored with the rows, but a cache in the memory of the host stays filled.
-            if (Has(sequence.First, load))
-            {
-                Plan(() => TrialList.OfCache(cold, load, write!, index));
-            }
-            else
-            {
-                LeaveToOwnRuns(() => TrialList.OfCache(cold, load, write!, index));
-            }
-        }
-
-        run.HostGap = found == 0 ? RequestGaps.CacheNotChecked : null;
-    }
-
-    private static bool Has(RequestOutcome outcome, ObservedCall call) => outcome.Calls.Any(again => again.Name == call.Name);
-
     // A document store creates its tables at their first use. Each fault of those calls would need a run of its own.
     private RequestOutcome WithoutSetUp(RequestOutcome first)
     {
         RequestOutcome later = run.References.ElementAtOrDefault(1)?.First ?? first;
-        bool IsLasting(ObservedCall call) => Has(later, call) || !TableNames.ConcernsSchema(call);
+        bool IsLasting(ObservedCall call) => later.HasCall(call.Name) || !TableNames.ConcernsSchema(call);
         return first with { Calls = Caller.Unsimulated(() => first.Calls.Where(IsLasting).ToArray()) };
     }
 }

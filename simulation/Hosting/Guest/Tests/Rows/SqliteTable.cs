@@ -52,7 +52,7 @@ internal sealed class SqliteTable(SqliteSession session, TableLayout layout, boo
         }
     }
 
-    public List<RowChange> Changes() => layout.Compare(_before.Select(ValuesOf), _after.Select(ValuesOf));
+    public List<RowChange> Changes() => layout.Compare(_before.ConvertAll(ValuesOf), _after.ConvertAll(ValuesOf), _markedCount == 1);
 
     public void Undo()
     {

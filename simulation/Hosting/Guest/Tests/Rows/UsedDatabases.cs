@@ -55,7 +55,7 @@ internal sealed class UsedDatabases(
     /// <summary>Returns the servers to which logged calls have written, although none of their databases has been found.</summary>
     public string[] UnmarkedServers() =>
     [
-        .. calls.Calls.Where(static call => call is { Protocol.HasRows: true, Writes: true, IsError: false })
+        .. calls.Calls.Where(static call => call is { Protocol.IsSql: true, Writes: true, IsError: false })
             .Where(call => call.Protocol != CallProtocol.InMemory && !IsKnown(call)).Select(static call => call.Server),
     ];
 

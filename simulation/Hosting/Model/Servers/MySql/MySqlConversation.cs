@@ -17,7 +17,7 @@ internal sealed class MySqlConversation : Conversation
     // The server answers each of the commands that have replaced a refused one.
     private int _replacements;
 
-    public static CallProtocol Traits { get; } = new("MySQL", ServerRole.Database) { HasRows = true };
+    public static CallProtocol Traits { get; } = new("MySQL", ServerRole.Database) { IsSql = true };
 
     public override CallProtocol Protocol => Traits;
 

@@ -65,7 +65,8 @@ internal sealed class MySqlTable(TableLayout layout) : IMarkedTable<MySqlTable>
         return true;
     }
 
-    public List<RowChange> Changes() => layout.Compare(Surplus(_marked, _present), Surplus(_present, _marked));
+    public List<RowChange> Changes() => layout.Compare(
+        [.. Surplus(_marked, _present)], [.. Surplus(_present, _marked)], hadOneRow: _marked.Sum(static block => block.Rows.Count) == 1);
 
     public string Undo() => string.Concat([
         .. Surplus(_present, _marked).Select(row => $"delete from {layout.Sql} where {ConditionOf(row)} limit 1;"),

@@ -26,7 +26,7 @@ internal sealed class PostgresConversation : Conversation
     // The COPY whose data the server awaits.
     private Statement? _copy;
 
-    public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { HasRows = true };
+    public static CallProtocol Traits { get; } = new("PostgreSQL", ServerRole.Database) { IsSql = true };
 
     /// <summary>Is called when prepared statements are forgotten.</summary>
     public Action<CoverageGap> NoteGap { get; init; } = NotedGaps.Add;

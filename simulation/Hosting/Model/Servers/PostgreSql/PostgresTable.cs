@@ -36,7 +36,9 @@ internal sealed class PostgresTable(string id, string file, TableLayout layout) 
 
     /// <summary>Compares the partitions of one table together, because an update can move a row between them.</summary>
     public static List<RowChange> Compare(IEnumerable<PostgresTable> partitions) => partitions.First().Layout.Compare(
-        partitions.SelectMany(static one => one.Before).Select(ValuesOf), partitions.SelectMany(static one => one.After).Select(ValuesOf));
+        [.. partitions.SelectMany(static one => one.Before).Select(ValuesOf)],
+        [.. partitions.SelectMany(static one => one.After).Select(ValuesOf)],
+        hadOneRow: partitions.ToArray() is [{ Copy: [_] }]);
 
     public bool TryContinue(PostgresTable earlier)
     {

@@ -10,7 +10,7 @@ internal sealed class RedisRows(IDatabaseServer server, DatabaseLogin login) : I
     // The clock advances while the server reads its keys.
     private const int ToleranceMilliseconds = 50;
 
-    // The application may remember that it has created a group of consumers, as it may for a new table.
+    // A stream with groups of consumers is only emptied, because the application may not create them again.
     private const string RemoveStream = """
         if #redis.call('XINFO', 'GROUPS', KEYS[1]) > 0 then return redis.call('XTRIM', KEYS[1], 'MAXLEN', 0) end
         return redis.call('DEL', KEYS[1])

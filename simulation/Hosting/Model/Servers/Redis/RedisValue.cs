@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Unicode;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Simulation.Trace.Messages;
 using Columns = System.Collections.Generic.Dictionary<string, string?>;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;
@@ -22,7 +23,7 @@ internal sealed record RedisValue(string Type, string Dump, string[] Items)
     {
         (string pattern, string row) = SplitName(key);
         row = database == "0" ? row : Join($"db{database}", row);
-        List<RowChange> changes = CompareRows(old?.Rows(), now?.Rows());
+        List<RowChange> changes = CompareRows(old?.Rows(pattern), now?.Rows(pattern));
         return changes.Count <= ChangesMax ? changes : CompareRows(old?.Summary(), now?.Summary());
 
         List<RowChange> CompareRows(IEnumerable<Element>? before, IEnumerable<Element>? after)
@@ -72,9 +73,9 @@ internal sealed record RedisValue(string Type, string Dump, string[] Items)
 
     private Element[] Summary() => [Plain(string.Join('\0', Items.Order(StringComparer.Ordinal)))];
 
-    private IEnumerable<Element> Rows() => Type switch
+    private IEnumerable<Element> Rows(string pattern) => Type switch
     {
-        "hash" => HashRows(),
+        "hash" => HashRows(mayHaveSecretNames: Secrets.AreMentionedIn(pattern) && !pattern.EndsWith('*')),
         "zset" => Items.Chunk(2).Select(static pair => Member(pair, "score")),
 
         // Overlapping requests may rightly append in any order, and the server generates the identifiers in a stream.
@@ -83,7 +84,7 @@ internal sealed record RedisValue(string Type, string Dump, string[] Items)
         _ => [Plain(Items.FirstOrDefault(Dump))],
     };
 
-    private IEnumerable<Element> HashRows()
+    private IEnumerable<Element> HashRows(bool mayHaveSecretNames)
     {
         string[][] pairs = [.. Items.Chunk(2).OrderBy(static pair => pair[0], StringComparer.Ordinal)];
 
@@ -93,8 +94,8 @@ internal sealed record RedisValue(string Type, string Dump, string[] Items)
             return [Plain(data)];
         }
 
-        // A hash whose fields are identifiers serves as a table.
-        ILookup<bool, string[]> byKind = pairs.ToLookup(static pair => SplitName(pair[0]).Row is not "");
+        // A hash whose fields are identifiers serves as a table. Reports hide the names of its rows, but not those of columns.
+        ILookup<bool, string[]> byKind = pairs.ToLookup(pair => mayHaveSecretNames || SplitName(pair[0]).Row is not "");
         IEnumerable<Element> members = byKind[true].Select(static pair => Member(pair, ValueColumn));
         return byKind.Contains(false) ? members.Prepend(Fields(byKind[false])) : members;
     }

@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Hosting.Requests.Doubts;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Rules;
+
+/// <summary>
+/// A request gets the cache entry of another, although its own query would differ. For example, the key has the ID of a row, but not its
+/// tenant.
+/// </summary>
+internal sealed partial class IncompleteCacheKey : RequestRule
+{
+    public override string Name => "incomplete-cache-key";
+
+    public override string Claim => "Requests that load different data do not share a cache entry.";
+
+    public override string Predicate => "answers from the wrong cache entry";
+
+    public override string Repair => "Put each value on which the query depends into the key, also the tenant and the user.";
+
+    public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
+
+    [GeneratedRegex(@"\d\d:\d\d:[\d.]+")]
+    private static partial Regex TimeOfDay { get; }
+
+    public override Breach? Check(Evidence evidence)
+    {
+        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache || evidence.Trial.Cold is not { } cold)
+        {
+            return null;
+        }
+
+        // The same query may give each host another answer, as one with a random order does.
+        bool hasOwnQuery = cold.CallsOf(CallOwners.Other).Where(static call => call.Protocol.IsSql && TableNames.ReadBy(call).Any())
+            .ExceptBy(evidence.Trial.First.Calls.Select(WithoutTimes), WithoutTimes).Any();
+        if (!hasOwnQuery)
+        {
+            return null;
+        }
+
+        // A key may round a value on purpose, such as a position on a map.
+        RequestMessage partner = evidence.Expected.Plan.Partners[evidence.Trial.Trial.Partner!.Value];
+        bool isCopy = partner.Role == PartnerRole.FreshCopy;
+        string changed = string.Join(" and ", partner.Keys.Select(place => RequestValues.NameOf(place, partner.Route)));
+        return new Breach(isCopy ? Harm.WrongAnswer : Harm.Defect)
+        {
+            WrongAnswer = $"the answer for a slightly different {changed}",
+            Observation = $"The second request{(isCopy ? $" has another {changed}, but" : null)} "
+                + $"gets {cache.Describe(cache.Next, cache.Fresh)}. "
+                + $"With empty caches, it gets {cache.Describe(cache.Fresh, cache.Next)}.",
+        };
+    }
+
+    private static string WithoutTimes(ObservedCall call) => TimeOfDay.Replace(call.Text, string.Empty);
+}
