@@ -56,7 +56,7 @@ internal sealed class CacheEvidence
             bool keepsOldValue = onlyInNext.Except(OnlyIn(Next, old)).Any();
             bool lacksNewValue = OnlyIn(Fresh, Next).Intersect(OnlyIn(Fresh, old))
                 .ExceptBy(onlyInNext.Select(static cell => cell.Name), static cell => cell.Name).Any();
-            bool isSteady = _evidence.Trial.Control is not { } afterwards || !Differ(Next, afterwards);
+            bool isSteady = _evidence.Trial.CachedAgain is not { } afterwards || !Differ(Next, afterwards);
             return isSteady && (Next.Status != Fresh.Status || keepsOldValue || lacksNewValue);
         }
     }
@@ -72,6 +72,11 @@ internal sealed class CacheEvidence
     public bool Differ(RequestOutcome one, RequestOutcome other) =>
         one.Status != other.Status || OnlyIn(one, other).Concat(OnlyIn(other, one)).Any();
 
-    /// <summary>Returns the members of one answer that the other lacks.</summary>
-    public Cell[] OnlyIn(RequestOutcome one, RequestOutcome other) => _evidence.Expected.Answers.Compare(one.Answer, other.Answer);
+    /// <summary>Returns the members of one answer that the other lacks, except those that differ in each load.</summary>
+    public Cell[] OnlyIn(RequestOutcome one, RequestOutcome other)
+    {
+        AnswerReader answers = _evidence.Expected.Answers;
+        Cell[] generated = _evidence.Trial.FreshAgain is { } again ? answers.Compare(again.Answer, Fresh.Answer) : [];
+        return Array.FindAll(answers.Compare(one.Answer, other.Answer), cell => !Array.Exists(generated, known => known.Name == cell.Name));
+    }
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
 
@@ -22,10 +23,15 @@ internal sealed class SkippedNumber : Doubt
         (Effect once, Effect twice) = (evidence.Once, evidence.Expected.Twice);
         bool isLikeSecondRequest = retried.Without(twice).IsEmpty && retried.Parts.Count == once.Parts.Count;
         bool hasRenumberedRow = retried.Without(once).Has(row => row.IsInsertion && twice.At(row).Count() > once.At(row).Count());
-        return isLikeSecondRequest && hasRenumberedRow && evidence.Committed.Parts is [var only] && IsCounter(only, twice);
+        return isLikeSecondRequest && hasRenumberedRow && evidence.Committed.Parts is [var only] && IsCounter(only, twice)
+            && !HasBound(only, evidence);
     }
 
     public override string Condition(Breach breach, Evidence evidence) => $"{evidence.Committed.Parts[0].Name} may skip a number";
+
+    // With "WHERE sold < capacity", each skipped number is a lost seat.
+    private static bool HasBound(EffectPart counter, Evidence evidence) =>
+        counter.Cells.Any(cell => evidence.Expected.Alone.Calls.Any(call => TableNames.IsLimited(cell.Name, call)));
 
     private static bool IsCounter(EffectPart change, Effect twice) =>
         change.IsInsertion ? !twice.Contains(change) && change.Cells.Any(static cell => cell.New == "1") : change.Growth == 1;

@@ -4,6 +4,7 @@ namespace SimGraph.Hosting.Requests.Outcomes;
 internal static class Statuses
 {
     public const int Unauthorized = 401;
+    public const int Forbidden = 403;
     public const int NotFound = 404;
     public const int TooManyRequests = 429;
 

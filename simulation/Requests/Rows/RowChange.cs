@@ -27,5 +27,9 @@ internal sealed record RowChange(string Table, string Key)
     /// <summary>What the whole row says about secrets, with its unchanged columns. Only the output may use it.</summary>
     public SecretScope Secrecy { get; init; }
 
+    /// <summary>A key of Redis often has the name of the table that it caches, so the kind of server must match too.</summary>
+    public bool IsReadBy(ObservedCall call) =>
+        (Life is not null) == (call.Protocol.Role == ServerRole.Cache) && TableNames.IsRead(Table, call);
+
     public bool IsOfSameRow(RowChange other) => (Table, Key) == (other.Table, other.Key);
 }

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -10,7 +8,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 /// A request gets the cache entry of another, although its own query would differ. For example, the key has the ID of a row, but not its
 /// tenant.
 /// </summary>
-internal sealed partial class IncompleteCacheKey : RequestRule
+internal sealed class IncompleteCacheKey : RequestRule
 {
     public override string Name => "incomplete-cache-key";
 
@@ -22,20 +20,17 @@ internal sealed partial class IncompleteCacheKey : RequestRule
 
     public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
 
-    [GeneratedRegex(@"\d\d:\d\d:[\d.]+")]
-    private static partial Regex TimeOfDay { get; }
-
     public override Breach? Check(Evidence evidence)
     {
-        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache || evidence.Trial.Cold is not { } cold)
+        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache || evidence.Trial.Cold is not [var cold, var control, ..])
         {
             return null;
         }
 
-        // The same query may give each host another answer, as one with a random order does.
-        bool hasOwnQuery = cold.CallsOf(CallOwners.Other).Where(static call => call.Protocol.IsSql && TableNames.ReadBy(call).Any())
-            .ExceptBy(evidence.Trial.First.Calls.Select(WithoutTimes), WithoutTimes).Any();
-        if (!hasOwnQuery)
+        // An entry may differ between hosts whoever asks, as a random product of the hour does.
+        bool variesByItself = evidence.Trial.Cold.Skip(1).Any(again => cache.Differ(again, evidence.Trial.First));
+        bool hasOwnQuery = QueriesOf(cold).Except(QueriesOf(control)).Any();
+        if (variesByItself || !hasOwnQuery)
         {
             return null;
         }
@@ -43,7 +38,7 @@ internal sealed partial class IncompleteCacheKey : RequestRule
         // A key may round a value on purpose, such as a position on a map.
         RequestMessage partner = evidence.Expected.Plan.Partners[evidence.Trial.Trial.Partner!.Value];
         bool isCopy = partner.Role == PartnerRole.FreshCopy;
-        string changed = string.Join(" and ", partner.Keys.Select(place => RequestValues.NameOf(place, partner.Route)));
+        string changed = string.Join(" or ", partner.Keys.Select(place => RequestValues.NameOf(place, partner.Route)));
         return new Breach(isCopy ? Harm.WrongAnswer : Harm.Defect)
         {
             WrongAnswer = $"the answer for a slightly different {changed}",
@@ -53,5 +48,6 @@ internal sealed partial class IncompleteCacheKey : RequestRule
         };
     }
 
-    private static string WithoutTimes(ObservedCall call) => TimeOfDay.Replace(call.Text, string.Empty);
+    private static IEnumerable<string> QueriesOf(RequestOutcome outcome) =>
+        outcome.CallsOf(CallOwners.Other).Where(static call => call.Protocol.IsSql).Select(static call => call.Text);
 }

@@ -54,10 +54,12 @@ internal sealed class SkippedRows : RequestRule
         int changed =
             outcome.Rows.Count(IsOriginal) + copies.Count(copy => !now[copy.Key].Any(row => row.Columns.SequenceEqual(copy.Columns)));
 
-        // A request that changes less than a page selects its rows in another way, as one does that takes the first free seat. But
-        // one that asks for further pages may filter them in memory, so that other rows of the test fill a part of the first.
-        int page = OneBatch.IsSingleQuery(evidence) ? evidence.State.Count : (evidence.State.Count / 2) + 1;
-        return changed >= page && changed > originals.Length && changed < all
+        // A request that changes less than a page selects its rows in another way, as one does that takes the first free seat. But one
+        // that pages by offset may filter in memory. The other rows of the test then fill a part of its first page, though hardly half.
+        bool pagesByOffset = !OneBatch.IsSingleQuery(evidence)
+            && evidence.Trial.First.Calls.SelectMany(static call => call.Statements).Any(static sql => SqlText.Mentions(sql, "OFFSET"));
+        int changedMin = pagesByOffset ? (evidence.State.Count / 2) + 1 : evidence.State.Count;
+        return changed >= changedMin && changed > originals.Length && changed < all
             ? $"It succeeds, but changes only {changed} of {all} rows of {table}. Each copy should have changed."
             : null;
 

@@ -52,15 +52,19 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
     public RequestOutcome? Fresh { get; init; }
 
-    /// <summary>The execution that has filled the empty caches, just before <see cref="Fresh"/>.</summary>
-    public RequestOutcome? Cold { get; init; }
+    /// <summary>The answer of one more host with empty caches. It reveals what each load generates, such as a random tag.</summary>
+    public RequestOutcome? FreshAgain { get; init; }
+
+    /// <summary>The answer to a command with the old caches, after <see cref="Fresh"/>.</summary>
+    public RequestOutcome? CachedAgain { get; init; }
+
+    /// <summary>If the partner reads: its execution with empty caches, and then several such executions of the request.</summary>
+    public IReadOnlyList<RequestOutcome> Cold { get; init; } = [];
 
     /// <summary>Whether it shows nothing, because its state could not be reached, or the caller gave up during a long hold.</summary>
     public bool IsVoid { get; init; }
 
-    /// <summary>
-    /// The same requests without the peculiarity of the trial: with no full batch, at another full hour, or with the old cache again.
-    /// </summary>
+    /// <summary>The same requests of a probe without its peculiarity: with no full batch, or at another full hour.</summary>
     public RequestOutcome? Control { get; init; }
 
     /// <summary>After how much of a long hold the application's own timeout has ended the call; null if it has not.</summary>

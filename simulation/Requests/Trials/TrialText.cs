@@ -46,7 +46,7 @@ internal static class TrialText
     public static string? PartnerOf(RequestTrial trial, RequestPlan plan) => plan.Partners.ElementAtOrDefault(trial.Partner ?? -1) switch
     {
         null => null,
-        { Role: PartnerRole.FreshCopy } => "a copy that has another key",
+        { Role: PartnerRole.FreshCopy } => trial.PartnerReads ? "a copy with another parameter" : "a copy that has another key",
         { Role: PartnerRole.OtherUser } => "another user's request",
         var partner => partner.Route == plan.Route ? "another request of this route" : partner.Route.ToString(),
     };

@@ -63,6 +63,11 @@ public sealed class ComparedKeysTests
     }
 
     [Fact]
+    public void A_query_does_not_read_a_key_with_the_name_of_its_table() =>
+        Assert.Equal([true, false],
+            Trial("200 +items +items!Hours").First.Rows.Select(static row => row.IsReadBy(Call("SELECT FROM items"))));
+
+    [Fact]
     public void A_lock_that_remains_is_no_partial_write()
     {
         JudgedRequest request = Request("Replace", "+k!Permanent:v=a", "+k!Permanent:v=a");

@@ -10,7 +10,7 @@ internal static class StateExamples
 {
     public const string Oversold = "200/200 stock#1:count=1>-1", Placed = "+orders:paid=f", Both = "+jobs +jobs /mails /mails";
 
-    private static readonly ObservedCall Page = Call("SELECT id FROM files LIMIT 3");
+    private static readonly ObservedCall Page = Call("SELECT id FROM files LIMIT 3 OFFSET 0");
     private static readonly ObservedCall Send = Call("POST /mails", ServerRole.Service, CallOwners.Background);
 
     public static JudgedRequest LastItem => new("200 stock#1:count=1>0") { Twice = "409 stock#1:count=1>0" };

@@ -120,13 +120,21 @@ public sealed class RuleTests
     [InlineData("10", "stale-read")]
     [InlineData("12", "sound")]
     public void A_command_is_stale_only_if_the_old_cache_keeps_its_answer(string afterwards, string verdict) => Assert.Equal(
-        verdict, new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { Control = Trial($"200 ~{afterwards}").First }));
+        verdict, new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { CachedAgain = Trial($"200 ~{afterwards}").First }));
 
     [Theory]
     [InlineData(1, "sound")]
     [InlineData(2, "skipped-rows")]
     public void Less_than_a_full_page_counts_only_if_the_request_asks_for_another(int pages, string verdict) =>
         Assert.Equal(verdict, Purge.VerdictOf(WithCopies("200 -files#1 +files#3 +files#4", pages)));
+
+    [Fact]
+    public void An_entry_that_differs_on_each_host_needs_no_user_in_its_key() =>
+        Assert.Equal("sound", Profile.VerdictOf(ReadByOtherUser("SELECT FROM users WHERE id = 2", control: "200 ~eve")));
+
+    [Fact]
+    public void A_value_that_each_load_generates_is_not_stale() =>
+        Assert.Equal("sound", new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { FreshAgain = Trial("200 ~17").First }));
 
     private static TrialResult Restart(string outcome) => Trial(outcome, kind: new RestartTrial());
 
@@ -154,15 +162,18 @@ public sealed class RuleTests
         Then(ReadAfterWrite("200 ~10", $"200 ~{next}"), $"200 ~{next}")
             with { Fresh = Trial("200 ~12").First };
 
-    private static TrialResult ReadByOtherUser(string query)
+    private static TrialResult ReadByOtherUser(string query, string control = "200 ~ann")
     {
         TrialResult trial = ReadAfterWrite("200 ~ann", "200 ~ann");
         RequestOutcome fresh = Trial("200 ~bob").First;
         return trial with
         {
             Trial = trial.Trial with { PartnerReads = true },
-            First = trial.First with { Calls = [Call(OwnQuery)] },
-            Cold = fresh with { Calls = [Call(query, owner: CallOwners.Other)] },
+            Cold =
+            [
+                fresh with { Calls = [Call(query, owner: CallOwners.Other)] },
+                Trial(control).First with { Calls = [Call(OwnQuery, owner: CallOwners.Other)] },
+            ],
             Fresh = fresh,
         };
     }

@@ -55,7 +55,7 @@ internal sealed class RequestTargets
     {
         IEnumerable<RequestTarget> candidates =
             from other in WithCalls
-            where target is { Writes: true, Request.IsHttp: true } or { Request.Message.Method: "GET" }
+            where target.Request.IsHttp
             where other is { Writes: true, Request.Message: not null } && other.Request.Route != target.Request.Route
             let sharesTable = other.WrittenTables.Overlaps(target.Tables)
             where sharesTable || other.WritesUnknownTables || target.WritesUnknownTables

@@ -15,6 +15,9 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>After a trial with a cached load and a partner, reads again: with the cache, without it, and while time passes.</summary>
 internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
+    // A random choice between two rows rarely repeats on so many hosts.
+    private const int ControlHosts = 5;
+
     // With a pause of a minute, these reads cover more than a day.
     private const int SteadyReads = 1600;
 
@@ -42,17 +45,43 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
             return result;
         }
 
-        // A command changes data, so its later answers may differ without any cache.
-        result = result with { Cold = cold, Control = run.Plan.IsQuery ? null : copies.Complete(trial, Reader) };
+        if (trial.PartnerReads)
+        {
+            return result with { Fresh = fresh, Cold = next.Answer == fresh.Answer ? [] : [cold, .. RepeatOnNewHosts()] };
+        }
+
+        bool isInMemory = next.Calls.All(static call => call.Protocol.Role != ServerRole.Cache);
+        if (run.Plan.Trial is not null && isInMemory && next.Answer != fresh.Answer)
+        {
+            result = result with { FreshAgain = SendToNewHost() };
+        }
+
+        // The old host is asked again. If its answer has changed too, the command itself has caused the difference.
+        result = result with { CachedAgain = run.Plan.IsQuery ? null : copies.Complete(trial, Reader) };
 
         // Screening leaves the wait to the run that confirms it.
-        if (run.Plan.Trial is null || trial.UsesReplica || trial.PartnerReads)
+        if (run.Plan.Trial is null || trial.UsesReplica)
         {
             return result with { Fresh = fresh };
         }
 
         List<RequestOutcome> later = ReadLater(next, fresh);
         return result with { Fresh = fresh, Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
+    }
+
+    private IEnumerable<RequestOutcome> RepeatOnNewHosts()
+    {
+        for (int host = 0; host < ControlHosts && run.Rows.Restore(); host++)
+        {
+            yield return SendToNewHost();
+        }
+    }
+
+    private RequestOutcome SendToNewHost()
+    {
+        copies.Hosts.RemoveReplica();
+        copies.Hosts.AddReplica();
+        return copies.Complete(new RequestTrial(Reference.Once) { UsesReplica = true }, CallOwners.Other);
     }
 
     private List<RequestOutcome> ReadLater(RequestOutcome next, RequestOutcome fresh)
@@ -99,6 +128,7 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
         {
             UsesReplica = run.Plan.Trial is not null,
             Partner = trial.PartnerReads ? trial.Partner : null,
+            PartnerReads = trial.PartnerReads,
         };
         if (reader.UsesReplica)
         {
@@ -109,10 +139,11 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
         RequestOutcome cold = copies.Complete(reader, CallOwners.Other), warm = copies.Complete(reader, CallOwners.Other);
         Array.ForEach(caches, Swap);
         bool hasSameData = run.Rows.Databases == _databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
-        bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status == Statuses.NotFound;
+        bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status is Statuses.NotFound or Statuses.Forbidden;
 
         // A replica that has made the change may have filled its cache with it.
-        bool isFresh = trial.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length;
+        bool isFresh = trial.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length
+            || Caller.Unsimulated(() => LoadsOf(cold).Any(load => TableNames.ReadsTable(load) && !next.HasCall(load.Name)));
         bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
         run.HostGap = isValid ? run.HostGap : RequestGaps.CacheNotChecked;
         return isValid ? (cold, warm) : null;
@@ -122,8 +153,9 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
     {
         return Read(after).SequenceEqual(Read(before));
 
+        // The tables that a command writes itself are left out.
         IEnumerable<string> Read(RequestOutcome outcome) => outcome.Rows
-            .Where(row => LoadsOf(load).Any(call => TableNames.IsRead(row.Table, call)))
+            .Where(row => LoadsOf(load).Any(row.IsReadBy))
             .Where(row => !LoadsOf(before).Any(call => TableNames.IsWritten(row.Table, call))).Select(RecordCodec.Encode);
     }
 

@@ -26,12 +26,13 @@ internal sealed class CachedLoads(RequestRun run, RestoredTrials trials, Request
     public List<RequestTrial> Restorable { get; } = [];
 
     /// <summary>The trials that need runs of their own, because a cache in the memory of the host stays filled.</summary>
-    public List<RequestTrial> Lasting { get; } = [];
+    public List<RequestTrial> NeedOwnRuns { get; } = [];
 
     private RequestOutcome Warm => _sequence.Outcomes()[^1];
 
-    // A command that replays a stored answer, or keeps its data in Redis, would rightly answer differently without its caches.
-    private bool RepeatsAsCommand => !run.Plan.HasIdempotencyKey
+    // Two kinds of commands rightly answer differently without their caches: one that keeps its data in Redis, and one that replays a
+    // stored answer. The latter changes no rows in its later executions, although those of the first have been restored.
+    private bool CanRepeatWithoutCaches => !run.Plan.HasIdempotencyKey
         && _sequence.Second?.Status == cold.Status && _sequence.First.Rows.Count == cold.Rows.Count
         && cold.Calls.All(static call => call.Protocol.Role != ServerRole.Cache);
 
@@ -48,13 +49,13 @@ internal sealed class CachedLoads(RequestRun run, RestoredTrials trials, Request
             AddReaders(loads);
             run.HostGap = AddWriters(loads) ? null : RequestGaps.CacheNotChecked;
         }
-        else if (!run.Plan.IsQuery && RepeatsAsCommand)
+        else if (!run.Plan.IsQuery && CanRepeatWithoutCaches)
         {
             AddWriters(Array.FindAll(loads, load => !_sequence.First.HasCall(load.Name)));
         }
     }
 
-    private static bool Changes(RequestOutcome outcome, ObservedCall load) => outcome.Rows.Any(row => TableNames.IsRead(row.Table, load));
+    private static bool Changes(RequestOutcome outcome, ObservedCall load) => outcome.Rows.Any(row => row.IsReadBy(load));
 
     private bool IsCached(ObservedCall load) => TableNames.ReadBy(load).Any() && !Warm.HasCall(load.Name) && !Changes(cold, load);
 
@@ -71,7 +72,7 @@ internal sealed class CachedLoads(RequestRun run, RestoredTrials trials, Request
             ObservedCall? load = Caller.Unsimulated(() => Array.Find(loads, one => Changes(write, one)));
             if (load is not null && CheckLimits.CachePartners.Allows(++found, run.Gaps.Add))
             {
-                List<RequestTrial> list = _sequence.First.HasCall(load.Name) ? Restorable : Lasting;
+                List<RequestTrial> list = _sequence.First.HasCall(load.Name) ? Restorable : NeedOwnRuns;
                 list.AddRange(Caller.Unsimulated(() => TrialList.OfCache(cold, load, write, index)));
             }
         }
@@ -83,21 +84,22 @@ internal sealed class CachedLoads(RequestRun run, RestoredTrials trials, Request
     {
         if (copies.Original is { } request && run.Plan.Partners.All(static one => one.Role != PartnerRole.FreshCopy))
         {
-            string[] ignored =
+            string[] missingFromKey =
             [
                 .. Caller.Unsimulated(() => RequestValues.Of(request)).Select(static value => value.Place).Take(VariedValues)
-                    .Where(place => !trials.IsDamaged && SharesEntry(trials.TryFreshCopy([place]))),
+                    .Where(place => !trials.IsDamaged && GetsSameEntry(trials.TryFreshCopy([place]))),
             ];
-            run.FreshCopy = ignored is [] ? null : RequestMessage.FreshCopyOf(run.Plan.Route, ignored);
+            run.FreshCopy = missingFromKey is [] ? null : RequestMessage.FreshCopyOf(run.Plan.Route, missingFromKey);
         }
 
-        Lasting.AddRange(
-            PartnersWith(PartnerRole.OtherUser).Where(index => SharesEntry(trials.TryReference(Reference.Sequence, index).Second))
-                .Concat(PartnersWith(PartnerRole.FreshCopy))
-                .Select(static index =>
-                    new RequestTrial(new UndisturbedTrial()) { Partner = index, ChecksCache = true, PartnerReads = true }));
+        IEnumerable<int> users = PartnersWith(PartnerRole.OtherUser)
+            .Where(index => OmitsLoad(trials.Try(new(Reference.Sequence) { Partner = index, PartnerReads = true }).Second));
+        var trial = new RequestTrial(new UndisturbedTrial()) { ChecksCache = true, PartnerReads = true };
+        NeedOwnRuns.AddRange(users.Concat(PartnersWith(PartnerRole.FreshCopy)).Select(index => trial with { Partner = index }));
 
-        bool SharesEntry(RequestOutcome? other) => other?.Status == Warm.Status && !loads.All(load => other.HasCall(load.Name))
-            && Caller.Unsimulated(() => new AnswerReader([Warm]).Compare(Warm.Answer, other.Answer)) is [];
+        bool OmitsLoad(RequestOutcome? other) => other?.Status == Warm.Status && !loads.All(load => other.HasCall(load.Name));
+
+        bool GetsSameEntry(RequestOutcome copy) =>
+            OmitsLoad(copy) && Caller.Unsimulated(() => new AnswerReader([Warm]).Compare(Warm.Answer, copy.Answer)) is [];
     }
 }

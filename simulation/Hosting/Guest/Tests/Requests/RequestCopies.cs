@@ -75,6 +75,12 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
         RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(run.Plan.Partners[index], owner)) : null;
+        if (trial.PartnerReads && message is { Role: PartnerRole.OtherUser })
+        {
+            // Only the user differs, so that no parameter can explain another answer.
+            message = message with { Url = Original!.Url };
+        }
+
         ApplicationHost host = owner == CallOwners.Other && trial.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
         return SendAsync(message, host, owner, cancellation);
     }

@@ -61,7 +61,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             var cached = new CachedLoads(run, _restored, copies, selection.Usual);
             cached.FindTrials();
             Plan(() => cached.Restorable);
-            LeaveToOwnRuns(() => cached.Lasting);
+            LeaveToOwnRuns(() => cached.NeedOwnRuns);
             TryRemaining(selection);
         }
     }
