@@ -20,7 +20,7 @@ internal sealed partial class ComparedKeys
     /// <param name="references">Each request alone, and with a second copy of itself if it has had one.</param>
     public ComparedKeys(IReadOnlyList<(RequestOutcome Once, RequestOutcome? Twice)> references)
     {
-        // A random name occurs in only one execution, and so is no pattern.
+        // A random name occurs in only one execution, so it does not count as a pattern.
         _recurring =
         [
             .. references.SelectMany(static one => PatternsOf(one.Once).Union(NamedBy(one.Once))).CountBy(static pattern => pattern)

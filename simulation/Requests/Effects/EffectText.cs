@@ -81,7 +81,7 @@ internal static class EffectText
             .Select(one => $"{one.Cells[0].Path} {UpdateOf(one, other)}");
         if (part.IsDeletion)
         {
-            // Only its value tells an element of a list from the whole key.
+            // Without its value, a removed list element would look like a deleted key.
             IEnumerable<Cell> values = part.Cells.Where(cell => part.Row!.Life is not null && cell.Name != part.Row.KeyName);
             return $"{row}{Of(values, others, secrecy)} deleted";
         }

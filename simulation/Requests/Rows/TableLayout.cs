@@ -24,7 +24,7 @@ internal sealed record TableLayout(string Name, string Sql, bool IsReferenced)
     /// <summary>Pairs rows by their primary key, or else by all values. Rows that are in both lists are no change.</summary>
     /// <param name="before">The rows that may have changed.</param>
     /// <param name="after">Those that have taken their place.</param>
-    /// <param name="hadOneRow">Whether the whole table had one row, as one of settings or counters has. That row needs no key.</param>
+    /// <param name="hadOneRow">Whether the whole table had a single row, which can then be matched without a key.</param>
     public List<RowChange> Compare(IReadOnlyList<string?[]> before, IReadOnlyList<string?[]> after, bool hadOneRow = false)
     {
         bool keepsOnlyRow = hadOneRow && !HasKey && (before, after) is ([_], [_]);

@@ -16,7 +16,7 @@ internal sealed class IncompleteCacheKey : RequestRule
 
     public override string Predicate => "answers from the wrong cache entry";
 
-    public override string Repair => "Put each value on which the query depends into the key, also the tenant and the user.";
+    public override string Repair => "Put each value on which the query depends into the key, including the tenant and the user.";
 
     public override IReadOnlyList<Doubt> Doubts { get; } = [new ToleratedAnswer()];
 
@@ -27,7 +27,7 @@ internal sealed class IncompleteCacheKey : RequestRule
             return null;
         }
 
-        // An entry may differ between hosts whoever asks, as a random product of the hour does.
+        // Each host may cache a different value for the same request, for example a randomly chosen product.
         bool variesByItself = evidence.Trial.Cold.Skip(1).Any(again => cache.Differ(again, evidence.Trial.First));
         bool hasOwnQuery = QueriesOf(cold).Except(QueriesOf(control)).Any();
         if (variesByItself || !hasOwnQuery)

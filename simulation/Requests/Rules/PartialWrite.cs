@@ -22,9 +22,8 @@ internal sealed class PartialWrite : RequestRule
 
     public override IReadOnlyList<Doubt> Doubts { get; } =
     [
-        new LogTable(), .. SharedDoubts.OfRemains, new ClientRepeats(), new WriteCounter(),
-        new SkippedNumber(), new OptionalTimestamp(), new LaterCleanup(),
-        new LookupCall(),
+        new LogTable(), .. SharedDoubts.OfRemains, new ClientRepeats(), new WriteCounter(), new SkippedNumber(), new OptionalTimestamp(),
+        new LaterCleanup(), new LookupCall(),
     ];
 
     public override string FamilyOf(Evidence evidence) => "partial";

@@ -54,8 +54,8 @@ internal sealed class SkippedRows : RequestRule
         int changed =
             outcome.Rows.Count(IsOriginal) + copies.Count(copy => !now[copy.Key].Any(row => row.Columns.SequenceEqual(copy.Columns)));
 
-        // A request that changes less than a page selects its rows in another way, as one does that takes the first free seat. But one
-        // that pages by offset may filter in memory. The other rows of the test then fill a part of its first page, though hardly half.
+        // A request that changes less than a page usually means to: for example, it takes only the first free seat. With paging by offset,
+        // more than half a page is enough, because the first page may also contain rows that the request filters out in memory.
         bool pagesByOffset = !OneBatch.IsSingleQuery(evidence)
             && evidence.Trial.First.Calls.SelectMany(static call => call.Statements).Any(static sql => SqlText.Mentions(sql, "OFFSET"));
         int changedMin = pagesByOffset ? (evidence.State.Count / 2) + 1 : evidence.State.Count;

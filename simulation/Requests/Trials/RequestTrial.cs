@@ -78,7 +78,7 @@ internal sealed record RequestTrial
     public bool ChecksCache { get; init; }
 
     /// <summary>
-    /// With <see cref="ChecksCache"/>: the partner is no writer, but another reader. It is then the one that is sent again.
+    /// Whether the partner is a second reader of the cache. <see cref="ChecksCache"/> then repeats the partner instead of the request.
     /// </summary>
     public bool PartnerReads { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class CachedLoads(RequestRun run, RestoredTrials trials, Request
     /// <summary>The trials of entries in Redis, which are restored with the rows.</summary>
     public List<RequestTrial> Restorable { get; } = [];
 
-    /// <summary>The trials that need runs of their own, because a cache in the memory of the host stays filled.</summary>
+    /// <summary>The trials that need runs of their own, because their cache cannot be restored or they start hosts.</summary>
     public List<RequestTrial> NeedOwnRuns { get; } = [];
 
     private RequestOutcome Warm => _sequence.Outcomes()[^1];
