@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Comparison;
 
@@ -56,14 +57,16 @@ internal sealed class CacheEvidence
             bool keepsOldValue = onlyInNext.Except(OnlyIn(Next, old)).Any();
             bool lacksNewValue = OnlyIn(Fresh, Next).Intersect(OnlyIn(Fresh, old))
                 .ExceptBy(onlyInNext.Select(static cell => cell.Name), static cell => cell.Name).Any();
-            bool isSteady = _evidence.Trial.CachedAgain is not { } afterwards || !Differ(Next, afterwards);
+            bool isSteady = !_evidence.Trial.ControlsOf(ControlKind.OldCaches).Any(afterwards => Differ(Next, afterwards));
             return isSteady && (Next.Status != Fresh.Status || keepsOldValue || lacksNewValue);
         }
     }
 
     /// <summary>Returns null unless the trial has compared a cached answer with a fresh one.</summary>
     public static CacheEvidence? Of(Evidence evidence) =>
-        evidence.Trial is { Second: { } next, Fresh: { } fresh } ? new CacheEvidence(evidence, next, fresh) : null;
+        evidence.Trial.Second is { } next && evidence.Trial.ControlsOf(ControlKind.NewCaches) is [var fresh]
+            ? new CacheEvidence(evidence, next, fresh)
+            : null;
 
     /// <summary>Returns the status of an answer, and what distinguishes it from another.</summary>
     public string Describe(RequestOutcome one, RequestOutcome other) =>
@@ -76,7 +79,8 @@ internal sealed class CacheEvidence
     public Cell[] OnlyIn(RequestOutcome one, RequestOutcome other)
     {
         AnswerReader answers = _evidence.Expected.Answers;
-        Cell[] generated = _evidence.Trial.FreshAgain is { } again ? answers.Compare(again.Answer, Fresh.Answer) : [];
+        Cell[] generated =
+            _evidence.Trial.ControlsOf(ControlKind.NewHost) is [_, var again] ? answers.Compare(again.Answer, Fresh.Answer) : [];
         return Array.FindAll(answers.Compare(one.Answer, other.Answer), cell => !Array.Exists(generated, known => known.Name == cell.Name));
     }
 }

@@ -32,8 +32,9 @@ internal static class CheckLimits
     public static CheckLimit Orders =>
         new(200, "Its calls have more than 200 further orders that may differ, and only those 200 are tried.", SmallerTest);
 
-    public static CheckLimit StartOverlaps =>
-        new(6, "A second host overlaps with only the first 6 writes of the start.", "Insert the initial rows under one lock.");
+    public static CheckLimit OrdersOfHosts =>
+        new(16, "More than 16 orders of its calls need a further host, and only those 16 are tried.",
+            "Make its writes in one transaction.");
 
     public static CheckLimit CopiedRows =>
         new(1_000, "A query has a LIMIT above 1,000, so no trial has more rows than that.", SmallerLimit);

@@ -10,7 +10,7 @@ internal sealed record TriedScope(string Aspect, string Text)
     public static IReadOnlyList<string> Aspects => [States, Actors, Orders];
 
     /// <summary>This holds only if no limit or obstacle has left trials out.</summary>
-    public static TriedScope AllOrders => new(Orders, "all orders of two requests with up to two switches");
+    public static TriedScope AllOrders => new(Orders, "all orders of two actors with up to two switches");
 
-    public static TriedScope SomeOrders => new(Orders, "some orders of two requests");
+    public static TriedScope SomeOrders => new(Orders, "some orders of two actors");
 }

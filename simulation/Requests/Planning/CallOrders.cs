@@ -17,7 +17,7 @@ namespace SimGraph.Hosting.Requests.Planning;
 //   the two starts commute                 (i, j) is like the order in which B begins, and is held at j
 //
 // CallOrderProperties compares the outcomes of the remaining orders with those of all orders.
-/// <summary>Derives the orders of two requests' calls with up to two switches.</summary>
+/// <summary>Derives the orders of two actors' calls with up to two switches.</summary>
 internal static class CallOrders
 {
     /// <summary>
@@ -28,80 +28,70 @@ internal static class CallOrders
     /// <param name="request">An execution of the request after it.</param>
     public static IEnumerable<RequestTrial> WithPartnerFirst(RequestTrial overlap, RequestOutcome partner, RequestOutcome request)
     {
-        Footprint[] awaited = [.. Footprint.Of(partner, CallOwners.Other).Where(one => !LaterWork.IsLater(one.Call, partner))];
-        return HoldPartner(overlap with { IsOfPartner = true }, awaited, Footprint.Of(request, CallOwners.Request));
+        var first = new ActorCalls(partner, call => call.Owner == CallOwners.Other && !LaterWork.IsLater(call, partner));
+        var second = new ActorCalls(request, static call => call.Owner == CallOwners.Request);
+        return HoldFirst(overlap with { IsOfPartner = true }, first, first.All.Length, second);
     }
 
     /// <summary>Returns the orders that follow from an executed one.</summary>
     public static IEnumerable<RequestTrial> After(TrialResult result)
     {
-        RequestTrial trial = result.Trial;
-        if (!result.IsInjected || !IsOrder(trial))
+        if (result is not { IsInjected: true, IsVoid: false, Trial: { IsOrder: true } trial }
+            || result.First.Calls.FirstOrDefault(call => call.Fault is not null && IsOfFirstOwner(call, trial)) is not { } held)
         {
             return [];
         }
 
-        Footprint[] first = Footprint.Of(result.First, trial.Owner), second = Footprint.Of(result.First, trial.SecondOwner);
-        int held = Array.FindIndex(first, IsHeld);
-        if (held < 0)
+        var first = new ActorCalls(result.First, call => IsOfFirstOwner(call, trial) && (!trial.IsBackground || call.Worker == held.Worker))
         {
-            return [];
-        }
-
-        // A second actor that waits for a lock of the first cannot be held at any later call.
-        Footprint[] overtaking = [.. second.TakeWhile(one => !IsHeld(one) && one.Call.Step <= first[held].Call.ReleaseStep)];
+            IsStart = trial.IsOfTwoStarts,
+        };
+        var second = new ActorCalls(result.First, call => IsOfSecondActor(call, trial, held))
+        {
+            IsStart = trial is { IsOfTwoStarts: true } or { Kind: DelayTrial, UsesReplica: true },
+        };
         if (trial.SecondSwitch is not null)
         {
-            return second.Any(IsHeld) ? HoldSecond(trial, first, held, overtaking) : [];
+            return second.Held < 0 ? [] : HoldSecond(trial, first, second);
         }
 
-        return HoldSecond(trial, first, held, overtaking).Concat(trial.IsOfPartner ? HoldPartner(trial, first[..held], second) : []);
+        // The test's own request is held at each of its calls anyway.
+        return HoldSecond(trial, first, second).Concat(trial.IsDerived ? HoldFirst(trial, first, first.Held, second) : []);
     }
 
-    /// <summary>Whether a trial is one of the orders of two requests on one host.</summary>
-    public static bool IsOrder(RequestTrial trial) => trial is
-    {
-        Kind: OverlapTrial, IsBackground: false, UsesReplica: false, Part: CallPart.Request, Hold: LongHold.None,
-        FurtherRequest: FurtherRequest.None, State: null or { Kind: not StateKind.BeforeStart },
-    };
+    private static bool IsOfFirstOwner(ObservedCall call, RequestTrial trial) => call.Owner == trial.Owner && !call.IsOfReplica;
 
-    private static bool IsHeld(Footprint one) => one.Call.Fault is not null;
+    // A worker is always running, so its turn begins at the held call.
+    private static bool IsOfSecondActor(ObservedCall call, RequestTrial trial, ObservedCall held) =>
+        (call.Owner, call.IsOfReplica) == (trial.SecondOwner, trial.UsesReplica)
+            && (call.Owner != CallOwners.Background || call.Step > held.Step);
 
-    private static IEnumerable<RequestTrial> HoldPartner(RequestTrial overlap, Footprint[] partner, Footprint[] request)
+    private static IEnumerable<RequestTrial> HoldFirst(RequestTrial order, ActorCalls first, int count, ActorCalls second)
     {
-        // A switch before the first call gives a sequence, unless the partner has already cleared a cache in memory.
-        int index = LastSwitch(partner, request);
-        if (index > 0 || (index == 0 && overlap.ChecksCache))
+        // A switch before the first call gives a sequence. It is needed if the actor has already cleared a cache in memory, and
+        // if there is no other way to let the second actor begin.
+        int index = first.LastSwitch(count, second.All);
+        if (index > 0 || (index == 0 && (order.ChecksCache || !EitherBegins(order))))
         {
-            yield return overlap with { Call = partner[index].Call.Name, Occurrence = OccurrenceOf(partner, index) };
+            (string call, int occurrence) = first.PositionOf(index);
+            yield return order with { Call = call, Occurrence = occurrence };
         }
     }
 
-    private static IEnumerable<RequestTrial> HoldSecond(RequestTrial overlap, Footprint[] first, int held, Footprint[] second)
+    private static IEnumerable<RequestTrial> HoldSecond(RequestTrial order, ActorCalls first, ActorCalls second)
     {
-        int index = LastSwitch(second, first[held..]);
-        Footprint[] start = second[..Math.Max(0, index)];
-        if (first[held].ConflictsWith(start) && first[..held].Any(one => one.ConflictsWith(start)))
+        // A second actor that waits for a lock of the first cannot be held at any later call.
+        Footprint held = first.All[first.Held];
+        int overtaking = second.All.TakeWhile(one => one.Call.Fault is null && one.Call.Step <= held.Call.ReleaseStep).Count();
+        int index = second.LastSwitch(overtaking, first.All[first.Held..]);
+        Footprint[] start = second.All[..Math.Max(0, index)];
+        bool startsCommute = !first.All[..first.Held].Any(one => one.ConflictsWith(start));
+        if (held.ConflictsWith(start) && !(startsCommute && EitherBegins(order)))
         {
-            yield return overlap with { SecondSwitch = new(second[index].Call.Name, OccurrenceOf(second, index)) };
+            yield return order with { SecondSwitch = second.PositionOf(index) };
         }
     }
 
-    /// <summary>Returns the index of the last call at which a hold lets the rivals overtake a conflicting call, or -1.</summary>
-    private static int LastSwitch(Footprint[] calls, Footprint[] rivals)
-    {
-        int index = Array.FindLastIndex(calls, one => one.ConflictsWith(rivals));
-        while (index >= 0 && !CanBeHeld(index))
-        {
-            index--;
-        }
-
-        return index;
-
-        bool CanBeHeld(int at) =>
-            calls[at].Call.Faults.Contains(MachineFaultKind.Hold) && OccurrenceOf(calls, at) < CheckLimits.LoopRounds.Max;
-    }
-
-    private static int OccurrenceOf(Footprint[] calls, int index) =>
-        calls.Take(index).Count(one => one.Call.Name == calls[index].Call.Name);
+    /// <summary>Whether both actors are requests, or both are background work. Then other trials let the second one begin.</summary>
+    private static bool EitherBegins(RequestTrial order) => order.IsBackground == (order.SecondOwner == CallOwners.Background);
 }

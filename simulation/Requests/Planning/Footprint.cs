@@ -19,13 +19,13 @@ internal sealed class Footprint
     public ObservedCall Call { get; }
 
     /// <summary>Returns the footprints of one actor's calls, in their order.</summary>
-    public static Footprint[] Of(RequestOutcome outcome, int owner)
+    public static Footprint[] Of(RequestOutcome outcome, Func<ObservedCall, bool> isOfActor)
     {
         // A trigger or a cascade has changed a table that no statement names.
         bool hasHiddenWrites = outcome.Rows.DistinctBy(static row => row.Table)
             .Any(row => !outcome.Calls.Any(call => TableNames.IsWritten(row.Table, call)));
         List<Footprint> all = [];
-        foreach (ObservedCall call in outcome.CallsOf(owner))
+        foreach (ObservedCall call in outcome.Calls.Where(isOfActor))
         {
             string[] read = [.. TableNames.ReadBy(call)], written = [.. TableNames.WrittenBy(call)];
             if (call.IsInTransaction && call.Statements.Any(SqlText.BeginsOrEndsTransaction))

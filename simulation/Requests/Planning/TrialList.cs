@@ -28,7 +28,7 @@ internal static class TrialList
         return
         [
             .. InState(all, selection).OrderBy(static trial => trial.IsShared)
-                .Where((_, index) => !selection.Plan.IsStart || CheckLimits.StartOverlaps.Allows(index + 1, selection.Report)),
+                .Where((_, index) => !selection.Plan.IsStart || CheckLimits.OrdersOfHosts.Allows(index + 1, selection.Report)),
         ];
     }
 
@@ -103,7 +103,7 @@ internal static class TrialList
     /// <param name="report">Receives the gap if there are too many.</param>
     public static List<RequestTrial> After(TrialResult result, IEnumerable<RequestTrial> known, Action<CoverageGap> report)
     {
-        List<RequestTrial> next = [.. CallOrders.After(result)];
+        List<RequestTrial> next = [.. CallOrders.After(result).Except(known)];
         if (MayHoldLease(result))
         {
             next.Add(result.Trial with { Hold = LongHold.Lease });
@@ -115,7 +115,11 @@ internal static class TrialList
             next.Add(result.Trial with { Timeout = TimeSpan.FromSeconds(Math.Round(seconds)) });
         }
 
-        return next is [] || CheckLimits.Orders.Allows(known.Count(static trial => trial.IsDerived) + next.Count, report) ? next : [];
+        bool startsHost = StartsHost(result.Trial);
+        int count = next.Count + known.Count(trial => trial.IsDerived && StartsHost(trial) == startsHost);
+        return next is [] || (startsHost ? CheckLimits.OrdersOfHosts : CheckLimits.Orders).Allows(count, report) ? next : [];
+
+        static bool StartsHost(RequestTrial trial) => trial.UsesReplica || trial.IsOfTwoStarts;
     }
 
     // Near a boundary, a failed call does what it does anywhere. After a lifetime, the request makes calls that have had no fault yet.
@@ -125,21 +129,22 @@ internal static class TrialList
         {
             null => true,
             StateKind.Later => trial is { IsBackground: false, StartsHost: false },
-            StateKind.BeforeStart => trial is { Kind: OverlapTrial, UsesReplica: false } && IsAtWrite(trial, selection.Usual),
+            StateKind.BeforeStart => trial is { Kind: OverlapTrial, UsesReplica: false } && IsInSeeding(trial, selection),
             _ => trial is { Kind: OverlapTrial, IsBackground: false, Hold: LongHold.None },
         }
         select trial with { State = selection.Plan.State };
 
-    // Two hosts share no memory, and each overlap costs two starts. A seeder has made its decision by the time of its first write.
-    private static bool IsAtWrite(RequestTrial trial, RequestOutcome start) =>
-        trial is { Occurrence: 0, IsBackground: false, Hold: LongHold.None }
-        && start.Calls.First(call => call.Name == trial.Call) is var held && Transactions.Changes(held) && !TableNames.ConcernsSchema(held);
+    // Two hosts share no memory, so the first is held only at calls that may conflict.
+    private static bool IsInSeeding(RequestTrial trial, TrialSelection start) =>
+        trial is { IsBackground: false, Hold: LongHold.None }
+        && start.Usual.CallsOf(CallOwners.Request).Where(call => call.Name == trial.Call).ElementAt(trial.Occurrence) is var held
+        && (Transactions.Changes(held) || start.ReadsAfterWrite(held)) && !TableNames.ConcernsSchema(held);
 
     // If the second request has come as far as the first on one host, no lock in memory has kept it back. A second host would add nothing.
     private static IEnumerable<RequestTrial> KeptBackOverlaps(TrialSelection selection)
     {
         HashSet<RequestTrial> needless = [.. selection.Earlier.Where(HasCaughtUp).Select(static one => one.Trial with { State = null })];
-        return selection.AtCalls(new OverlapTrial(), call => call.Writes && selection.IsAwaited(call))
+        return selection.AtCalls(new OverlapTrial(), call => selection.IsAwaited(call) && (call.Writes || selection.ReadsAfterWrite(call)))
             .Select(trial => trial with { Partner = selection.Plan.State?.Partner })
             .Where(trial => !needless.Contains(trial));
     }
@@ -151,8 +156,8 @@ internal static class TrialList
     // The held actor has committed something that keeps its copy back, and that may expire.
     private static bool MayHoldLease(TrialResult result)
     {
-        bool isWithCopy = CallOrders.IsOrder(result.Trial) && result.Trial is { Partner: null, SecondSwitch: null };
-        bool isWithWorker = result.Trial is { IsBackground: true, UsesReplica: true, Hold: LongHold.None };
+        bool isWithCopy = result.Trial is { IsOrder: true, HasTwoLocalRequests: true, Partner: null, SecondSwitch: null };
+        bool isWithWorker = result.Trial is { IsBackground: true, UsesReplica: true, Hold: LongHold.None, SecondSwitch: null };
         if (!(isWithCopy || isWithWorker) || result.First.FaultedCall is not { Protocol.Role: not ServerRole.Cache } held)
         {
             return false;

@@ -47,10 +47,7 @@ internal static class TrialScope
         { Hold: LongHold.Period } => "a call held for a round of the workers",
         { Hold: LongHold.Lease } => "a call held almost until its timeout",
         { Kind: RepetitionTrial } => "a repetition after a lost answer",
-        { Kind: not OverlapTrial } => null,
-        { ChecksCache: true } => "a write during the read, and reads during the write",
-        { IsBackground: true } => "a request at each step of the worker",
-        _ when plan.IsStart => "one switch, before a write",
-        _ => CallOrders.IsOrder(trial) ? TriedScope.AllOrders.Text : null,
+        { Kind: OverlapTrial, ChecksCache: true } => "a write during the read, and reads during the write",
+        _ => trial.IsOrder ? TriedScope.AllOrders.Text : null,
     };
 }

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -22,14 +23,15 @@ internal sealed class IncompleteCacheKey : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache || evidence.Trial.Cold is not [var cold, var control, ..])
+        RequestOutcome[] alone = evidence.Trial.ControlsOf(ControlKind.WithoutCause);
+        if (CacheEvidence.Of(evidence) is not { IsStale: true } cache || alone is [])
         {
             return null;
         }
 
         // Each host may cache a different value for the same request, for example a randomly chosen product.
-        bool variesByItself = evidence.Trial.Cold.Skip(1).Any(again => cache.Differ(again, evidence.Trial.First));
-        bool hasOwnQuery = QueriesOf(cold).Except(QueriesOf(control)).Any();
+        bool variesByItself = alone.Any(again => cache.Differ(again, evidence.Trial.First));
+        bool hasOwnQuery = QueriesOf(evidence.Trial.ControlsOf(ControlKind.NewHost)[0]).Except(QueriesOf(alone[0])).Any();
         if (variesByItself || !hasOwnQuery)
         {
             return null;

@@ -80,7 +80,8 @@ internal sealed class SkippedRows : RequestRule
             let done = expected.Reader.Read(outcome).At(part).Count() / perJob
 
             // The application may do less for many requests on purpose, such as at most five mails a day.
-            where done < (evidence.Trial.Control is { } control ? expected.Reader.Read(control).At(part).Count() / perJob : jobs)
+            let controls = evidence.Trial.ControlsOf(ControlKind.WithoutCause)
+            where done < (controls is [var control] ? expected.Reader.Read(control).At(part).Count() / perJob : jobs)
             select $"{jobs} requests succeed, but only {done} have their usual effect: {EffectText.Of(new Effect([part]), Effect.None)}.";
         return lacks.FirstOrDefault();
     }

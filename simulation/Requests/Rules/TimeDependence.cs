@@ -36,7 +36,7 @@ internal sealed class TimeDependence : RequestRule
         }
 
         // If a new host fails too, the data of the test may have expired, and only the status is wrong.
-        bool isInMemory = trial.Fresh is { } fresh && Statuses.IsSuccess(fresh.Status);
+        bool isInMemory = trial.ControlsOf(ControlKind.NewHost) is [var fresh] && Statuses.IsSuccess(fresh.Status);
         return new Breach(isInMemory ? Harm.Defect : Harm.WrongAnswer)
         {
             Observation = $"It gets {trial.First.Status}, also when it is repeated.{(isInMemory ? " On a new host, it succeeds." : null)}",
@@ -54,7 +54,7 @@ internal sealed class TimeDependence : RequestRule
         }
 
         RequestOutcome second = evidence.Trial.Second!;
-        bool isAsOnOtherDays = AreAlike(second, usual) || (evidence.Trial.Control is { } control && AreAlike(second, control));
+        bool isAsOnOtherDays = evidence.Trial.ControlsOf(ControlKind.WithoutCause).Append(usual).Any(control => AreAlike(second, control));
         return isAsOnOtherDays || !AreAlike(evidence.Trial.First, order.First) ? null : new Breach
         {
             Observation = $"One copy runs just before the change, and one just after it. The second gets {Describe(second, usual)}\n"

@@ -28,12 +28,17 @@ internal sealed class DelayTrial : HeldCallTrial
         }
 
         // A worker polls when it starts, or one period later.
-        held.Wait(() => held.IsSentAgain, held.LongHoldTime);
+        held.Wait(() => held.Trial.SecondSwitch is null ? held.IsSentAgain : held.IsSecondHeld, held.LongHoldTime);
         held.Sleep(IHeldCall.ExecutionTime);
     }
 
     public override string Condition(ObservedCall? call, string? partner) => "a call is slow";
 
-    public override string Story(RequestTrial trial, ObservedCall call) =>
-        trial.UsesReplica ? "a call is delayed, and a second replica starts" : "the next call is delayed";
+    public override string Story(RequestTrial trial, ObservedCall call) => trial switch
+    {
+        _ when call.IsOfReplica => "a call of the replica is delayed, and the first host continues",
+        _ when call.Owner != trial.Owner => "a call of the worker is delayed, and the request continues",
+        { UsesReplica: true } => "a call is delayed, and a second replica starts",
+        _ => "the next call is delayed",
+    };
 }

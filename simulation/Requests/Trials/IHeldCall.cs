@@ -19,6 +19,9 @@ internal interface IHeldCall
     /// <summary>Whether the application has sent the same call again, as it does after its own timeout.</summary>
     bool IsSentAgain { get; }
 
+    /// <summary>Whether the second actor has reached the <see cref="RequestTrial.SecondSwitch"/>, which releases this call.</summary>
+    bool IsSecondHeld { get; }
+
     bool HasHostStopped { get; }
 
     /// <summary>How long the trial's <see cref="LongHold"/> lasts, or else one round of the workers.</summary>

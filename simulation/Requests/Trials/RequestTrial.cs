@@ -88,8 +88,23 @@ internal sealed record RequestTrial
     /// <summary>Which of the <see cref="CallOwners"/> makes the call.</summary>
     public int Owner => IsBackground ? CallOwners.Background : IsOfPartner ? CallOwners.Other : CallOwners.Request;
 
-    /// <summary>The owner of the request that runs while the call is held.</summary>
-    public int SecondOwner => IsOfPartner ? CallOwners.Request : CallOwners.Other;
+    /// <summary>The owner of the actor that runs while the call is held. A host that starts counts as background work.</summary>
+    public int SecondOwner => Kind is DelayTrial ? CallOwners.Background : IsOfPartner ? CallOwners.Request : CallOwners.Other;
+
+    /// <summary>Whether exactly two actors take turns between their calls, and nothing else happens.</summary>
+    public bool IsOrder => this is { Part: CallPart.Request, FurtherRequest: FurtherRequest.None } && Kind switch
+    {
+        OverlapTrial => Hold == LongHold.None,
+        DelayTrial when UsesReplica => Hold == LongHold.None,
+        DelayTrial => Hold == LongHold.Period && !IsBackground,
+        _ => false,
+    };
+
+    /// <summary>Whether its actors are two requests on the same host.</summary>
+    public bool HasTwoLocalRequests => this is { Kind: OverlapTrial, IsBackground: false, UsesReplica: false } && !IsOfTwoStarts;
+
+    /// <summary>Whether its actors are two hosts that start.</summary>
+    public bool IsOfTwoStarts => State?.Kind == StateKind.BeforeStart;
 
     /// <summary>Whether it may start a host. That is expensive, and not every test's factory allows it.</summary>
     public bool StartsHost => Kind.ReplacesHost || UsesReplica || ChecksCache;
@@ -98,7 +113,7 @@ internal sealed record RequestTrial
     public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };
 
     /// <summary>Whether it may follow from the result of another trial, so that a new screening would not list it.</summary>
-    public bool IsDerived => this is { SecondSwitch: not null } or { Hold: LongHold.Lease } or { IsOfPartner: true, Kind: OverlapTrial };
+    public bool IsDerived => SecondSwitch is not null || Hold == LongHold.Lease || (IsOrder && (IsOfPartner || !HasTwoLocalRequests));
 
     /// <summary>Whether a later request of the test is sent first.</summary>
     public bool IsSwap => this is { Kind: UndisturbedTrial, IsOfPartner: true };

@@ -49,23 +49,10 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
     /// <summary>Null unless a graceful stop has left something running.</summary>
     public StopEvidence? Stop { get; init; }
 
-    /// <summary>The answer of a host with empty caches, for comparison with <see cref="Second"/>.</summary>
-    public RequestOutcome? Fresh { get; init; }
-
-    /// <summary>The answer of one more host with empty caches. It reveals what each load generates, such as a random tag.</summary>
-    public RequestOutcome? FreshAgain { get; init; }
-
-    /// <summary>The answer to a command with the old caches, after <see cref="Fresh"/>.</summary>
-    public RequestOutcome? CachedAgain { get; init; }
-
-    /// <summary>If the partner reads: its execution with empty caches, and then several such executions of the request.</summary>
-    public IReadOnlyList<RequestOutcome> Cold { get; init; } = [];
+    public IReadOnlyList<Control> Controls { get; init; } = [];
 
     /// <summary>Whether it shows nothing, because its state could not be reached, or the caller gave up during a long hold.</summary>
     public bool IsVoid { get; init; }
-
-    /// <summary>The same requests of a probe without its peculiarity: with no full batch, or at another full hour.</summary>
-    public RequestOutcome? Control { get; init; }
 
     /// <summary>After how much of a long hold the application's own timeout has ended the call; null if it has not.</summary>
     public TimeSpan? TimedOutAfter { get; init; }
@@ -78,4 +65,10 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     /// <summary>Returns <see cref="First"/>, and <see cref="Second"/> if there is one.</summary>
     public RequestOutcome[] Outcomes() => Second is null ? [First] : [First, Second];
+
+    public RequestOutcome[] ControlsOf(ControlKind kind) => [.. from control in Controls where control.Kind == kind select control.Outcome];
+
+    /// <summary>Adds a control. Null stands for one that could not be executed.</summary>
+    public TrialResult With(ControlKind kind, RequestOutcome? outcome) =>
+        outcome is null ? this : this with { Controls = [.. Controls, new(kind, outcome)] };
 }

@@ -41,7 +41,8 @@ internal sealed record TrialSelection(RequestOutcome Usual)
         bool IsStep(ObservedCall call)
         {
             bool acts = Transactions.Changes(call) || call.Protocol.Role == ServerRole.Service;
-            return acts && writes.Any(write => write.Worker == call.Worker) && matches?.Invoke(call) != false;
+            bool isSwitch = kind is OverlapTrial or DelayTrial && ReadsAfterWrite(call);
+            return (acts || isSwitch) && writes.Any(write => write.Worker == call.Worker) && matches?.Invoke(call) != false;
         }
 
         // The later rounds of a poll find no work.
@@ -80,6 +81,15 @@ internal sealed record TrialSelection(RequestOutcome Usual)
 
         return trials;
     }
+
+    /// <summary>
+    /// Whether a call reads a changed table after its own actor has written, for example to verify a claim. The orders at earlier reads
+    /// are derived from those at the writes.
+    /// </summary>
+    public bool ReadsAfterWrite(ObservedCall call) =>
+        Usual.Rows.Any(row => row.IsReadBy(call))
+        && Usual.Calls.TakeWhile(earlier => !ReferenceEquals(earlier, call))
+            .Any(earlier => (earlier.Owner, earlier.Worker) == (call.Owner, call.Worker) && Transactions.Changes(earlier));
 
     /// <summary>Whether the request waits for this call before it answers.</summary>
     public bool IsAwaited(ObservedCall call) => !LaterWork.IsLater(call, Usual);

@@ -64,7 +64,7 @@ internal static class TrialText
             return owner == CallOwners.Request ? "the reader" : "the writer";
         }
 
-        string actor = trial.State?.Kind == StateKind.BeforeStart ? "host" : "request";
+        string actor = trial.IsOfTwoStarts ? "host" : "request";
         return owner == CallOwners.Request ? $"the first {actor}" : $"the second {actor}";
     }
 

@@ -24,6 +24,7 @@ public sealed class StateTrialTests(PatchingFixture fixture)
         "POST /faulty/quote single-instance one-instance",
         "POST /faulty/quote stale-read",
         "POST /faulty/seat exceeded-limit",
+        "POST /faulty/tender single-instance one-instance",
         "POST /faulty/upload single-instance one-instance",
         "POST /faulty/withdrawal exceeded-limit edited-rows",
         "PUT /faulty/refund unsafe-repetition single-attempt",
@@ -50,7 +51,7 @@ public sealed class StateTrialTests(PatchingFixture fixture)
                 "States: as the test left it · 25 hours after an earlier request · "
                     + "after 4 repetitions of the test's request with fresh keys; one more succeeds, and the next gets 409",
                 "Actors: the request · its copy · a copy that has another key",
-                "Orders: all orders of two requests with up to two switches",
+                "Orders: all orders of two actors with up to two switches",
             ],
             report.Search!.Coverage.Single(static route => route.Route.Pattern == "/sound/seat").DescribeScope());
         Assert.All(

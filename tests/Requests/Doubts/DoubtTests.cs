@@ -150,7 +150,7 @@ public sealed class DoubtTests
         ["fixed-offset"] = new(
             "the time zone of the application has no daylight saving time",
             (Mailing, Probe(StateKind.ClocksBack, Mailing.Once, "200 +jobs +jobs /mails")),
-            (Sale, Probe(StateKind.Later, "500") with { Fresh = Trial(Sale.Once).First })),
+            (Sale, Probe(StateKind.Later, "500").With(ControlKind.NewHost, Trial(Sale.Once).First))),
         ["job-in-progress"] = new(
             "this is the intended result of a request during that step of the job",
             (Mailing, DuringJob($"200/200 {Both} -notes#1", hasClaimed: true)),
@@ -208,7 +208,7 @@ public sealed class DoubtTests
     private static TrialResult Caught(TrialResult trial) => trial with { First = trial.First with { MayHaveNotified = true } };
 
     private static TrialResult StaleUntil(string later) =>
-        Then(ReadAfterWrite("200 ~10", "200 ~10"), $"200 ~{later}") with { Fresh = Trial("200 ~12").First };
+        Then(ReadAfterWrite("200 ~10", "200 ~10"), $"200 ~{later}").With(ControlKind.NewCaches, Trial("200 ~12").First);
 
     private sealed record Example(
         string Condition, (JudgedRequest Request, TrialResult Trial) Lowered, (JudgedRequest Request, TrialResult Trial) NotLowered);

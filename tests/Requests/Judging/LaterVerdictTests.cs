@@ -96,7 +96,7 @@ public sealed class LaterVerdictTests
         TrialResult read = Then(Trial("200 ~10", $"200 ~{next}"), $"200 ~{later}") with
         {
             Trial = new(new UndisturbedTrial()) { Partner = 0, ChecksCache = true },
-            Fresh = Trial("200 ~12.0").First,
+            Controls = [new(ControlKind.NewCaches, Trial("200 ~12.0").First)],
         };
 
         Assert.Equal(verdict, new JudgedRequest("200 ~10").VerdictOf(read));

@@ -33,6 +33,27 @@ public sealed class CallOrderProperties
         Assert.Equal(all.Distinct().Order(StringComparer.Ordinal), Search(a, b).Distinct().Order(StringComparer.Ordinal));
     });
 
+    // Only the first actor can begin here, so the orders in which the second one would have to must come from a second switch.
+    [Property(MaxTest = 1000, Replay = "86,3")]
+    public Property A_request_and_a_worker_or_a_starting_host_have_all_outcomes()
+    {
+        Gen<RequestTrial> pairs = Gen.Elements<RequestTrial>(
+            new RequestTrial(new OverlapTrial()) { IsBackground = true },
+            new RequestTrial(new DelayTrial()) { Hold = LongHold.Period },
+            new RequestTrial(new DelayTrial()) { UsesReplica = true });
+        return Prop.ForAll(Requests.ToArbitrary(), Requests.ToArbitrary(), pairs.ToArbitrary(), static (a, b, roles) =>
+        {
+            ModelRequests Run(int first, int second) => new ModelRequests(a, b, roles).Run(partnerBegins: false, first, second);
+            RequestTrial last = new TrialSelection(Run(CallsMax, CallsMax).Outcome).At(roles.Owner, roles.Kind)[^1];
+            List<string> tried = Derive([roles with { Call = last.Call, Occurrence = last.Occurrence }], () => new(a, b, roles));
+
+            IEnumerable<string> all =
+                from first in Enumerable.Range(0, CallsMax + 1) from second in Enumerable.Range(0, CallsMax + 1) select Run(first, second)
+                    .Result;
+            Assert.Empty(all.Except([Run(0, 0).Result, Run(0, CallsMax).Result, .. tried]));
+        });
+    }
+
     [Theory]
     [InlineData("Ra Wa Ra", "Rb Wb Rb", 0)]
     [InlineData("Ra Ra Ra", "Ra Ra Ra", 0)]
@@ -52,11 +73,18 @@ public sealed class CallOrderProperties
         ModelRequests opposite = new ModelRequests(request, partner).Run(partnerBegins: true, CallsMax, CallsMax);
         var reference = new TrialResult(new(Reference.PartnerFirst) { Partner = 0 }, opposite.Outcome) { Second = opposite.Outcome };
         var selection = new TrialSelection(usual.Outcome) { Partners = [0], Plan = new() { References = [reference] } };
-        Queue<RequestTrial> trials = new(TrialList.WithOneHost(selection).Where(static trial => trial.Partner is not null));
-        List<string> results = [usual.Result, opposite.Result];
+        IEnumerable<RequestTrial> listed = TrialList.WithOneHost(selection).Where(static trial => trial.Partner is not null);
+        return [usual.Result, opposite.Result, .. Derive(listed, () => new(request, partner))];
+    }
+
+    /// <summary>Returns the outcomes of some trials, and of all that follow from them.</summary>
+    private static List<string> Derive(IEnumerable<RequestTrial> listed, Func<ModelRequests> create)
+    {
+        Queue<RequestTrial> trials = new(listed);
+        List<string> results = [];
         while (trials.TryDequeue(out RequestTrial? trial))
         {
-            ModelRequests run = new ModelRequests(request, partner).Run(trial);
+            ModelRequests run = create().Run(trial);
             results.Add(run.Result);
             CallOrders.After(new TrialResult(trial, run.Outcome) { IsInjected = true }).ToList().ForEach(trials.Enqueue);
         }

@@ -9,13 +9,14 @@ namespace SimGraph.Tests.Requests.Planning;
 /// <summary>
 /// Executes two small requests on a model of a database. <c>Ra</c> reads the table a, and <c>Wa</c> writes all that the request has read
 /// to it. <c>Sa</c> reads it too, and skips the next step if the other request has written it. A request that ends with <c>C</c> has a
-/// transaction, whose writes appear at that commit.
+/// transaction, whose writes appear at that commit. With <paramref name="roles"/>, they stand for the actors of that trial.
 /// </summary>
-internal sealed class ModelRequests(string request, string partner)
+internal sealed class ModelRequests(string request, string partner, RequestTrial? roles = null)
 {
     private readonly SortedDictionary<char, string> _tables = [];
     private readonly List<ObservedCall> _calls = [];
-    private readonly Actor[] _actors = [new(CallOwners.Request, request.Split(' ')), new(CallOwners.Other, partner.Split(' '))];
+    private readonly Actor[] _actors =
+        [new(roles?.Owner ?? CallOwners.Request, request.Split(' ')), new(roles?.SecondOwner ?? CallOwners.Other, partner.Split(' '))];
 
     /// <summary>The final tables, and what each request has read.</summary>
     public string Result => $"{string.Join(' ', _tables)} {_actors[0].Seen} {_actors[1].Seen}";
@@ -54,7 +55,8 @@ internal sealed class ModelRequests(string request, string partner)
             string step = actor.Steps.Dequeue();
             _calls.Add(JudgedRequest.Call(SqlOf(step), owner: actor.Owner) with
             {
-                Step = _calls.Count,
+                Step = actor.IsHeld ? actor.HeldAt : _calls.Count + 1,
+                IsOfReplica = actor == _actors[1] && roles is { UsesReplica: true },
                 IsInTransaction = actor.HasTransaction && CallsOf(actor).Any(),
                 Faults = [MachineFaultKind.Hold],
                 Fault = actor.IsHeld ? MachineFaultKind.Hold : null,
@@ -64,7 +66,7 @@ internal sealed class ModelRequests(string request, string partner)
             Execute(actor, step);
         }
 
-        actor.IsHeld = true;
+        (actor.IsHeld, actor.HeldAt) = (true, _calls.Count);
     }
 
     private void Execute(Actor actor, string step)
@@ -104,5 +106,7 @@ internal sealed class ModelRequests(string request, string partner)
         public string Seen { get; set; } = string.Empty;
 
         public bool IsHeld { get; set; }
+
+        public int HeldAt { get; set; }
     }
 }

@@ -120,7 +120,8 @@ public sealed class RuleTests
     [InlineData("10", "stale-read")]
     [InlineData("12", "sound")]
     public void A_command_is_stale_only_if_the_old_cache_keeps_its_answer(string afterwards, string verdict) => Assert.Equal(
-        verdict, new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { CachedAgain = Trial($"200 ~{afterwards}").First }));
+        verdict, new JudgedRequest("200 ~10")
+            .VerdictOf(CachedRead(next: "10").With(ControlKind.OldCaches, Trial($"200 ~{afterwards}").First)));
 
     [Theory]
     [InlineData(1, "sound")]
@@ -134,7 +135,8 @@ public sealed class RuleTests
 
     [Fact]
     public void A_value_that_each_load_generates_is_not_stale() =>
-        Assert.Equal("sound", new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10") with { FreshAgain = Trial("200 ~17").First }));
+        Assert.Equal("sound",
+            new JudgedRequest("200 ~10").VerdictOf(CachedRead(next: "10").With(ControlKind.NewHost, Trial("200 ~17").First)));
 
     private static TrialResult Restart(string outcome) => Trial(outcome, kind: new RestartTrial());
 
@@ -160,7 +162,7 @@ public sealed class RuleTests
 
     private static TrialResult CachedRead(string next) =>
         Then(ReadAfterWrite("200 ~10", $"200 ~{next}"), $"200 ~{next}")
-            with { Fresh = Trial("200 ~12").First };
+            .With(ControlKind.NewHost, Trial("200 ~12").First).With(ControlKind.NewCaches, Trial("200 ~12").First);
 
     private static TrialResult ReadByOtherUser(string query, string control = "200 ~ann")
     {
@@ -169,12 +171,12 @@ public sealed class RuleTests
         return trial with
         {
             Trial = trial.Trial with { PartnerReads = true },
-            Cold =
+            Controls =
             [
-                fresh with { Calls = [Call(query, owner: CallOwners.Other)] },
-                Trial(control).First with { Calls = [Call(OwnQuery, owner: CallOwners.Other)] },
+                new(ControlKind.NewHost, fresh with { Calls = [Call(query, owner: CallOwners.Other)] }),
+                new(ControlKind.NewCaches, fresh),
+                new(ControlKind.WithoutCause, Trial(control).First with { Calls = [Call(OwnQuery, owner: CallOwners.Other)] }),
             ],
-            Fresh = fresh,
         };
     }
 

@@ -20,6 +20,9 @@ public sealed class Faulty() : Cases("faulty")
     public Task Upload() => SendAsync("upload", "POST upload");
 
     [Fact]
+    public Task Tender() => SendAsync("tender", "POST tender");
+
+    [Fact]
     public Task Price() => SendAsync("price", "POST quote", "POST price");
 }
 
@@ -37,6 +40,7 @@ public abstract class Cases(string variant)
         CREATE TABLE leases (id integer PRIMARY KEY, until text);
         CREATE TABLE files (id integer PRIMARY KEY, name text);
         CREATE TABLE bids (id integer PRIMARY KEY, key text);
+        CREATE TABLE tenders (id integer PRIMARY KEY, key text);
         CREATE TABLE orders (key text PRIMARY KEY, state text);
         CREATE TABLE jobs (key text PRIMARY KEY, time text);
         CREATE TABLE done (key text PRIMARY KEY, time text);

@@ -6,16 +6,28 @@ namespace Market;
 /// <summary>Routes that are wrong only with another actor or in another order.</summary>
 public static class Orders
 {
+    // Each copy stands back if it sees the other, so that neither wins. That takes two switches.
+    public static void Bid(string table, bool isSound)
+    {
+        var key = Guid.NewGuid();
+        Db.Run($"INSERT INTO {table} (key) VALUES ('{key}')");
+        if (isSound ? $"{Db.Run($"SELECT key FROM {table} ORDER BY id")[0]}" != $"{key}" : Db.Number($"SELECT count(*) FROM {table}") > 1)
+        {
+            Db.Run($"DELETE FROM {table} WHERE key = '{key}'");
+        }
+    }
+
     public static void Map(RouteGroupBuilder routes, bool isSound)
     {
-        // Each copy stands back if it sees the other, so that neither wins. That takes two switches.
-        routes.MapPost("/bid", () =>
+        routes.MapPost("/bid", () => Bid("bids", isSound));
+
+        // The lock keeps the copies of one host apart, but not those of two.
+        var gate = new Lock();
+        routes.MapPost("/tender", () =>
         {
-            var key = Guid.NewGuid();
-            Db.Run($"INSERT INTO bids (key) VALUES ('{key}')");
-            if (isSound ? $"{Db.Run("SELECT key FROM bids ORDER BY id")[0]}" != $"{key}" : Db.Number("SELECT count(*) FROM bids") > 1)
+            lock (gate)
             {
-                Db.Run($"DELETE FROM bids WHERE key = '{key}'");
+                Bid("tenders", isSound);
             }
         });
 

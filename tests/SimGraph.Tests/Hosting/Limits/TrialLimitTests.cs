@@ -27,7 +27,7 @@ public sealed class TrialLimitTests
     });
 
     [Fact]
-    public void Writes_of_a_start() => LimitAssert.BeginsAboveMax(CheckLimits.StartOverlaps, static count =>
+    public void Writes_of_a_start() => LimitAssert.BeginsAboveMax(CheckLimits.OrdersOfHosts, static count =>
     {
         List<CoverageGap> gaps = [];
         ObservedCall[] calls = [.. Enumerable.Range(0, count).Select(static number => Insert with { Name = $"{number}" })];

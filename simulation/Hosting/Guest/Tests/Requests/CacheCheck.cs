@@ -16,7 +16,7 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTrial trial)
 {
     // A random choice between two rows rarely repeats on so many hosts.
-    private const int ControlHosts = 5;
+    private const int HostsWithoutPartner = 5;
 
     // With a pause of a minute, these reads cover more than a day.
     private const int SteadyReads = 1600;
@@ -27,7 +27,7 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
     // An entry that outlasts the last of these waits counts as permanent.
     private static readonly double[] WaitMinutes = [0.25, 1, 4, 9, 47, 24 * 60, 31 * 24 * 60];
 
-    private readonly int _databases = run.Rows.Databases;
+    private readonly ControlHosts _hosts = new(run, copies);
 
     private int Reader => trial.PartnerReads ? CallOwners.Other : CallOwners.Request;
 
@@ -45,43 +45,35 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
             return result;
         }
 
+        result = result.With(ControlKind.NewHost, cold).With(ControlKind.NewCaches, fresh);
         if (trial.PartnerReads)
         {
-            return result with { Fresh = fresh, Cold = next.Answer == fresh.Answer ? [] : [cold, .. RepeatOnNewHosts()] };
+            for (int host = 0; host < HostsWithoutPartner && next.Answer != fresh.Answer && run.Rows.Restore(); host++)
+            {
+                result = result.With(ControlKind.WithoutCause, _hosts.SendToNext());
+            }
+
+            return result;
         }
 
+        // One more host reveals what each load generates, such as a random tag.
         bool isInMemory = next.Calls.All(static call => call.Protocol.Role != ServerRole.Cache);
         if (run.Plan.Trial is not null && isInMemory && next.Answer != fresh.Answer)
         {
-            result = result with { FreshAgain = SendToNewHost() };
+            result = result.With(ControlKind.NewHost, _hosts.SendToNext());
         }
 
         // The old host is asked again. If its answer has changed too, the command itself has caused the difference.
-        result = result with { CachedAgain = run.Plan.IsQuery ? null : copies.Complete(trial, Reader) };
+        result = result.With(ControlKind.OldCaches, run.Plan.IsQuery ? null : copies.Complete(trial, Reader));
 
         // Screening leaves the wait to the run that confirms it.
         if (run.Plan.Trial is null || trial.UsesReplica)
         {
-            return result with { Fresh = fresh };
+            return result;
         }
 
         List<RequestOutcome> later = ReadLater(next, fresh);
-        return result with { Fresh = fresh, Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
-    }
-
-    private IEnumerable<RequestOutcome> RepeatOnNewHosts()
-    {
-        for (int host = 0; host < ControlHosts && run.Rows.Restore(); host++)
-        {
-            yield return SendToNewHost();
-        }
-    }
-
-    private RequestOutcome SendToNewHost()
-    {
-        copies.Hosts.RemoveReplica();
-        copies.Hosts.AddReplica();
-        return copies.Complete(new RequestTrial(Reference.Once) { UsesReplica = true }, CallOwners.Other);
+        return result with { Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null };
     }
 
     private List<RequestOutcome> ReadLater(RequestOutcome next, RequestOutcome fresh)
@@ -119,32 +111,24 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
     // The second answer comes from the new cache, and so has the same form as that of the old one.
     private (RequestOutcome Cold, RequestOutcome Warm)? ReadFresh(RequestOutcome next)
     {
-        WatchedConnection[] all = [.. run.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
-        WatchedConnection[] caches = Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
-        Array.ForEach(caches, Swap);
+        WatchedConnection[] caches = _hosts.SwapCaches();
 
         // Screening tries only the caches that it can restore, and those need no new host.
-        var reader = new RequestTrial(Reference.Once)
+        if (run.Plan.Trial is not null)
         {
-            UsesReplica = run.Plan.Trial is not null,
-            Partner = trial.PartnerReads ? trial.Partner : null,
-            PartnerReads = trial.PartnerReads,
-        };
-        if (reader.UsesReplica)
-        {
-            run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
-            copies.Hosts.AddReplica();
+            _hosts.Start();
         }
 
-        RequestOutcome cold = copies.Complete(reader, CallOwners.Other), warm = copies.Complete(reader, CallOwners.Other);
-        Array.ForEach(caches, Swap);
-        bool hasSameData = run.Rows.Databases == _databases && !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
+        RequestTrial reader = trial.PartnerReads ? trial : new RequestTrial(Reference.Once);
+        RequestOutcome cold = _hosts.Send(reader), warm = _hosts.Send(reader);
+        _hosts.SwapCaches(caches);
+        bool hasSameData = !warm.HasUnknownRows && Caller.Unsimulated(() => Keeps(warm, next, cold));
         bool hasAnswer = Statuses.IsSuccess(warm.Status) || warm.Status is Statuses.NotFound or Statuses.Forbidden;
 
         // A replica that has made the change may have filled its cache with it.
         bool isFresh = trial.UsesReplica || LoadsOf(cold).Length > LoadsOf(next).Length
             || Caller.Unsimulated(() => LoadsOf(cold).Any(load => TableNames.ReadsTable(load) && !next.HasCall(load.Name)));
-        bool isValid = !copies.Hosts.HasFailed && hasSameData && hasAnswer && isFresh;
+        bool isValid = _hosts.AreValid && hasSameData && hasAnswer && isFresh;
         run.HostGap = isValid ? run.HostGap : RequestGaps.CacheNotChecked;
         return isValid ? (cold, warm) : null;
     }
@@ -157,20 +141,5 @@ internal sealed class CacheCheck(RequestRun run, RequestCopies copies, RequestTr
         IEnumerable<string> Read(RequestOutcome outcome) => outcome.Rows
             .Where(row => LoadsOf(load).Any(row.IsReadBy))
             .Where(row => !LoadsOf(before).Any(call => TableNames.IsWritten(row.Table, call))).Select(RecordCodec.Encode);
-    }
-
-    private void Swap(WatchedConnection cache)
-    {
-        var link = new LoopbackLink(run.Session.Process, cache.Server.Machine, cache.Server.Port);
-        try
-        {
-            link.Send(Encoding.ASCII.GetBytes(cache.Protocol!.SwapCommand!));
-            link.Receive(1);
-            link.Close();
-        }
-        catch (DatabaseException)
-        {
-            // The new host then loads nothing, which leaves a gap.
-        }
     }
 }

@@ -43,6 +43,8 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public bool IsSentAgain => run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == Call.Owner;
 
+    public bool IsSecondHeld => _secondSwitch is { IsInjected: true };
+
     public bool HasHostStopped => copies.HasHostStopped;
 
     public TimeSpan LongHoldTime => trial.Hold == LongHold.Lease || Round > LongestHold ? LongestHold : Round;
@@ -104,13 +106,8 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             HoldDuring(Leader);
         }
 
-        if (trial.SecondSwitch is { } at)
-        {
-            _secondSwitch = run.Calls.Arm(trial.SecondOwner, at.Call, at.Occurrence, MachineFaultKind.Hold, duration: null);
-        }
-
         Task second = SendAsync(trial.SecondOwner);
-        run.Wait(() => second.IsCompleted || _secondSwitch is { IsInjected: true }, RequestTrial.HoldTime);
+        run.Wait(() => second.IsCompleted || IsSecondHeld, RequestTrial.HoldTime);
     }
 
     // A callback of the token may block until the held call has ended.
@@ -199,24 +196,36 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
         if (IsInjected)
         {
+            ArmSecondSwitch();
             kind.Disturb(this);
-            _answersEarly = IsAnswered;
+            _answersEarly = IsAnswered && !IsSecondHeld;
             _timedOutAfter = trial.Hold == LongHold.None ? null : run.Errors.FindTimeout(after: Call.At) - Call.At;
             _isVoid = trial.Hold != LongHold.None && IsHeldTooLong();
         }
 
-        if (_secondSwitch is { IsInjected: true })
+        // A worker gives no sign of the end of its round, so it gets the whole time.
+        if (IsSecondHeld)
         {
-            fault!.Release();
-            HoldDuring(Leader);
+            run.Wait(() => IsAnswered && !trial.IsBackground, RequestTrial.HoldTime);
         }
 
         run.Calls.Disarm();
     }
 
+    // This thread may be waiting for the second actor, such as a host that starts. So both holds end without it.
+    private void ArmSecondSwitch()
+    {
+        if (trial.SecondSwitch is var (call, occurrence))
+        {
+            _secondSwitch =
+                run.Calls.Arm(trial.SecondOwner, call, occurrence, MachineFaultKind.Hold, RequestTrial.HoldTime, trial.UsesReplica);
+            _secondSwitch.Injected = held => run.World.Scheduler.Schedule(new ForMachines([held.Client], _ => fault!.Release()), 0);
+        }
+    }
+
     // The application may have a shorter timeout than the default. What follows that is the subject of TimeoutTrial.
     private bool IsHeldTooLong() => (trial.Hold == LongHold.Period && Round > LongestHold)
-        || (!trial.IsBackground && IsAnswered)
+        || (!trial.IsBackground && _answersEarly)
         || _timedOutAfter is not null;
 
     private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);

@@ -100,7 +100,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         int status = copies.SendCopy([], 0);
         run.Calls.Disarm();
         TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
-        return areAccepted ? result with { Control = run.Plan.Trial is null ? null : InTwoBatches() } : null;
+        return areAccepted ? result.With(ControlKind.WithoutCause, run.Plan.Trial is null ? null : InTwoBatches()) : null;
     }
 
     private RequestOutcome? InTwoBatches()
@@ -164,17 +164,16 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         }
 
         bool asksNewHost = Statuses.IsServerError(later.Status) && run.Plan.Trial is not null;
-        return new TrialResult(trial, later) { Fresh = asksNewHost ? SendToNewHost(later) : null };
+        return new TrialResult(trial, later).With(ControlKind.NewHost, asksNewHost ? SendToNewHost(later) : null);
     }
 
     private RequestOutcome? SendToNewHost(RequestOutcome before)
     {
-        int databases = run.Rows.Databases;
-        run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
-        copies.Hosts.AddReplica();
-        bool hasSameRows = !copies.Hosts.HasFailed && BackgroundWork.HaveSameChanges(before, before with { Rows = run.Rows.Changes() });
-        RequestOutcome? fresh = hasSameRows ? copies.Complete(trial with { UsesReplica = true }, CallOwners.Other) : null;
-        return run.Rows.Databases == databases ? fresh : null;
+        var hosts = new ControlHosts(run, copies);
+        hosts.Start();
+        bool hasSameRows = hosts.AreValid && BackgroundWork.HaveSameChanges(before, before with { Rows = run.Rows.Changes() });
+        RequestOutcome? fresh = hasSameRows ? hosts.Send(trial) : null;
+        return hosts.AreValid ? fresh : null;
     }
 
     // The two copies are as far apart as those of a reference.
@@ -189,7 +188,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         TrialResult result = SendPairAt(begin);
 
         // The clocks change at a full hour, at which a quota or a bucket may begin on any day.
-        return result with { Control = run.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null };
+        return result.With(ControlKind.WithoutCause, run.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null);
     }
 
     private TrialResult SendPairAt(TimeSpan begin)
