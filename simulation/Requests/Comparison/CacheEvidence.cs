@@ -79,6 +79,8 @@ internal sealed class CacheEvidence
     public Cell[] OnlyIn(RequestOutcome one, RequestOutcome other)
     {
         AnswerReader answers = _evidence.Expected.Answers;
+
+        // The first new host has given the fresh answer, and a second one shows what varies in it.
         Cell[] generated =
             _evidence.Trial.ControlsOf(ControlKind.NewHost) is [_, var again] ? answers.Compare(again.Answer, Fresh.Answer) : [];
         return Array.FindAll(answers.Compare(one.Answer, other.Answer), cell => !Array.Exists(generated, known => known.Name == cell.Name));

@@ -33,8 +33,10 @@ internal static class CheckLimits
         new(200, "Its calls have more than 200 further orders that may differ, and only those 200 are tried.", SmallerTest);
 
     public static CheckLimit OrdersOfHosts =>
-        new(16, "More than 16 orders of its calls need a further host, and only those 16 are tried.",
-            "Make its writes in one transaction.");
+        new(16, "Only 16 orders with two switches are tried on two hosts.", "Make its writes in one transaction.");
+
+    public static CheckLimit StartOverlaps =>
+        new(12, "A second host overlaps with only 12 calls of the start.", "Insert the initial rows under one lock.");
 
     public static CheckLimit CopiedRows =>
         new(1_000, "A query has a LIMIT above 1,000, so no trial has more rows than that.", SmallerLimit);

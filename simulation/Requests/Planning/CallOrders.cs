@@ -56,7 +56,8 @@ internal static class CallOrders
         }
 
         // The test's own request is held at each of its calls anyway.
-        return HoldSecond(trial, first, second).Concat(trial.IsDerived ? HoldFirst(trial, first, first.Held, second) : []);
+        bool isHeldEverywhere = trial is { HasTwoLocalRequests: true, IsOfPartner: false };
+        return HoldSecond(trial, first, second).Concat(isHeldEverywhere ? [] : HoldFirst(trial, first, first.Held, second));
     }
 
     private static bool IsOfFirstOwner(ObservedCall call, RequestTrial trial) => call.Owner == trial.Owner && !call.IsOfReplica;
@@ -92,6 +93,6 @@ internal static class CallOrders
         }
     }
 
-    /// <summary>Whether both actors are requests, or both are background work. Then other trials let the second one begin.</summary>
+    /// <summary>Whether both are requests, both starts, or both workers. Then other trials let the second one begin.</summary>
     private static bool EitherBegins(RequestTrial order) => order.IsBackground == (order.SecondOwner == CallOwners.Background);
 }

@@ -25,10 +25,16 @@ internal static class TrialList
             select trial;
         IEnumerable<RequestTrial> all = TrialKinds.All.Where(static kind => !kind.ReplacesHost).SelectMany(kind => kind.Select(selection))
             .Concat(withPartnerFirst).Concat(WorkerTrials.Select(selection));
+        if (!selection.Plan.IsStart)
+        {
+            return [.. InState(all, selection).OrderBy(static trial => trial.IsShared)];
+        }
+
+        // Each distinct write has its turn before a read or a later round of a loop.
         return
         [
-            .. InState(all, selection).OrderBy(static trial => trial.IsShared)
-                .Where((_, index) => !selection.Plan.IsStart || CheckLimits.OrdersOfHosts.Allows(index + 1, selection.Report)),
+            .. InState(all, selection).OrderBy(trial => (trial.Occurrence, !Transactions.Changes(HeldCallOf(trial, selection.Usual))))
+                .Where((_, index) => CheckLimits.StartOverlaps.Allows(index + 1, selection.Report)),
         ];
     }
 
@@ -53,10 +59,10 @@ internal static class TrialList
     public static List<RequestTrial> WithStartingHost(TrialSelection selection, RequestOutcome restart)
     {
         RequestOutcome usual = selection.Usual;
-        bool modifiesItsTables = restart.CallsOf(CallOwners.Background).Where(call => usual.Calls.All(known => known.Name != call.Name))
-            .Any(call => usual.Rows.Any(row => TableNames.IsModified(row.Table, call)));
+        bool usesItsTables = restart.CallsOf(CallOwners.Background).Where(call => usual.Calls.All(known => known.Name != call.Name))
+            .Any(call => usual.Rows.Any(row => row.IsReadBy(call) || TableNames.IsModified(row.Table, call)));
         IEnumerable<RequestTrial> all = selection
-            .AtCalls(new DelayTrial(), call => modifiesItsTables && Transactions.FollowsCommit(call, usual.Calls))
+            .AtCalls(new DelayTrial(), call => usesItsTables && Transactions.FollowsCommit(call, usual.Calls))
             .Select(static trial => trial with { UsesReplica = true });
         return [.. InState(all, selection)];
     }
@@ -103,7 +109,7 @@ internal static class TrialList
     /// <param name="report">Receives the gap if there are too many.</param>
     public static List<RequestTrial> After(TrialResult result, IEnumerable<RequestTrial> known, Action<CoverageGap> report)
     {
-        List<RequestTrial> next = [.. CallOrders.After(result).Except(known)];
+        List<RequestTrial> next = [.. CallOrders.After(result).Except(known).Where(IsAffordable)];
         if (MayHoldLease(result))
         {
             next.Add(result.Trial with { Hold = LongHold.Lease });
@@ -115,11 +121,14 @@ internal static class TrialList
             next.Add(result.Trial with { Timeout = TimeSpan.FromSeconds(Math.Round(seconds)) });
         }
 
-        bool startsHost = StartsHost(result.Trial);
-        int count = next.Count + known.Count(trial => trial.IsDerived && StartsHost(trial) == startsHost);
-        return next is [] || (startsHost ? CheckLimits.OrdersOfHosts : CheckLimits.Orders).Allows(count, report) ? next : [];
+        return next;
 
-        static bool StartsHost(RequestTrial trial) => trial.UsesReplica || trial.IsOfTwoStarts;
+        // The number of calls bounds all other trials, but the second switches grow with its square.
+        bool IsAffordable(RequestTrial order) => order.SecondSwitch is null || LimitOf(order)
+            .Allows(1 + known.Count(trial => trial.SecondSwitch is not null && LimitOf(trial) == LimitOf(order)), report);
+
+        static CheckLimit LimitOf(RequestTrial order) =>
+            order.UsesReplica || order.IsOfTwoStarts ? CheckLimits.OrdersOfHosts : CheckLimits.Orders;
     }
 
     // Near a boundary, a failed call does what it does anywhere. After a lifetime, the request makes calls that have had no fault yet.
@@ -134,10 +143,13 @@ internal static class TrialList
         }
         select trial with { State = selection.Plan.State };
 
+    private static ObservedCall HeldCallOf(RequestTrial trial, RequestOutcome usual) =>
+        usual.CallsOf(trial.Owner).Where(call => call.Name == trial.Call).ElementAt(trial.Occurrence);
+
     // Two hosts share no memory, so the first is held only at calls that may conflict.
     private static bool IsInSeeding(RequestTrial trial, TrialSelection start) =>
         trial is { IsBackground: false, Hold: LongHold.None }
-        && start.Usual.CallsOf(CallOwners.Request).Where(call => call.Name == trial.Call).ElementAt(trial.Occurrence) is var held
+        && HeldCallOf(trial, start.Usual) is var held
         && (Transactions.Changes(held) || start.ReadsAfterWrite(held)) && !TableNames.ConcernsSchema(held);
 
     // If the second request has come as far as the first on one host, no lock in memory has kept it back. A second host would add nothing.

@@ -21,7 +21,6 @@ internal static class WorkerTrials
         IEnumerable<RequestTrial> duringWork =
             from control in controls
             from trial in selection.AtStepsOfWorkers(new OverlapTrial())
-            where (trial.Call, trial.Occurrence) != (control.Call, control.Occurrence)
             select trial with { Partner = control.Partner };
 
         // A poll may see the later of two requests first, or half of one. A timer may also begin a round before the last one has ended.

@@ -88,7 +88,7 @@ internal sealed record RequestTrial
     /// <summary>Which of the <see cref="CallOwners"/> makes the call.</summary>
     public int Owner => IsBackground ? CallOwners.Background : IsOfPartner ? CallOwners.Other : CallOwners.Request;
 
-    /// <summary>The owner of the actor that runs while the call is held. A host that starts counts as background work.</summary>
+    /// <summary>The owner of the actor that runs while the call is held. During a delay, that is a worker or a new host.</summary>
     public int SecondOwner => Kind is DelayTrial ? CallOwners.Background : IsOfPartner ? CallOwners.Request : CallOwners.Other;
 
     /// <summary>Whether exactly two actors take turns between their calls, and nothing else happens.</summary>
@@ -112,7 +112,7 @@ internal sealed record RequestTrial
     /// <summary>Whether it only reaches its state, and sends the request there.</summary>
     public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };
 
-    /// <summary>Whether it may follow from the result of another trial, so that a new screening would not list it.</summary>
+    /// <summary>Whether it may follow from the result of another trial, so that a new screening may not list it.</summary>
     public bool IsDerived => SecondSwitch is not null || Hold == LongHold.Lease || (IsOrder && (IsOfPartner || !HasTwoLocalRequests));
 
     /// <summary>Whether a later request of the test is sent first.</summary>

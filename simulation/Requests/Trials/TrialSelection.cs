@@ -41,7 +41,7 @@ internal sealed record TrialSelection(RequestOutcome Usual)
         bool IsStep(ObservedCall call)
         {
             bool acts = Transactions.Changes(call) || call.Protocol.Role == ServerRole.Service;
-            bool isSwitch = kind is OverlapTrial or DelayTrial && ReadsAfterWrite(call);
+            bool isSwitch = (kind is OverlapTrial or DelayTrial) && ReadsAfterWrite(call);
             return (acts || isSwitch) && writes.Any(write => write.Worker == call.Worker) && matches?.Invoke(call) != false;
         }
 

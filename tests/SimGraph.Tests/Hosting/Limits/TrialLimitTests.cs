@@ -15,19 +15,14 @@ public sealed class TrialLimitTests
     private static readonly ObservedCall Insert = Call("INSERT INTO jobs", CallOwners.Request) with { Writes = true };
 
     [Fact]
-    public void Orders() => LimitAssert.BeginsAboveMax(CheckLimits.Orders, static count =>
-    {
-        List<CoverageGap> gaps = [];
-        var overlap = new RequestTrial(new OverlapTrial());
-        ObservedCall other = Insert with { Owner = CallOwners.Other }, held =
-            Insert with { Fault = MachineFaultKind.Hold, ReleaseStep = 0 };
-        var result = new TrialResult(overlap, new(200) { Calls = [Insert, held, other, other] }) { IsInjected = true };
-        TrialList.After(result, Enumerable.Repeat(overlap with { IsOfPartner = true }, count - 1), gaps.Add);
-        return gaps;
-    });
+    public void Orders() => LimitAssert.BeginsAboveMax(CheckLimits.Orders, static count => GapsOfOrders(count, usesReplica: false));
 
     [Fact]
-    public void Writes_of_a_start() => LimitAssert.BeginsAboveMax(CheckLimits.OrdersOfHosts, static count =>
+    public void Orders_of_hosts() =>
+        LimitAssert.BeginsAboveMax(CheckLimits.OrdersOfHosts, static count => GapsOfOrders(count, usesReplica: true));
+
+    [Fact]
+    public void Writes_of_a_start() => LimitAssert.BeginsAboveMax(CheckLimits.StartOverlaps, static count =>
     {
         List<CoverageGap> gaps = [];
         ObservedCall[] calls = [.. Enumerable.Range(0, count).Select(static number => Insert with { Name = $"{number}" })];
@@ -45,6 +40,17 @@ public sealed class TrialLimitTests
         LimitAssert.BeginsAboveMax(CheckLimits.WaitingJobs, static count => GapsOfQuery(count, RowChangeKind.Inserted));
 
     private static ObservedCall Call(string sql, int owner) => new(sql, sql) { Owner = owner, Faults = [MachineFaultKind.Hold] };
+
+    private static List<CoverageGap> GapsOfOrders(int count, bool usesReplica)
+    {
+        List<CoverageGap> gaps = [];
+        var overlap = new RequestTrial(new OverlapTrial()) { UsesReplica = usesReplica };
+        ObservedCall other = Insert with { Owner = CallOwners.Other, IsOfReplica = usesReplica };
+        ObservedCall held = Insert with { Fault = MachineFaultKind.Hold, ReleaseStep = 0 };
+        var result = new TrialResult(overlap, new(200) { Calls = [Insert, held, other, other] }) { IsInjected = true };
+        TrialList.After(result, Enumerable.Repeat(overlap with { SecondSwitch = new("earlier", 0) }, count - 1), gaps.Add);
+        return gaps;
+    }
 
     private static List<CoverageGap> GapsOfQuery(int limit, RowChangeKind change)
     {

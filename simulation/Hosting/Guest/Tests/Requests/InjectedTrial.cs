@@ -146,6 +146,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private void RunActors()
     {
+        AwaitSlowPoll();
         using UnawaitedWork? unawaited = HoldsTasks ? new UnawaitedWork(run, holds: true) : null;
         _ = SendAsync(PartnerBegins ? CallOwners.Other : CallOwners.Request);
         if (trial.Kind is HeldCallTrial kind)
@@ -167,6 +168,16 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         if (_request is null)
         {
             _ = SendAsync(CallOwners.Request);
+        }
+    }
+
+    // No call can be held for a long period. So a jump lets all timers fire together, and the request is sent just before their next round.
+    private void AwaitSlowPoll()
+    {
+        if (trial is { Hold: LongHold.Period, IsBackground: false } && Round > LongestQuery)
+        {
+            copies.Background.Jump(Round);
+            run.Sleep(Round - (LongestQuery / 2));
         }
     }
 
@@ -212,7 +223,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         run.Calls.Disarm();
     }
 
-    // This thread may be waiting for the second actor, such as a host that starts. So both holds end without it.
+    // The second hold itself releases the first, and ends after a fixed time. This thread may be waiting for a host to start.
     private void ArmSecondSwitch()
     {
         if (trial.SecondSwitch is var (call, occurrence))
@@ -224,7 +235,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     }
 
     // The application may have a shorter timeout than the default. What follows that is the subject of TimeoutTrial.
-    private bool IsHeldTooLong() => (trial.Hold == LongHold.Period && Round > LongestHold)
+    private bool IsHeldTooLong() => (trial is { Hold: LongHold.Period, IsBackground: true } && Round > LongestHold)
         || (!trial.IsBackground && _answersEarly)
         || _timedOutAfter is not null;
 
