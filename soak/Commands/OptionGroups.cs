@@ -10,7 +10,7 @@ internal static class OptionGroups
     /// <summary>The commands that are not listed have so few options that they need no groups.</summary>
     private static readonly Dictionary<string, string> Usual = new()
     {
-        [TestCommand.Name] = "--faults --route --filter --compose --time",
+        [TestCommand.Name] = "--faults --generate --route --filter --compose --time",
         [HostCommand.Name] = "--time --seeds --seed --races --keep-going",
         [RunCommand.Name] = "--scenario --assembly --profile --time --seeds",
         [ExploreCommand.Name] = "--strategy --scenario --assembly --profile --time --seeds",
@@ -22,7 +22,7 @@ internal static class OptionGroups
     private static readonly (string Title, string Names)[] Topics =
     [
         ("What to run", "--scenario --assembly --machine --shipped --list-tests"),
-        ("Faults and environment", "--profile --unreliable --start --time-zone --culture --allow"),
+        ("Faults and environment", "--profile --unreliable --start --time-zone --culture --http-env --allow"),
         ("Checks", "--fail-on --baseline --update-baseline --races --leaks --allow-leak --ignore --duration --twice"),
         ("Histories", "--history"),
         ("Reports", "--markdown --sarif --junit --trx --html --summary --logger --results-directory --artifacts --verbose"),

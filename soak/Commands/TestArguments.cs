@@ -16,7 +16,8 @@ internal sealed class TestArguments
 
     private readonly Argument<string[]> _paths = new("PATH")
     {
-        Description = "Test projects, solutions, folders or built test assemblies. Default: this folder. Run settings may follow --.",
+        Description =
+            "Test or web projects, solutions, folders or built test assemblies. Default: this folder. Run settings may follow --.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -54,6 +55,18 @@ internal sealed class TestArguments
     {
         Description = "Try each distinct request with every fault at each of its calls, and check what it has committed. "
             + "This runs to its end and replaces the seeds, unless you set a limit.",
+    };
+
+    private readonly Option<bool> _generate = new("--generate")
+    {
+        Description =
+            "With --faults: also generate requests for the routes that no test reaches. A web project without tests always gets them.",
+    };
+
+    private readonly Option<string?> _httpEnvironment = new("--http-env")
+    {
+        Description = "The environment of http-client.env.json for .http files. Default: one named dev… or local…, or else the first.",
+        HelpName = "NAME",
     };
 
     private readonly Option<string[]> _routes = new("--route")
@@ -98,14 +111,16 @@ internal sealed class TestArguments
     private readonly Option<string?> _trace = TraceFile.CreateOption();
     private readonly RegionArguments _region = new();
 
-    private IEnumerable<Option> SetupOptions => [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _projects];
+    private IEnumerable<Option> SetupOptions =>
+        [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _httpEnvironment, _projects];
 
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
         Option[] all =
         [
-            _filters, _compose, _faults, _routes, _preemptions, _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture,
+            _filters, _compose, _faults, _generate, _routes, _preemptions,
+            _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture,
             _trace,
         ];
         foreach (Option option in all.Concat(SetupOptions).Append(_list))
@@ -132,6 +147,8 @@ internal sealed class TestArguments
         Region = _region.ApplyTo(new RunCalendar(), parsed),
         SettingsFile = parsed.GetValue(_settings),
         Settings = SettingsIn(parsed),
+        Generates = parsed.GetValue(_generate),
+        HttpEnvironment = parsed.GetValue(_httpEnvironment),
     };
 
     public bool ListsTests(ParseResult parsed) => parsed.GetValue(_list);
@@ -173,9 +190,9 @@ internal sealed class TestArguments
     public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
     {
         string[] routes = parsed.GetValue(_routes) ?? [];
-        if (routes is not [] && !parsed.GetValue(_faults))
+        if ((routes is not [] || parsed.GetValue(_generate)) && !parsed.GetValue(_faults))
         {
-            throw new UsageException("--route needs --faults");
+            throw new UsageException($"{(routes is [] ? _generate.Name : _routes.Name)} needs --faults");
         }
 
         if (parsed.GetValue(_preemptions) is not null && parsed.GetValue(_faults))

@@ -30,6 +30,7 @@ internal static class TestCommand
         new("simgraph test --faults", "integration tests, with every fault at each call of each request"),
         new("simgraph test --faults --route \"POST /orders*\"", "the same for some routes"),
         new("simgraph test --compose compose.yaml --faults", "the same for tests that expect servers on localhost"),
+        new("simgraph test Shop.Api --faults", "the same for a web project without tests, whose requests are generated"),
         new("simgraph test", "flaky tests of the project or solution in this folder, for about a minute"),
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
         new("simgraph test --filter Cart.Adds_twice --preemptions 2", "every schedule of a small test within a bound"),
@@ -106,7 +107,8 @@ internal static class TestCommand
     private static int Explore(
         ParseResult parsed, TestArguments arguments, TestOutputs outputs, SuiteOptions options, ResultFiles results, Terminal terminal)
     {
-        SuiteSetup setup = arguments.SetupOf(parsed);
+        SuiteSetup setup =
+            arguments.SetupOf(parsed) with { RequestFolder = options.InjectsFaults ? outputs.RequestFolderOf(parsed) : null };
         Shard shard = outputs.ShardOf(parsed);
         var files = new FindingFiles(outputs.FolderOf(parsed));
         BaselineFile baseline = outputs.OpenBaseline(parsed);
@@ -138,6 +140,7 @@ internal static class TestCommand
             AddsGroupedSeeds = options.Seeds is null,
         };
         SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted));
+        hasMatch |= report.HasGenerated && setup.Filters is [];
         if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
         {
             IEnumerable<string> skipped = report.Skipped.Select(static one => TestText.Line($"{one.Name} was skipped: {one.Reason}"));

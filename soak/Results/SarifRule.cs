@@ -39,6 +39,8 @@ internal sealed record SarifRule(string Id, string Title, string Description, st
             "Work outlives its owner", "No task, thread, timer, socket or file outlives its test, or the stop of its owner."),
         TestVerdict.NotSimulated => ("A test cannot be simulated", "A test needs only what the simulator has."),
         TestVerdict.NotRepeatable => ("A seed does not repeat", "Two runs of a test with the same seed are equal."),
+        TestVerdict.ServerError =>
+            ("A request gets status 500", "Without a fault, a request succeeds, or is refused with a status below 500."),
         TestVerdict.DataRace => ("Data race", "Two threads do not use a field without synchronization if one of them writes it."),
         _ => null,
     };

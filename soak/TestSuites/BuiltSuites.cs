@@ -1,9 +1,14 @@
 using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.TestSuites;
 
@@ -16,6 +21,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     private TimeSpan Preparation { get; init; }
 
+    private Action<string> Note { get; init; } = static _ => { };
+
     /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
     /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
     public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal, SuiteSetup? setup = null) => Checked(
@@ -24,7 +31,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             // Malformed settings are reported before the build.
             setup ??= new SuiteSetup();
             _ = setup.SettingsOf(tests: null);
-            var projects = new TestProjects(setup.Build, terminal.Error.WriteLine);
+            var projects = new TestProjects(setup.Build, terminal.Error.WriteLine) { AddsApplications = setup.Generates };
             IReadOnlyList<BuiltTests> built = projects.Build(paths, terminal.Interrupted);
             long builtAt = TimeProvider.System.GetTimestamp();
             string[] own = [.. built.SelectMany(static one => OwnAssemblies.Of(one.Assembly)).Distinct().Order(StringComparer.Ordinal)];
@@ -38,6 +45,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             return new BuiltSuites(built, runtimes[0], setup)
             {
                 Skipped = projects.Skipped,
+                Note = text => terminal.Error.WriteLine(SafeText.Of(text)),
                 Preparation = TimeProvider.System.GetElapsedTime(builtAt),
             };
         },
@@ -63,19 +71,16 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         built.Select(suite => new BuiltSuites([suite], runtime, setup) { Skipped = Skipped });
 
     /// <summary>The command that repeats a run.</summary>
-    public string CommandOf(string assembly, TestRun run) => setup.CommandOf(built.First(suite => suite.Assembly == assembly), run);
+    public string CommandOf(string assembly, TestRun run) => setup.CommandOf(Find(assembly), run);
 
     /// <summary>The same for the options that select the run.</summary>
     public string CommandOf(string assembly, string selection) =>
-        setup.CommandOf(built.First(suite => suite.Assembly == assembly), selection);
+        setup.CommandOf(Find(assembly), selection);
 
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
-        () =>
-        {
-            BuiltTests tests = built.First(suite => suite.Assembly == path);
-            return new TestAssembly(path, runtime, cancellation, setup.SettingsOf(tests), setup.Compose) { Filters = setup.Filters }
-                .In(setup.Region).From(tests);
-        },
+        () => Find(path) is { RequestFolder: not null } application
+            ? ProjectOf(application, cancellation).OpenKept(cancellation)
+            : Open(Find(path), setup.Compose, application: null, cancellation),
         cancellation);
 
     /// <summary>Lists the selected tests. One of several assemblies that cannot be listed is only reported.</summary>
@@ -104,8 +109,9 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         SuiteDeadline? deadline = options is { StopsSlowRuns: true, OnlyTrials: false, Time: { } time }
             ? new(time, TimeProvider.System) { Preparation = Preparation, CountsPreparation = options.IsTimeChosen } : null;
 
-        // An assembly that earlier commands have not reached comes first.
-        string[] paths = [.. Assemblies.OrderBy(path => SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? []))];
+        // An assembly that earlier commands have not reached comes first. Generated requests fill what the tests leave.
+        string[] paths = [.. Assemblies.OrderBy(path => (IsApplication(path), SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? [])))];
+        Route[]? coveredByTests = null;
         foreach ((int index, string path) in paths.Index())
         {
             string name = Path.GetFileNameWithoutExtension(path);
@@ -118,16 +124,17 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             try
             {
                 cancellation.ThrowIfCancellationRequested();
-                using TestAssembly assembly = deadline?.Open(() => Open(path, cancellation)) ?? Open(path, cancellation);
+                GeneratedSuite? generated = null;
+                Route[] covered = IsApplication(path) ? coveredByTests ??= CoveredIn(all) : [];
+                TestAssembly OpenWithRequests() => Generate(Find(path), covered, out generated, cancellation) ?? Open(path, cancellation);
+                using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
                 deadline?.Share = ShareOfFirst(paths[index..]);
                 SuiteOptions part =
-                    options with { Deadline = deadline, Time = options.Time / paths.Length, CpuTime = options.CpuTime / paths.Length };
+                    options with { Covered = covered, Deadline = deadline, Time = options.Time / paths.Length, CpuTime =
+                        options.CpuTime / paths.Length };
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                var sources = new SourceFiles([path]);
-                TestFinding[] findings =
-                    [.. one.Findings.Select(found => found with { Command = CommandOf(path, found.Run), Sources = sources })];
-                all = all.Plus(one with { Findings = findings });
+                all = all.Plus(WithCommands(generated?.AddTo(one, options.IsSelected) ?? one, path));
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
@@ -142,6 +149,47 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         }
 
         return all;
+    }
+
+    private static Route[] CoveredIn(SuiteReport report) =>
+        [.. from route in report.Search?.Coverage ?? [] where route.IsReached
+            && !route.Gaps.Contains(RequestGaps.NoSuccess) select route.Route];
+
+    private BuiltTests Find(string assembly) => built.First(suite => suite.Assembly == assembly);
+
+    private bool IsApplication(string assembly) => Find(assembly).RequestFolder is not null;
+
+    private SuiteReport WithCommands(SuiteReport report, string assembly)
+    {
+        var sources = new SourceFiles([assembly]);
+        return report with { Findings =
+            [.. report.Findings.Select(found => found with { Command = CommandOf(assembly, found.Run), Sources = sources })] };
+    }
+
+    private TestAssembly Open(BuiltTests tests, string[] compose, ApplicationServices? application, CancellationToken cancellation) =>
+        new TestAssembly(tests.Assembly, runtime, setup.SettingsOf(tests), compose, application, cancellation) { Filters = setup.Filters }
+            .In(setup.Region).From(tests);
+
+    private WebProject ProjectOf(BuiltTests tests, CancellationToken cancellation) =>
+        new(tests, (compose, application) => Open(tests, compose, application, cancellation), Note) { Compose = setup.Compose, Environment =
+            setup.HttpEnvironment };
+
+    /// <summary>Returns null unless the assembly gets generated requests.</summary>
+    private TestAssembly? Generate(BuiltTests tests, Route[] covered, out GeneratedSuite? generated, CancellationToken cancellation)
+    {
+        generated = null;
+        if (tests.RequestFolder is null || setup.RequestFolder is not { } folder)
+        {
+            return null;
+        }
+
+        (TestAssembly assembly, HttpReport search) = Checked(() => ProjectOf(tests, cancellation).Generate(cancellation), cancellation);
+        int applications = Assemblies.Count(IsApplication);
+        folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
+        generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests =
+            applications < built.Count };
+        Note(generated.Heading);
+        return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests });
     }
 
     // Half of the time is divided equally, and half by size, which estimates the number of tests before they are listed.

@@ -87,6 +87,6 @@ internal sealed class FindingFiles(string folder)
             return finding;
         }
 
-        return finding with { Recording = saved, Command = finding.Run.NeedsRecording ? ReproduceCommand.For(saved) : finding.Command };
+        return finding with { Recording = saved, Command = finding.Run.HasNoCommand ? ReproduceCommand.For(saved) : finding.Command };
     }
 }

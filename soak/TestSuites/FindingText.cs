@@ -18,7 +18,7 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>Describes a failure of tests as a <see cref="Finding"/>: what failed, why, and the story.</summary>
 internal static class FindingText
 {
-    private const int NamesMax = 5;
+    private const int NamesMax = 5, RequestsMax = 12;
 
     public static Finding Describe(TestFinding found) => Abridge(found, int.MaxValue);
 
@@ -28,11 +28,12 @@ internal static class FindingText
     {
         TestRunResult result = found.Result;
         Violation violation = TestResults.ViolationOf(result, result.Step, TimeSpan.Zero) with { Name = found.Test };
-        string? recording = found.Run.NeedsRecording ? null : found.Recording;
+        string? recording = found.Run.HasNoCommand ? null : found.Recording;
         var finding = new Finding(violation, found.Rank)
         {
             Suite = found.Assembly,
-            Subject = result.Verdict == TestVerdict.DataRace || found.IsOfRequest ? Finding.AnySubject : found.Test,
+            Subject =
+                result.Verdict is TestVerdict.DataRace or TestVerdict.ServerError || found.IsOfRequest ? Finding.AnySubject : found.Test,
             Rule = $"{result.Verdict}",
             Signatures = [.. found.Signatures.Select(signature => $"{result.Verdict} {signature}")],
             Heading = $"{LabelOf(found)}: {TitleOf(found)}",
@@ -68,6 +69,7 @@ internal static class FindingText
     {
         { Request: { } request } => request.Verdict.Title,
         { Result.Stop: { } stop } => stop.Title,
+        { Result.Verdict: TestVerdict.ServerError } => $"{finding.Routes[0]} answers with status 500",
         { Run.IsSimultaneous: true } => $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}",
 
         // Such a run does not count as a failure, so it has no frequency.
@@ -145,10 +147,28 @@ internal static class FindingText
 
     private static string[] Explain(TestFinding finding, int linesMax) => finding switch
     {
-        { Request: { } request } => OfRequest(request, finding.Test, linesMax),
-        { Run.IsSimultaneous: true } => SimultaneousText.Story(finding),
-        _ => OfTest(finding, linesMax),
+        { Request: { } request } => [.. OfRequest(request, linesMax), .. OriginOf(finding)],
+        { Run.IsSimultaneous: true } => [.. SimultaneousText.Story(finding), .. SequenceOf(finding)],
+        _ => [.. OfTest(finding, linesMax), .. SequenceOf(finding)],
     };
+
+    private static IEnumerable<string> OriginOf(TestFinding finding) =>
+        finding.Result.Http is null ? TestText.Lines($"Test: {finding.Test}", 1) : SequenceOf(finding);
+
+    private static IEnumerable<string> SequenceOf(TestFinding finding)
+    {
+        if (finding.Result.Http is not { } sent)
+        {
+            yield break;
+        }
+
+        string earlier = sent.Sequence is [] ? "the start" : List(sent.Sequence, RequestsMax);
+        yield return TestText.Line($"After: {earlier}    {finding.RequestFile ?? finding.Test}");
+        if (sent.Replaced is not [])
+        {
+            yield return TestText.Line($"Replaced: {string.Join("; ", sent.Replaced)}");
+        }
+    }
 
     private static string[] Others(TestFinding finding)
     {
@@ -156,7 +176,7 @@ internal static class FindingText
         return others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
     }
 
-    private static string[] OfRequest(RequestFinding request, string test, int linesMax) =>
+    private static string[] OfRequest(RequestFinding request, int linesMax) =>
     [
         .. TestText.Lines(request.Verdict.Explanation, linesMax),
         .. request.Verdict.Advice,
@@ -164,7 +184,6 @@ internal static class FindingText
         .. request.Doubts.Except(request.Verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
         .. request.Verdict.IsError ? [] : AcceptanceOf(request).SelectMany(static (line, index) =>
             TestText.Lines($"{(index == 0 ? "Or accept it in the --baseline file" : "It also needs the line")}: {line}", 1)),
-        .. TestText.Lines($"Test: {test}", 1),
     ];
 
     private static string[] OfTest(TestFinding finding, int linesMax) =>

@@ -40,6 +40,9 @@ internal static class RouteText
         if (states.Contains(RouteState.NotReached))
         {
             lines.AddRange(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
+            lines.AddRange(report is { HasGenerated: false, IsFiltered: false }
+                ? ["  Add --generate to try them with generated requests."]
+                : []);
         }
 
         return lines;
@@ -103,6 +106,7 @@ internal static class RouteText
     private static string NoTest(SuiteReport report) => report switch
     {
         { IsFiltered: true } => "No selected test",
+        { HasGenerated: true, Unfinished: [] } => "No request",
         { Unfinished: not [] } => "No test that has run",
         _ => "No test",
     };

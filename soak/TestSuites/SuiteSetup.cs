@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -14,6 +15,15 @@ internal sealed record SuiteSetup
     public string[] Filters { get; init; } = [];
 
     public string[] Compose { get; init; } = [];
+
+    /// <summary>Whether the web projects get generated requests even if they have tests.</summary>
+    public bool Generates { get; init; }
+
+    /// <summary>The folder for generated requests; null if none are generated.</summary>
+    public string? RequestFolder { get; init; }
+
+    /// <summary>See <see cref="HttpSuite.Environment"/>.</summary>
+    public string? HttpEnvironment { get; init; }
 
     /// <summary>The time zone and the culture that the user has chosen.</summary>
     public RunCalendar Region { get; init; } = new();
@@ -35,6 +45,7 @@ internal sealed record SuiteSetup
     [
         ReproduceCommand.ForTests(tests.Source, selection, Compose),
         .. Region.Options(),
+        .. HttpEnvironment is null ? [] : (string[])["--http-env", ReproduceCommand.Quote(HttpEnvironment)],
         .. tests.Options.Arguments().Select(ReproduceCommand.Quote),
         .. SettingsFile is null ? [] : (string[])["--settings", ReproduceCommand.Quote(SettingsFile)],
     ]) + ReproduceCommand.SettingsSuffix(Settings);

@@ -116,6 +116,7 @@ internal static class SuiteView
         output.WriteLine();
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
         Array.ForEach([.. exercised, .. RouteText.Lines(report), .. GapText.Lines(report.Counters)], output.WriteLine);
+        report.RequestNotes.Select(TestText.Line).ToList().ForEach(output.WriteLine);
         WriteFaults(report.Tests, output);
         PreemptionText.Lines(report).ToList().ForEach(output.WriteLine);
         WriteNotes(report, output);

@@ -22,7 +22,8 @@ internal static class TestOutcome
         Accepted = report.Findings.Count(static one => one.IsAccepted),
         Shortcoming = report.IsInterrupted ? "interrupted" : report.Mistake ?? report.Shortcoming,
         Gaps = RunGaps.Sentences(report.Counters),
-        Summary = [.. SummaryOf(report), .. PreemptionText.Summary(report), .. report.BaselineNotes],
+        Summary =
+            [.. SummaryOf(report), .. PreemptionText.Summary(report), .. report.RequestNotes.Select(SafeText.Of), .. report.BaselineNotes],
     };
 
     /// <summary>See <see cref="SearchResults.Findings"/>.</summary>

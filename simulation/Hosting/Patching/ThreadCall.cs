@@ -263,4 +263,7 @@ internal enum ThreadCall
 
     /// <summary>A connection of ADO.NET is about to be opened: the connection.</summary>
     OpenConnection = 171,
+
+    /// <summary>BCrypt is about to hash a password. An answer lowers its cost.</summary>
+    ChooseHashCost = 172,
 }

@@ -10,12 +10,15 @@ namespace SimGraph.TestRunner.Web;
 internal static class RouteNames
 {
     public static List<(string Method, string Pattern)> Of(IServiceProvider services) =>
+        EndpointsOf(services).ConvertAll(static one => (one.Method, PathOf(one.Endpoint.RoutePattern)));
+
+    public static List<(string Method, RouteEndpoint Endpoint)> EndpointsOf(IServiceProvider services) =>
     [
         .. from endpoint in services.GetService<EndpointDataSource>()?.Endpoints.OfType<RouteEndpoint>() ?? []
            from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods is [_, ..] named ? named : ["*"]
            where !IsFallback(endpoint)
            where method is not ("GET" or "HEAD" or "*") || !endpoint.Metadata.Any(MarksContent)
-           select (method, PathOf(endpoint.RoutePattern)),
+           select (method, endpoint),
     ];
 
     public static (string Method, string Pattern) Of(HttpContext context)
@@ -35,7 +38,7 @@ internal static class RouteNames
         metadata is IExcludeFromDescriptionMetadata { ExcludeFromDescription: true } || metadata.GetType().Name == "StaticAssetDescriptor";
 
     // With conventional routing, all actions have the same pattern.
-    private static string PathOf(RoutePattern pattern) =>
+    public static string PathOf(RoutePattern pattern) =>
         pattern.GetParameter("action") is not null && pattern.RequiredValues.TryGetValue("action", out object? action)
             ? $"/{pattern.RequiredValues.GetValueOrDefault("controller")}/{action}" : $"/{pattern.RawText?.Trim('/')}";
 }

@@ -10,4 +10,7 @@ internal sealed record BuiltTests(string Source, string Assembly)
 
     /// <summary>The <c>.runsettings</c> file that the project names, if any.</summary>
     public string? SettingsFile { get; init; }
+
+    /// <summary>For a web project, the folder in and below which its <c>.http</c> files are; null for a project of tests.</summary>
+    public string? RequestFolder { get; init; }
 }

@@ -7,7 +7,7 @@ internal sealed class ProjectFacts(JsonNode result)
 {
     public static IEnumerable<string> Query =>
     [
-        "-getItem:PackageReference",
+        "-getItem:PackageReference,ProjectReference", "-getProperty:UsingMicrosoftNETSdkWeb,OutputType",
         "-getProperty:TargetPath,TargetFramework,TargetFrameworks,IsTestProject,UsingMSTestSdk,RunSettingsFilePath,VSTestSetting",
         "-getProperty:TargetFrameworkIdentifier,TargetFrameworkVersion,TargetPlatformIdentifier,UsingMicrosoftNETSdk",
     ];
@@ -29,6 +29,11 @@ internal sealed class ProjectFacts(JsonNode result)
 
     /// <summary>Null if only its packages can show that.</summary>
     public bool? IsTestProject => bool.TryParse(Property("IsTestProject") ?? Property("UsingMSTestSdk"), out bool value) ? value : null;
+
+    public bool IsWebApplication => Property("UsingMicrosoftNETSdkWeb") is not null && Property("OutputType") != "Library";
+
+    public IEnumerable<string> References =>
+        (result["Items"]?["ProjectReference"] as JsonArray ?? []).Select(static project => $"{project?["FullPath"]}");
 
     public IEnumerable<string> Packages =>
         (result["Items"]?["PackageReference"] as JsonArray ?? []).Select(static package => $"{package?["Identity"]}");

@@ -8,7 +8,15 @@ namespace SimGraph.Hosting.Driver.Builds;
 /// <param name="sdk">Evaluates or builds the project.</param>
 internal sealed partial class TestProject(string path, BuildOptions options, Func<BuildOptions, ProjectFacts> sdk)
 {
-    private ProjectFacts Facts => field ??= sdk(options with { Framework = null, SkipsBuild = true });
+    private ProjectFacts? _facts;
+
+    /// <summary>The projects that it references, once it has been evaluated.</summary>
+    public IEnumerable<string> References => _facts?.References ?? [];
+
+    /// <summary>Whether it has turned out to be a web application, whose tests are <c>.http</c> files.</summary>
+    public bool IsApplication => _facts is { IsWebApplication: true } && !HasTests();
+
+    private ProjectFacts Facts => _facts ??= sdk(options with { Framework = null, SkipsBuild = true });
 
     /// <summary>Evaluates the project, because shared files often add the packages.</summary>
     /// <exception cref="UsageException">The project seems to have tests, but cannot be loaded.</exception>
@@ -98,6 +106,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         return new BuiltTests(path, facts.Assembly ?? throw new UsageException($"{path} builds no assembly"))
         {
             Options = chosen,
+            RequestFolder = IsApplication ? Path.GetDirectoryName(path) : null,
             SettingsFile = facts.SettingsFile is { } file ? Path.GetFullPath(file, Path.GetDirectoryName(path)!) : null,
         };
     }

@@ -7,22 +7,37 @@ namespace SimGraph.Hosting.Driver.Builds;
 /// <param name="progress">Receives a message before each build, and about each project that cannot run here.</param>
 internal sealed class TestProjects(BuildOptions options, Action<string> progress)
 {
-    private const string Forms = "pass a test project, a solution, a folder with one of them, or a built test assembly";
+    private const string Forms = "pass a test project, a web project, a solution, a folder with one of them, or a built test assembly";
 
     private readonly List<SkippedProject> _skipped = [];
 
-    // Null for a project without tests, or one that was skipped.
+    // Null for a project that was skipped.
     private readonly Dictionary<string, BuiltTests?> _visited = [];
+    private readonly OrderedDictionary<string, TestProject> _opened = [];
 
     /// <summary>The projects that <see cref="Build"/> has left out, although they have or may have tests.</summary>
     public IReadOnlyList<SkippedProject> Skipped => _skipped;
+
+    /// <summary>Whether web projects are built beside their tests too, and not only where there are none.</summary>
+    public bool AddsApplications { get; init; }
 
     /// <summary>Returns each test assembly once.</summary>
     /// <exception cref="UsageException">A path has no tests that can run.</exception>
     public IReadOnlyList<BuiltTests> Build(IEnumerable<string> paths, CancellationToken cancellation)
     {
         string[] existing = [.. paths.Select(Existing)];
-        return [.. existing.SelectMany(path => BuildAll(path, cancellation)).DistinctBy(static built => built.Assembly)];
+        List<BuiltTests> all = [.. existing.SelectMany(path => BuildAll(path, cancellation))];
+        if (AddsApplications)
+        {
+            string[] tested = [.. all.SelectMany(built => _opened.GetValueOrDefault(built.Source)?.References ?? []).Where(File.Exists)];
+            all.AddRange(BuildEach(tested, IsApplication, [], cancellation));
+            if (all.TrueForAll(static built => built.RequestFolder is null))
+            {
+                throw new UsageException($"--generate: no web project has been built for {string.Join(", ", existing)}; pass its path too");
+            }
+        }
+
+        return [.. all.DistinctBy(static built => built.Assembly)];
     }
 
     private static string Existing(string path) =>
@@ -51,26 +66,46 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
         }
     }
 
-    private BuiltTests[] BuildSolution(string path, CancellationToken cancellation)
+    // Asking for its tests evaluates a project.
+    private static bool IsApplication(TestProject project) => !project.HasTests() && project.IsApplication;
+
+    private BuiltTests[] BuildEach(string[] projects, Predicate<TestProject> isWanted, List<string> problems,
+        CancellationToken cancellation)
     {
-        string[] projects = Solutions.ProjectsIn(path);
-        List<string> problems = [];
-        foreach (string file in projects.Where(file => _visited.TryAdd(file, null)))
+        foreach (string file in projects.Where(file => !_visited.ContainsKey(file)))
         {
             try
             {
-                TestProject project = Open(file, cancellation);
-                _visited[file] = project.HasTests() ? project.Build(progress) : null;
+                if (Open(file, cancellation) is var project && isWanted(project))
+                {
+                    _visited[file] = project.Build(progress);
+                }
             }
             catch (UsageException e)
             {
                 string reason = string.Join(' ', e.Message.Split("\n  ").Take(2));
                 _skipped.Add(new SkippedProject(Path.GetFileNameWithoutExtension(file), $"it{reason[file.Length..]}"));
                 problems.Add(e.Message);
+                _visited[file] = null;
             }
         }
 
-        BuiltTests[] built = [.. projects.Select(file => _visited[file]).OfType<BuiltTests>()];
+        return [.. projects.Select(_visited.GetValueOrDefault).OfType<BuiltTests>().Where(built => isWanted(_opened[built.Source]))];
+    }
+
+    private BuiltTests[] BuildSolution(string path, CancellationToken cancellation)
+    {
+        string[] projects = Solutions.ProjectsIn(path);
+        List<string> problems = [];
+        BuiltTests[] built = BuildEach(projects, static project => project.HasTests(), problems, cancellation);
+        if (AddsApplications || (built is [] && problems is []))
+        {
+            // All .http files of a solution belong to its only application.
+            BuiltTests[] applications = BuildEach(projects, IsApplication, problems, cancellation);
+            string? folder = Directory.Exists(path) ? path : Path.GetDirectoryName(path);
+            built = [.. built, .. applications is [var only] ? [only with { RequestFolder = folder }] : applications];
+        }
+
         if (built is [])
         {
             // A missing SDK is the same problem for every project.
@@ -87,7 +122,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
     {
         string[] implied = Solutions.FolderAbove(project) is { } folder
             ? [$"SolutionDir={string.Concat(folder.Select(static c => c is ',' or ';' or '%' ? Uri.HexEscape(c) : $"{c}"))}/"] : [];
-        return new TestProject(
+        return _opened[project] = _opened.GetValueOrDefault(project) ?? new TestProject(
             project, options,
             chosen => ProjectBuild.Run(project, chosen with { Properties = [.. implied, .. chosen.Properties] }, cancellation));
     }

@@ -25,6 +25,12 @@ internal sealed class ExpectedServers
     public ScenarioOutcome Run(HostedPlan plan, bool isWatched, Execution execute, Execution probe)
     {
         TestRun run = TestPlan.RunOf(plan);
+        if (plan.Http is not null)
+        {
+            // An application never expects a refusal.
+            return execute(plan, static _ => PortSetup.WithDatabases);
+        }
+
         if (run.IsShared)
         {
             Attempt shared = Try(plan, execute, PortSetup.WithDatabases, closed: []);

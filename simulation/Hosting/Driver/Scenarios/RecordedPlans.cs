@@ -37,8 +37,11 @@ internal static class RecordedPlans
         try
         {
             HostedService? tests = TestPlan.AssemblyOf(plan) is { } assembly ? TestPlan.ServiceOf(assembly) : null;
+            string? folder = plan.System.Services.FirstOrDefault(service => service.Name == plan.System.Workload)?.Program.WorkingFolder;
+            ApplicationServices? application = plan.Http is { } suite ? new(folder!, suite.UsesAllServices) : null;
             return plan.System.Files is [] ? []
-                : [new HostedPlan { System = SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests) }];
+                : [new HostedPlan { System =
+                    SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application) }];
         }
         catch (UsageException)
         {

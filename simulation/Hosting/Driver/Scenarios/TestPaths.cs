@@ -27,7 +27,7 @@ internal sealed class TestPaths
         HostedPlan plan, bool isWatched, Func<HostedPlan, ScenarioOutcome> execute, Func<HostedPlan, ScenarioOutcome> probe)
     {
         TestRun run = TestPlan.RunOf(plan);
-        if (!_namesItsFolder.GetOrAdd(TestPlan.AssemblyOf(plan)!, NamesItsFolder))
+        if (plan.Http is not null || !_namesItsFolder.GetOrAdd(TestPlan.AssemblyOf(plan)!, NamesItsFolder))
         {
             return execute(plan);
         }

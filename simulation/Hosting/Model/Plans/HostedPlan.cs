@@ -101,6 +101,11 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal TestSource? Source { get; init; }
 
+    /// <summary>Null unless the workload is a web application, whose tests are <c>.http</c> files. Listings omit it.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal HttpSuite? Http { get; init; }
+
     /// <summary>Null in older recordings, and unless the tool has read tests or Compose files. Listings omit it.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -6,7 +6,8 @@ internal static class TestFrameworks
     // An engine, an adapter or an assertion library. Whole names, because "xunit.Extensions.Tests" may be the code under test.
     private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
     {
-        "SimGraph.TestRunner", "xunit.abstractions", "xunit.assert", "xunit.core", "xunit.execution.dotnet", "testhost",
+        "SimGraph.TestRunner", "SimGraph.WebRunner", "xunit.abstractions", "xunit.assert", "xunit.core", "xunit.execution.dotnet",
+        "testhost",
         "nunit.framework", "nunit.framework.legacy", "nunit.engine", "nunit.engine.api", "nunit.engine.core", "NUnit3.TestAdapter",
         "TUnit", "TUnit.Assertions", "TUnit.Core", "TUnit.Engine", "EnumerableAsyncProcessor",
         "AwesomeAssertions", "FluentAssertions", "NFluent", "Shouldly",

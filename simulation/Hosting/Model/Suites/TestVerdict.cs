@@ -32,4 +32,7 @@ internal enum TestVerdict
 
     /// <summary>A request of the test has a wrong effect or answer under a fault.</summary>
     Request,
+
+    /// <summary>A request of an <c>.http</c> file gets status 500 without any fault. That is a minor finding.</summary>
+    ServerError,
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Cache;
@@ -27,7 +26,6 @@ internal static partial class AppHost
     public const string HooksVariable = "DOTNET_STARTUP_HOOKS";
     private const int TimeoutSeconds = 60;
 
-    private const string ProfileVariable = "DOTNET_LAUNCH_PROFILE";
 
     /// <summary>Whether a file that describes a system is a program, and not a Compose file.</summary>
     public static bool IsProgram(string path) => ProjectBuild.IsProject(path) || ProjectBuild.IsSourceFile(path);
@@ -75,30 +73,13 @@ internal static partial class AppHost
         }
     }
 
-    /// <summary>Returns the variables that <c>dotnet run</c> sets for the named launch profile, or else for the first.</summary>
-    internal static Dictionary<string, string> VariablesOfProfile(string project, string? chosen)
-    {
-        string path = ProjectBuild.IsSourceFile(project) ? Path.ChangeExtension(project, ".run.json")
-            : Path.Join(Path.GetDirectoryName(project), "Properties", "launchSettings.json");
-        try
-        {
-            var lenient = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
-            JsonNode? settings = File.Exists(path) ? JsonNode.Parse(File.ReadAllText(path), documentOptions: lenient) : null;
-            (string name, JsonNode? profile) = (settings?["profiles"]?.AsObject() ?? [])
-                .Where(static one => (string?)one.Value?["commandName"] == "Project").OrderBy(one => one.Key != chosen).FirstOrDefault();
-            return profile is null ? [] : new((profile["environmentVariables"]?.AsObject() ?? [])
-                .Select(static one => KeyValuePair.Create(one.Key, $"{one.Value}")))
-            {
-                [ProfileVariable] = name,
-            };
-        }
-        catch (Exception e) when (e is JsonException or InvalidOperationException or ArgumentException or UnauthorizedAccessException)
-        {
-            throw new UsageException($"{SourceLine.Shorten(path)} cannot be read: {e.Message}", e);
-        }
-    }
+    /// <summary>See <see cref="LaunchProfile.VariablesOf"/>.</summary>
+    internal static Dictionary<string, string> VariablesOfProfile(string project, string? chosen) => LaunchProfile.VariablesOf(
+        ProjectBuild.IsSourceFile(project)
+            ? Path.ChangeExtension(project, ".run.json")
+            : LaunchProfile.PathIn(Path.GetDirectoryName(project)), chosen);
 
-    private static bool IsAppHost(string path)
+    public static bool IsAppHost(string path)
     {
         bool isMarked = false;
         CacheFiles.Try(() => isMarked = IsProgram(path) && Marker.IsMatch(File.ReadAllText(path)));
@@ -108,7 +89,8 @@ internal static partial class AppHost
     private static AppModel Run(string project, string assembly, string scratch, CancellationToken cancellation)
     {
         string result = Path.Join(scratch, "model.json");
-        var variables = new Dictionary<string, string>(VariablesOfProfile(project, Environment.GetEnvironmentVariable(ProfileVariable)))
+        var variables =
+            new Dictionary<string, string>(VariablesOfProfile(project, Environment.GetEnvironmentVariable(LaunchProfile.Variable)))
         {
             [HooksVariable] = typeof(AppHost).Assembly.Location,
             [ResultVariable] = result,

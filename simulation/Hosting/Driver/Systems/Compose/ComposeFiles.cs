@@ -16,6 +16,8 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
     private static readonly string[] OverrideNames =
         ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
 
+    public static bool ExistIn(string folder) => Names.Any(name => File.Exists(Path.Join(folder, name)));
+
     /// <summary>Returns full paths. The override file of an AppHost applies once, even if it is also named.</summary>
     public string[] Find(IEnumerable<string> paths)
     {

@@ -29,7 +29,8 @@ internal sealed class SystemReader
 
     private SystemReader(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppModel>? appHosts,
-        ImageFinder? images)
+        ImageFinder? images,
+        ApplicationServices? application)
     {
         _tests = tests;
         var finder = new ComposeFiles(_input, variables);
@@ -46,6 +47,12 @@ internal sealed class SystemReader
         ComposeNode?[] replaced = tests is null ? [] : [_settings["workload"], _settings["check"]];
         var stored = new ServiceImages(images ?? new ImageFinder(variables, Console.Error.WriteLine, CancellationToken.None), _input);
         _programs = new ProgramReader(_input, project.Variables, [.. _project["services"]?.AsMapping() ?? []], stored);
+        if (application is not null)
+        {
+            (_tests, ComposeNode[] omitted) = application.Divide(tests!, [.. _project["services"]?.AsMapping() ?? []], _programs, _input);
+            replaced = [.. replaced, .. omitted];
+        }
+
         _selection = new ServiceSelection(
             _project, [.. _settings["omit"]?.AsList() ?? [], .. replaced.OfType<ComposeNode>()], profiles, IsSideCar);
     }
@@ -57,11 +64,13 @@ internal sealed class SystemReader
     /// <param name="tests">Takes the place of the workload and the check, and reaches the published ports.</param>
     /// <param name="appHosts">See <see cref="ComposeProject.AppHosts"/>.</param>
     /// <param name="images">Null for a finder that reports to the console, and cannot be cancelled.</param>
+    /// <param name="application">Null unless <paramref name="tests"/> is a web project, which may have a service in these files.</param>
     /// <exception cref="UsageException">The message has the file and the line.</exception>
     public static HostedSystem Read(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
-        Func<string, AppModel>? appHosts = null, ImageFinder? images = null) =>
-        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images).Read();
+        Func<string, AppModel>? appHosts = null, ImageFinder? images = null,
+        ApplicationServices? application = null) =>
+        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images, application).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {

@@ -11,6 +11,9 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     /// <summary>The tests that have run before it, on the same servers.</summary>
     public IReadOnlyList<TestMethod> Predecessors { get; init; } = [];
 
+    /// <summary>Whether a generated file sends it only in order to reach another route.</summary>
+    public bool IsPreparation { get; init; }
+
     /// <summary>Whether it may write. Its executions decide whether it does.</summary>
     public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);
 

@@ -37,7 +37,8 @@ internal sealed class RequestTargets
         _successful.AddRange(
             from request in listing.Requests
             where result.HasPassed && request.Test == test.Name && Statuses.IsSuccess(request.Status)
-            select new RequestTarget(test, request) { Predecessors = predecessors });
+            let subject = result.Http?.Subject ?? request.Route
+            select new RequestTarget(test, request) { Predecessors = predecessors, IsPreparation = subject != request.Route });
     }
 
     public IEnumerable<ObservedRequest> RequestsOf(TestMethod test) =>
@@ -105,7 +106,8 @@ internal sealed class RequestTargets
     {
         HashSet<(string, bool)> known = [];
         bool isFirst = true;
-        foreach (RequestTarget target in route.OrderBy(static one => (one.Request.Message is null, -one.Shape.Length, one.Request.Number)))
+        foreach (RequestTarget target in route.OrderBy(static one =>
+            (one.Request.Message is null, one.IsPreparation, -one.Shape.Length, one.Request.Number)))
         {
             if (isFirst || !known.IsSupersetOf(target.Shape))
             {

@@ -54,7 +54,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         {
             { Finding.Verdict: { } verdict } => !verdict.IsError,
             _ when smallest.IsSimultaneous => result.Verdict == TestVerdict.DataRace,
-            _ => MarginOf(smallest) is not null || needsLowMemory || result.IsMereLeak || TestEnvironment.Of(smallest).IsAbroad,
+            _ => MarginOf(smallest) is not null || needsLowMemory || result.IsMereWarning || TestEnvironment.Of(smallest).IsAbroad,
         };
         return isWarning ? FindingRank.Warning : FindingRank.Error;
     }
@@ -110,7 +110,9 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
     public void Record(TestFinding[] findings)
     {
         BuildIdentity? build = null;
-        foreach (int index in Flaky(findings).Concat(OfRequests(findings)))
+        IEnumerable<int> ofFiles =
+            Enumerable.Range(0, findings.Length).Where(index => findings[index].Result.Verdict == TestVerdict.ServerError);
+        foreach (int index in Flaky(findings).Union(OfRequests(findings)).Union(ofFiles))
         {
             build ??= assembly.Scenario.Build;
             findings[index] = findings[index] with { Artifact = TestRecording.ArtifactOf(findings[index], assembly, build) };

@@ -94,6 +94,8 @@ internal sealed class SuiteCampaign(
             CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
             Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
+            RequestNotes = [.. tests.Where(static one => !HttpSuite.IsGenerated(one.Test))
+                .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct()],
             CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };

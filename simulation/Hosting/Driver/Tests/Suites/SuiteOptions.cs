@@ -56,6 +56,9 @@ internal sealed record SuiteOptions
     /// </summary>
     public Func<string, bool>? RouteShard { get; init; }
 
+    /// <summary>The routes that other tests have searched already. Generated files may use them, but they get no trials.</summary>
+    public IReadOnlyList<Route> Covered { get; init; } = [];
+
     /// <summary>Whether the baseline lists a finding, which is then neither announced nor remembered.</summary>
     public Func<TestFinding, bool> Accepts { get; init; } = static _ => false;
 

@@ -48,6 +48,12 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>The bound on preemptions that each test had to finish; null for none.</summary>
     public int? Preemptions { get; init; }
 
+    /// <summary>Lines about <c>.http</c> files: what was generated, what was not reached, and what was not sent.</summary>
+    public IReadOnlyList<string> RequestNotes { get; init; } = [];
+
+    /// <summary>Whether requests have been generated, so that its notes explain each route that is not reached.</summary>
+    public bool HasGenerated { get; init; }
+
     /// <summary>Sentences about the lines of the baseline that have matched nothing.</summary>
     public IReadOnlyList<string> BaselineNotes { get; init; } = [];
 
@@ -80,6 +86,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         Search = Search?.Plus(next.Search) ?? next.Search,
         CallsDatabase = CallsDatabase || next.CallsDatabase,
         Skipped = [.. Skipped, .. next.Skipped],
+        RequestNotes = [.. RequestNotes, .. next.RequestNotes],
+        HasGenerated = HasGenerated || next.HasGenerated,
         Unfinished = [.. Unfinished, .. next.Unfinished],
     };
 
@@ -136,6 +144,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         search.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
         Remainder is not null ? "no fault was injected in time. Allow more with --time"
             : search.Unselected is not [] ? "no fault was injected into the selected routes. Select others with --route"
+        : HasGenerated ? "no fault was injected, because no request has succeeded with a call to a supported server"
             : "no fault was injected, because no passing test makes its application call a supported database, cache, broker or "
-                + "HTTP service (docs/guide/integration-tests.md). Select integration tests, or start their servers with --compose");
+                + "HTTP service (docs/guide/integration-tests.md). Select integration tests, or start their servers with --compose. "
+            + "For a web project, --generate needs no tests");
 }

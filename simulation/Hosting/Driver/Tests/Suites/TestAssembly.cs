@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
@@ -27,13 +28,30 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     public TestAssembly(
         string path, PrivateRuntime runtime, CancellationToken cancellation, RunSettings? settings = null,
         params IReadOnlyList<string> compose)
+        : this(path, runtime, settings, compose, application: null, cancellation)
+    {
+    }
+
+    /// <summary>With <paramref name="application"/>, the assembly is that of a web project. See <see cref="With"/>.</summary>
+    public TestAssembly(
+        string path,
+        PrivateRuntime runtime,
+        RunSettings? settings,
+        IReadOnlyList<string> compose,
+        ApplicationServices? application,
+        CancellationToken cancellation)
     {
         Path = System.IO.Path.GetFullPath(path);
         _settings = settings ?? new RunSettings(null, []);
         HostedService tests = _settings.ApplyTo(TestPlan.ServiceOf(Path));
+        tests = application is null ? tests : tests with { Program = tests.Program with { WorkingFolder = application.Folder } };
         var images = new ImageFinder(Environment.GetEnvironmentVariable, Console.Error.WriteLine, cancellation);
-        HostedPlan plan = TestPlan.Of(compose.Count == 0 ? new([tests], tests.Name)
-            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, images: images));
+        HostedSystem system = compose.Count == 0
+            ? new([tests], tests.Name)
+            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, ReadAppHost, images, application);
+
+        // Generated requests must not leave the simulation, so nothing is allowed to, whatever a Compose file says.
+        HostedPlan plan = TestPlan.Of(application is null ? system : system with { AllowedCalls = [], Scripts = [], RandomFaults = null });
         foreach (string note in plan.System.Notes)
         {
             Console.Error.WriteLine(note);
@@ -45,6 +63,8 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
         // The drawn calendar begins when the certificates of the programs are valid.
         Plan = plan with { Calendar = ((HostedPlan)_scenario.Plan(new() { Seed = 0, Profile = Profiles.Performance })).Calendar };
+
+        AppModel ReadAppHost(string project) => AppHost.Read(project, application is null ? null : Console.Error.WriteLine, cancellation);
     }
 
     /// <summary>Opens the tests of a recording, with its services and settings.</summary>
@@ -78,6 +98,13 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     public TestAssembly From(BuiltTests built)
     {
         Plan = Plan with { Source = RecordedBuild.SourceOf(built, Plan), Inputs = InputChecksums.Of(Plan.System) };
+        return this;
+    }
+
+    /// <summary>Makes these files the tests of a web project.</summary>
+    public TestAssembly With(HttpSuite suite)
+    {
+        Plan = Plan with { Http = suite };
         return this;
     }
 

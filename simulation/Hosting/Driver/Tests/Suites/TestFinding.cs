@@ -53,7 +53,11 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public IReadOnlyList<Route> RacingRoutes { get; init; } = [];
 
     /// <summary>The routes that have shown it; none if it is about a test.</summary>
-    public IReadOnlyList<Route> Routes => Request?.Routes ?? RacingRoutes;
+    public IReadOnlyList<Route> Routes =>
+        Request?.Routes ?? (Result is { Verdict: TestVerdict.ServerError, Http.Crashed: { } route } ? [route] : RacingRoutes);
+
+    /// <summary>The path of the <c>.http</c> file that is its test; null if it has none, or that has not been written.</summary>
+    public string? RequestFile { get; init; }
 
     /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
     public IReadOnlyList<string> Prerequisites { get; init; } = [];

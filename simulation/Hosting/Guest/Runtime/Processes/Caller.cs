@@ -48,4 +48,30 @@ internal static class Caller
             statics?.Exchange();
         }
     }
+
+    /// <summary>
+    /// Call it as a program. Returns a function with which <see cref="Unsimulated"/> code of this thread acts as that program again.
+    /// </summary>
+    public static Action<Action> CaptureProgram()
+    {
+        ProcessStatics statics = Process!.Statics;
+        int hashSeed = HashSeed.Exchange(0);
+        HashSeed.Exchange(hashSeed);
+        return action =>
+        {
+            statics.Exchange();
+            t_isUnsimulated = false;
+            HashSeed.Exchange(hashSeed);
+            try
+            {
+                action();
+            }
+            finally
+            {
+                hashSeed = HashSeed.Exchange(0);
+                t_isUnsimulated = true;
+                statics.Exchange();
+            }
+        };
+    }
 }

@@ -58,6 +58,9 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Whether an assembly beside the program is found even if deps.json omits it, as in VSTest's test host.</summary>
     public bool SearchesOwnFolder { get; set; }
 
+    /// <summary>The paths of assemblies that the simulator adds to those of the program.</summary>
+    public IReadOnlyList<string> Added { get; set; } = [];
+
     /// <summary>Receives true before an assembly is rewritten and loaded, and false afterwards.</summary>
     public Action<bool>? LoadListener { get; init; }
 
@@ -137,7 +140,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     {
         string file = $"{name.Name}.dll";
         return !_newer.Contains(file) && _frameworks.Find(file) is { } path ? _link + path[ProgramFrameworks.Runtime.Length..]
-            : _resolver.ResolveAssemblyToPath(name) ?? UnlistedFileOf(file);
+            : _resolver.ResolveAssemblyToPath(name) ?? UnlistedFileOf(file) ?? Added.FirstOrDefault(one => Path.GetFileName(one) == file);
     }
 
     private string? UnlistedFileOf(string file) =>

@@ -6,7 +6,7 @@ using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 
-/// <summary>Shows the simulator where a package starts or stops the host of a test, or takes a connection to a database.</summary>
+/// <summary>Shows the simulator where a package starts or stops the host of a test, connects to a database, or hashes a password.</summary>
 internal sealed class HostPoints(ModuleDefinition module, HookType hook)
 {
     public void Insert()
@@ -26,6 +26,31 @@ internal sealed class HostPoints(ModuleDefinition module, HookType hook)
         {
             ShowEntry(open, ThreadCall.OpenConnection);
         }
+
+        foreach (MethodDefinition salt in module.Types.SelectMany(static type => type.Methods).Where(ChoosesHashCost))
+        {
+            OfferCheapHash(salt);
+        }
+    }
+
+    // Several packages have this method. Without it, generated logins are only slower, so it needs no hook.
+    private static bool ChoosesHashCost(MethodDefinition method) => method is
+    {
+        Name: "GenerateSalt", IsStatic: true, DeclaringType.Namespace: "BCrypt.Net",
+        Parameters: [{ ParameterType.Name: nameof(Int32) }, ..],
+    };
+
+    // The cost is a part of each hash, so the existing ones stay valid.
+    private void OfferCheapHash(MethodDefinition method)
+    {
+        const int LowestCost = 4;
+        ILProcessor il = method.Body.GetILProcessor();
+        CodeInsertion.InsertFirst(method, first =>
+        [
+            .. il.Notify(hook, ThreadCall.ChooseHashCost, il.Create(OpCodes.Ldnull))[..^1], il.Create(OpCodes.Ldc_I4_0),
+            il.Create(OpCodes.Blt, first),
+            il.Create(OpCodes.Ldc_I4, LowestCost), il.Create(OpCodes.Starg, method.Parameters[0]),
+        ]);
     }
 
     // The connection of any provider counts, not only those that the hooks name.

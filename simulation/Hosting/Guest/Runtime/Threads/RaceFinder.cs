@@ -60,7 +60,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 
         // An update has the label of its store, but precedes its read. A pause there would lose nothing.
         bool pauses = access.Kind != MemoryEvent.Update && _reversal?.Reach(self, access) == true;
-        IRaceGuide? guide = process.Detector!.Guide;
+        IRaceGuide? guide = process.Detector?.Guide;
         Action? meet = access.Site is null ? null : guide?.Reach(access);
         if (use is not null && FindConflict(use.Collection, writes) is { } other && guide?.Blames(use.Collection) != false
             && guide?.Blames(access.Called) != false)

@@ -14,8 +14,9 @@ internal sealed class ApplicationCode(HostedProcess process)
 {
     private bool? _isInTestAssembly;
 
-    /// <summary>Whether the tests reference no project of the application.</summary>
-    private bool IsInTestAssembly => _isInTestAssembly ??= !process.Assemblies.Entry!.GetReferencedAssemblies()
+    /// <summary>Whether there are no compiled tests, or they reference no project of the application.</summary>
+    private bool IsInTestAssembly =>
+        _isInTestAssembly ??= process.Tests!.Engine is not null || !process.Assemblies.Entry!.GetReferencedAssemblies()
         .Any(name => process.Assemblies.IsOwn(Path.Join(Path.GetDirectoryName(process.Command.Program), $"{name.Name}.dll")));
 
     /// <summary>Returns a route such as <c>OrderService.PayAsync</c>.</summary>

@@ -108,7 +108,7 @@ internal sealed class RequestRun
     public bool HasTestContinued { get; set; }
 
     /// <summary>Call before the process of the tests starts.</summary>
-    public static void Attach(
+    public static RequestRun Attach(
         TestSession session, RequestPlan plan, CallInjector faults, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
     {
         // The first use of the kinds formats their names, which must not happen in a thread of the program.
@@ -116,12 +116,13 @@ internal sealed class RequestRun
         var run = new RequestRun(session, faults, variablesOf);
         run.Hosts.Watch();
         session.Starting += new WebRequests(run).Watch;
-        if (plan is { Target: null } or { IsDirect: true, IsHandler: false })
+        bool hasTestCode = session.Engine is null;
+        if (hasTestCode && plan is { Target: null } or { IsDirect: true, IsHandler: false })
         {
             new DirectRequests(run).Watch();
         }
 
-        HandlerRequests? handlers = plan is { Target: null } or { SeesHandlers: true } ? new HandlerRequests(run) : null;
+        HandlerRequests? handlers = hasTestCode && plan is { Target: null } or { SeesHandlers: true } ? new HandlerRequests(run) : null;
         var starts = new HostStarts(run);
         session.Process.Observer!.Intercept = (call, subject) => call switch
         {
@@ -129,6 +130,7 @@ internal sealed class RequestRun
             ThreadCall.BeginHost or ThreadCall.EndHost => starts.OnCall(call, subject),
             ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
             ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.Resources.OnOpening(subject!),
+            ThreadCall.ChooseHashCost => !hasTestCode,
             ThreadCall.CallFake => run._fakes.Note(subject!),
             ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => run.Calls.Memory.OnCall(call, subject),
             _ => handlers?.OnCall(call, subject) == true,
@@ -136,7 +138,14 @@ internal sealed class RequestRun
 
         session.Contribute(run.AddUnfinishedTrial);
         session.Contribute(result => result with { Requests = run.Report() });
+        return run;
     }
+
+    /// <summary>The request that has ended last, with the owner of its calls.</summary>
+    public (int Owner, ObservedRequest? Request) Latest => _listed.LastOrDefault();
+
+    /// <summary>Whether the target has arrived, and waits for its trials.</summary>
+    public bool IsHolding { get; set; }
 
     public int NewOwner() => _nextOwner++;
 

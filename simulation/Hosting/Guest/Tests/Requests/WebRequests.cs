@@ -11,8 +11,6 @@ namespace SimGraph.Hosting.Guest.Tests.Requests;
 /// <summary>Receives the HTTP requests of the tests from the adapter. It lists them, and holds the target during its trials.</summary>
 internal sealed class WebRequests(RequestRun run)
 {
-    private bool _isHolding;
-
     public void Watch(Assembly runner)
     {
         if (run.Session.Process.Assemblies.FindDependency(new AssemblyName { Name = "Microsoft.AspNetCore.TestHost" }) is null)
@@ -50,7 +48,7 @@ internal sealed class WebRequests(RequestRun run)
     {
         int owner = run.Calls.Owner.Value = run.NewOwner();
         run.Calls.Host.Value = run.Hosts.Find(arrival.HostStopping)?.Life;
-        if (_isHolding || !run.Session.IsInTest)
+        if (run.IsHolding || !run.Session.IsInTest)
         {
             return arrival.Continue(static (_, _) => { });
         }
@@ -68,10 +66,10 @@ internal sealed class WebRequests(RequestRun run)
     // The thread ends with its trials or with the process. It has no execution context, so the copies inherit nothing from the original.
     private Task HoldAsync(WebArrival arrival)
     {
-        _isHolding = true;
+        run.IsHolding = true;
 
         // A test with a time limit ends during the trials, and its shared fixtures must outlive them.
-        run.Session.Ended += _ => run.Session.Process.WaitUntil(() => !_isHolding, "the trials of its request");
+        run.Session.Ended += _ => run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
         var relayed = new TaskCompletionSource<Task>();
         new Thread(Try, RequestRun.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
         return relayed.Task.Unwrap();
@@ -79,9 +77,12 @@ internal sealed class WebRequests(RequestRun run)
         void Try()
         {
             run.Calls.Owner.Value = CallWatch.Unobserved;
+
+            // The sender of an .http file has had a mark of its own.
+            run.Rows.Close();
             if (ExecutePlan(arrival) is { } answer)
             {
-                (_isHolding, run.HasTestContinued, run.Calls.DefaultOwner) = (false, true, 0);
+                (run.IsHolding, run.HasTestContinued, run.Calls.DefaultOwner) = (false, true, 0);
                 run.Rows.Close();
                 relayed.SetResult(answer.Relay());
             }
@@ -103,7 +104,8 @@ internal sealed class WebRequests(RequestRun run)
         TrialResult? result = new CopyTrials(run, copies).ExecutePlan();
         bool isAsTestExpects = run.Plan is { Waits: false, Trial: { FurtherRequest: FurtherRequest.None, State: null, Partner: null } }
             && result is { Second: null, Trial.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
-            && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested && run.Session.IsInTest;
+            && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested
+                && run.Session is { IsInTest: true, Engine: null };
         return isAsTestExpects ? copies.LatestAnswer : null;
 
         Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation) =>

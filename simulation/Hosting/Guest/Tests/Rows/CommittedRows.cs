@@ -18,8 +18,8 @@ internal sealed class CommittedRows
     private readonly SqliteLibraries _sqlite;
     private readonly CallWatch _calls;
     private readonly UsedDatabases _used;
-    private readonly RowBudget _budget;
     private readonly string _program;
+    private RowBudget _budget;
     private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables;
 
     public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
@@ -102,6 +102,13 @@ internal sealed class CommittedRows
         return Caller.Unsimulated(() => EnumColumns.AddNames(changes, _program));
     }
 
+    /// <summary>Like <see cref="Changes"/>, for a caller that does not keep them until the end of the run.</summary>
+    public IReadOnlyList<RowChange> Peek()
+    {
+        _budget = new RowBudget(_gaps);
+        return Changes();
+    }
+
     /// <summary>Undoes the changes since <see cref="Mark"/>. Returns false if that fails, for example because of a leaked lock.</summary>
     public bool Restore() => Restore(out _);
 
@@ -123,6 +130,7 @@ internal sealed class CommittedRows
         _calls.Sending = null;
         _databases.ForEach(static database => database.Close());
         _databases.Clear();
+        _used.Forget();
     }
 
     /// <summary>Returns false if the database does not exist.</summary>

@@ -52,6 +52,14 @@ internal sealed class UsedDatabases(
         _inSqlite.RemoveAll(missing.Contains);
     }
 
+    /// <summary>Lets all databases count as new again.</summary>
+    public void Forget()
+    {
+        _onServers.Clear();
+        _inSqlite.Clear();
+        _inMemory.Clear();
+    }
+
     /// <summary>Returns the servers to which logged calls have written, although none of their databases has been found.</summary>
     public string[] UnmarkedServers() =>
     [

@@ -15,7 +15,7 @@ internal sealed class TestSession
     private static readonly TestVerdict[] BySeriousness =
     [
         TestVerdict.NotSimulated, TestVerdict.CollectionRace, TestVerdict.Failed, TestVerdict.Hung, TestVerdict.UnobservedException,
-        TestVerdict.Leak, TestVerdict.Passed, TestVerdict.Skipped,
+        TestVerdict.ServerError, TestVerdict.Leak, TestVerdict.Passed, TestVerdict.Skipped,
     ];
 
     private readonly string _runner;
@@ -65,6 +65,9 @@ internal sealed class TestSession
     /// <summary>Whether a server is running that a further test could use.</summary>
     public Func<bool> HasServers { get; set; } = static () => false;
 
+    /// <summary>Runs the tests in place of a test framework. If it is set, the assembly is the application itself.</summary>
+    public Action<Assembly>? Engine { get; set; }
+
     public bool HasFailed => _worst is { IsFailure: true };
 
     public bool IsInTest => _running.Count > 0;
@@ -113,7 +116,7 @@ internal sealed class TestSession
             .CreateDelegate<Action<Assembly, string[][], bool, Func<string>?, Action<string, string?[]>>>());
         Starting?.Invoke(Caller.Unsimulated(() => run.Method.Module.Assembly));
         string[][] methods = [.. Run.Tests.Select(static test => new[] { test.Class, test.Method, test.Key })];
-        run(tests, methods, Run.IsParallel, Run.SelectsLate ? SelectMethod : null, Receive);
+        (Engine ?? (_ => run(tests, methods, Run.IsParallel, Run.SelectsLate ? SelectMethod : null, Receive)))(tests);
         _hasFinished = true;
         Finished?.Invoke();
     }
@@ -193,13 +196,8 @@ internal sealed class TestSession
             case ("Began", [var name]) when Find(name) is { } test:
                 Begin(test);
                 break;
-            case ("Ended", [var name]) when Find(name) is { } test && _running.Remove(test):
-                if (HasServers())
-                {
-                    _sharing.Add(test.Name);
-                }
-
-                Ended?.Invoke(_latest = test);
+            case ("Ended", [var name]) when Find(name) is { } test && _running.Contains(test):
+                End(test);
                 break;
             case ("Passed", [var name]):
                 _rows++;
@@ -234,7 +232,8 @@ internal sealed class TestSession
         }
     }
 
-    private string SelectMethod()
+    /// <summary>Call it after the fixtures. In a copy of a snapshot, <see cref="Run"/> may then have another test of the class.</summary>
+    public string SelectMethod()
     {
         // A verdict names its test.
         if (_worst is null && _latest is null)
@@ -245,7 +244,7 @@ internal sealed class TestSession
         return Run.Tests[0].Method;
     }
 
-    private void Begin(TestMethod test)
+    public void Begin(TestMethod test)
     {
         if (_latest is null && Run.Requests?.Target is null)
         {
@@ -255,6 +254,17 @@ internal sealed class TestSession
 
         _running.Add(_latest = test);
         Began?.Invoke(test);
+    }
+
+    public void End(TestMethod test)
+    {
+        _running.Remove(test);
+        if (HasServers())
+        {
+            _sharing.Add(test.Name);
+        }
+
+        Ended?.Invoke(_latest = test);
     }
 
     private TestMethod? Find(string? name) => Run.Tests.FirstOrDefault(test => test.Name == name);

@@ -17,7 +17,7 @@ internal sealed record FailureTally(TestRun Run, TestRunResult Result, int Count
     public TimeSpan? Stall => Result.Interruptions.Max(static one => one.Stall > TimeSpan.Zero ? one.Stall : (TimeSpan?)null);
 
     /// <summary>Whether it is an error whatever shrinking shows.</summary>
-    public bool IsError => Result.Finding?.Verdict.IsError ?? (!IsUnusual && !Result.IsMereLeak);
+    public bool IsError => Result.Finding?.Verdict.IsError ?? (!IsUnusual && !Result.IsMereWarning);
 
     /// <summary>Whether the test's own framework would report it too.</summary>
     public static bool IsVisible(TestVerdict verdict) => verdict is TestVerdict.Failed or TestVerdict.Hung;

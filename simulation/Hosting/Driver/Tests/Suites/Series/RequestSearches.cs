@@ -30,7 +30,7 @@ internal sealed class RequestSearches
     {
         (_path, _tests, _options) = (path, tests, options);
         Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
-        _ofAllShards = [.. RequestSearch.Select(_targets, options.AcceptedTables).Where(search => options.IsSelected(search.Log.Route))];
+        _ofAllShards = [.. RequestSearch.Select(_targets, options.AcceptedTables).Where(search => IsWanted(search.Log.Route))];
         _searches = Array.FindAll(_ofAllShards, search => options.Owns(search.Log.Route));
         _copies = new SimultaneousSeries(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
         _history = ReadHistory();
@@ -164,7 +164,9 @@ internal sealed class RequestSearches
 
     private IEnumerable<Route> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
 
-    private bool IsSearched(Route route) => _options.IsSelected(route) && _options.Owns(route);
+    private bool IsWanted(Route route) => _options.IsSelected(route) && !_options.Covered.Contains(route);
+
+    private bool IsSearched(Route route) => IsWanted(route) && _options.Owns(route);
 
     private bool IsChanged(string name) => Logs.SelectMany(static log => log.Tables).Any(table => TableNames.Matches(name, table));
 }

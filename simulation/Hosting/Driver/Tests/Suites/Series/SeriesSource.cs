@@ -75,7 +75,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     public PreemptionSeries[] Bounded { get; private set; } = [];
 
     /// <summary>Whether a search has replaced the seeds of the passing tests.</summary>
-    public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions;
+    public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions
+        || (options.InjectsFaults && assembly.Plan.Http is not null);
 
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
@@ -161,7 +162,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         {
             Separate(shared);
         }
-        else if (tried.Series is RequestSeries ? result.Verdict == TestVerdict.Request : result.IsFailure)
+        else if (tried.Series is RequestSeries
+            ? result.Verdict == TestVerdict.Request
+            : result is { IsFailure: true, Verdict: not TestVerdict.ServerError })
         {
             _failing.Add(result.Test);
             if (_stage != Stage.TryingRoutes && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
@@ -303,7 +306,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
     private SeriesShare[] PlanExploration()
     {
-        var combinations = new Combinations(OwnTests, options);
+        // Each .http file expects an empty database, so none runs with another.
+        var combinations = new Combinations(assembly.Plan.Http is null ? OwnTests : [], options);
         RunSeries[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
         RunSeries[] faults =
         [

@@ -25,6 +25,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     private readonly HashSet<int> _bound = [];
     private (string Kind, string Reason)? _first;
     private bool _missesSqlServer;
+    private string? _redirected;
 
     /// <summary>Raised before a socket connects to a port of <c>localhost</c>. A handler may block.</summary>
     public event Action<TcpSocket, int>? ConnectingLocally;
@@ -41,6 +42,27 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     /// <summary>Called for each exception, because a test often sees only the server error that it causes.</summary>
     public void OnThrown(Exception thrown) => _missesSqlServer |= SqlServerUse.IsShownBy(thrown);
+
+    /// <summary>
+    /// Whether every unknown name stands for <c>localhost</c>, where servers start on demand. So a connection string of any environment
+    /// leads to a simulated server.
+    /// </summary>
+    public bool RedirectsNames { get; set; }
+
+    public bool TryRedirect(string name)
+    {
+        _redirected = RedirectsNames ? name : null;
+        return RedirectsNames;
+    }
+
+    /// <summary>Returns what has been missed since the last call, as a phrase without its remedy; null if nothing has.</summary>
+    public string? TakeLack(string failure)
+    {
+        string? reason = Find(new TestRunResult { Message = failure })?.Reason.Split(". ")[0];
+        (_first, _missesSqlServer) = (null, false);
+        _connected.Clear();
+        return reason;
+    }
 
     public void OnUnknownName(string name) => _first ??= ("host", $"it looks up the host {name}. {UseStub}");
 
@@ -76,7 +98,12 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     public void OnConnect((uint Address, int Port) target, int error)
     {
         (uint address, int port) = target;
-        if (error == ErrorNumber.HostUnreachable)
+        (string? name, _redirected) = (_redirected, null);
+        if (name is not null && IsUnserved(port))
+        {
+            _first ??= ("host", $"it connects to {name}, port {port}. {UseStub}");
+        }
+        else if (error == ErrorNumber.HostUnreachable)
         {
             string host = address == MachineAddresses.UnknownV6 ? "an IPv6 address"
                 : $"{address >> 24}.{(byte)(address >> 16)}.{(byte)(address >> 8)}.{(byte)address}";

@@ -40,7 +40,7 @@ internal sealed class TestObserver
         _failures = new FailedTasks(own);
         _serverExceptions = new ServerExceptions(session, own);
         _leaks = new TestRemains(session, threads, own, _singleton);
-        if (session.Run is { Tests: [_], Requests: null or { Target: null } })
+        if (session.Run is { Tests: [_], Requests: null or { Target: null }, IsSearch: false })
         {
             session.Process.Stops = new StopWatcher(session.Process, own, _singleton);
         }

@@ -1,0 +1,137 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Tests.Requests;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+
+namespace SimGraph.Hosting.Guest.Tests.Applications;
+
+// Parsing and searching run unsimulated, like all logic of the simulator, so that their caches cannot change the run. Each method here
+// returns to the program for as long as it talks to the application.
+/// <summary>
+/// The started application of a web project. Create it as the program, and use it unsimulated on the same thread.
+/// </summary>
+internal sealed class HostedApplication(RequestRun run, ApplicationControl control, List<(string Name, string Text)> mail) : IWebApplication
+{
+    private const int FileMebibytesMax = 8;
+
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
+
+    // Two tokens of the same second may be equal, and a worker may complete the request.
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private readonly Action<Action> _asProgram = Caller.CaptureProgram();
+    private HashSet<string> _changed = [];
+
+    public DateTimeOffset Now => run.Session.Process.Machine.Clock.WallTime;
+
+    /// <summary>Whether the calls of earlier requests are dropped, since a search sends thousands.</summary>
+    public bool IsSearched { get; init; }
+
+    /// <summary>Receives each request after its answer.</summary>
+    public Action<Exchange>? Answered { get; init; }
+
+    public Exchange Send(HttpMessage request)
+    {
+        Exchange exchange = AsProgram(() => SendAsProgram(request));
+        bool mayHaveWritten =
+            exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
+        exchange = exchange with
+        {
+            Rows = mayHaveWritten ? NewChanges() : [],
+            Lack = run.Session.Process.Observer!.Outside.TakeLack($"{exchange.Error?.Text}"),
+        };
+        Answered?.Invoke(exchange);
+        return exchange;
+    }
+
+    public void Reset()
+    {
+        _changed = [];
+        _asProgram(control.ClearCaches);
+        if (!AsProgram(run.Rows.Restore))
+        {
+            throw new InvalidOperationException(run.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
+        }
+    }
+
+    public string? VariableOf(string name) => AsProgram(() => Environment.GetEnvironmentVariable(name));
+
+    public byte[]? ReadFile(string path)
+    {
+        try
+        {
+            // A device or a pipe has no length, and might never end.
+            return new FileInfo(Path.Combine(run.Session.Process.Command.WorkingFolder!, path)) switch
+            {
+                { Exists: false } => null,
+                { Length: > FileMebibytesMax << 20 } => throw new FormatException($"{path} is larger than {FileMebibytesMax} MiB"),
+                var file => file.Length == 0 ? [] : File.ReadAllBytes(file.FullName),
+            };
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new FormatException($"{path} cannot be read: {exception.Message}", exception);
+        }
+    }
+
+    private T AsProgram<T>(Func<T> action)
+    {
+        T result = default!;
+        _asProgram(() => result = action());
+        return result;
+    }
+
+    private RowChange[] NewChanges()
+    {
+        (RowChange Row, string Text)[] all =
+        [
+            .. from row in AsProgram(run.Rows.Peek)
+               select (row, $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}"),
+        ];
+
+        // A row that an earlier request has inserted, and this one has deleted, no longer differs from the mark.
+        IEnumerable<RowChange> undone = _changed.Select(static text => text.Split('\n'))
+            .Select(static parts => new RowChange(parts[0], parts[1]) { Kind = RowChangeKind.Deleted });
+        RowChange[] changes =
+        [
+            .. all.Where(one => !_changed.Contains(one.Text)).Select(static one => one.Row),
+            .. undone.ExceptBy(all.Select(static one => (one.Row.Table, one.Row.Key)), static row => (row.Table, row.Key)),
+        ];
+        _changed = [.. all.Select(static one => one.Text)];
+        return changes;
+    }
+
+#pragma warning disable VSTHRD002 // The main thread of the process has nothing else to do.
+    private Exchange SendAsProgram(HttpMessage request)
+    {
+        if (IsSearched)
+        {
+            run.Calls.Begin();
+        }
+
+        mail.Clear();
+        run.Session.Process.Observer!.Hangs.Restart();
+        int previous = run.Latest.Owner;
+        Task<(int Status, string[] Headers, byte[] Body)> answer =
+            control.Send(request.Method, request.Path, request.Headers, request.Body);
+        if (!answer.Wait(TimeLimit))
+        {
+            run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
+            return new Exchange(request, RequestOutcome.Hung, new([], []));
+        }
+
+        (int status, string[] headers, byte[] body) = answer.Result;
+        run.Sleep(Statuses.IsSuccess(status) && request.Method != "GET" ? Pause : TimeSpan.FromMilliseconds(1));
+        (int owner, ObservedRequest? observed) = run.Latest.Owner == previous ? default : run.Latest;
+        return new Exchange(request, status, new(headers, body))
+        {
+            Route = observed?.Route ?? Route.None,
+            Calls = Array.FindAll(run.Calls.Calls, call => call.Owner == owner),
+            Mail = [.. mail],
+            Error = Statuses.IsSuccess(status) ? null : run.Errors.Of(owner),
+        };
+    }
+#pragma warning restore VSTHRD002
+}

@@ -1,0 +1,18 @@
+// The guest and SimGraph.WebRunner both compile this file, for the reason that WebTuples.cs gives.
+
+// What the runner needs; HttpSuite explains the schema and the scripts.
+// Own has the application's own assemblies, its entry assembly first. Replaced receives a phrase for each part of
+// the application that has been replaced and used, and Mailed the name and the value of each text that a sender of mail receives.
+global using ApplicationSetup = (
+    System.Reflection.Assembly[] Own, bool CreatesOwnSchema, string[] SqlScripts,
+    System.Action<string> Replaced, System.Action<string, string> Mailed);
+
+// The application, which is not yet started. Send takes the method, the path, the headers and the body. DescribeRoutes returns a JSON
+// array of RouteShape. MissingSettings lists the keys that the application has read in vain, the latest first.
+global using ApplicationControl = (
+    System.Action Start,
+    System.Func<string, string, string[], byte[], System.Threading.Tasks.Task<(int Status, string[] Headers, byte[] Body)>> Send,
+    System.Func<string> DescribeRoutes,
+    System.Func<string[]> MissingSettings,
+    System.Action ClearCaches,
+    System.Action Stop);

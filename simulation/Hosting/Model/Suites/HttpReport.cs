@@ -1,0 +1,31 @@
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Model.Suites;
+
+/// <summary>What a run of an <see cref="HttpSuite"/> has done.</summary>
+internal sealed record HttpReport
+{
+    public bool HasStarted { get; init; }
+
+    /// <summary>The routes of the requests before the one that has failed, or has had a trial.</summary>
+    public IReadOnlyList<Route> Sequence { get; init; } = [];
+
+    /// <summary>The route for which the file was generated; null for a file of the user.</summary>
+    public Route? Subject { get; init; }
+
+    /// <summary>The route that has answered with status 500, if any.</summary>
+    public Route? Crashed { get; init; }
+
+    /// <summary>The parts of the application that were replaced and used, such as "mail (IEmailSender)".</summary>
+    public IReadOnlyList<string> Replaced { get; init; } = [];
+
+    /// <summary>The requests that were refused or not sent, and the lines that are not supported, each with its place.</summary>
+    public IReadOnlyList<string> Problems { get; init; } = [];
+
+    /// <summary>The keys that the application has read in vain, the latest first.</summary>
+    public IReadOnlyList<string> MissingSettings { get; init; } = [];
+
+    /// <summary>Null unless the run is the <see cref="HttpSuite.Search"/>, and the application has started.</summary>
+    public GeneratedRequests? Generated { get; init; }
+}

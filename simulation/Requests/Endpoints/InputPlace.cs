@@ -1,0 +1,11 @@
+namespace SimGraph.Hosting.Requests.Endpoints;
+
+/// <summary>The part of a request that has an input.</summary>
+internal enum InputPlace
+{
+    Body,
+    Path,
+    Query,
+    Header,
+    Form,
+}

@@ -1,0 +1,72 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>A step that has been sent after its sequence, and how far it has come.</summary>
+internal sealed partial class Attempt(RequestStep step, Exchange exchange)
+{
+    public RequestStep Step => step;
+
+    public Exchange Exchange => exchange;
+
+    public string Refusal => field ??= exchange.IsSuccess ? string.Empty : exchange.Refusal;
+
+    /// <summary>Its distinct statements without their conditions and values.</summary>
+    public string[] Statements => field ??=
+    [
+        .. exchange.Calls.Where(static call => TableNames.ReadsTable(call) || TableNames.WritesTable(call))
+            .SelectMany(static call => call.Statements).Select(static sql => Details.Replace(sql, string.Empty).Trim()).Distinct(),
+    ];
+
+    /// <summary>The tables that it has used, the latest first.</summary>
+    public string[] Tables => field ??=
+        [.. exchange.Calls.Reverse().SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))).Distinct()];
+
+    /// <summary>The inputs that the refusal names.</summary>
+    public RouteInput[] Blamed => field ??= [.. step.Route!.Inputs.Where(input => InputNames.IsMentioned(input.Name, Refusal))];
+
+    /// <summary>Whether it has succeeded, and has had an effect if its method promises one.</summary>
+    public bool Reaches => IsAccepted && (!step.Route!.Writes || HasEffect);
+
+    /// <summary>Whether its route has answered with success. A redirection to a login page is none.</summary>
+    public bool IsAccepted => exchange.IsSuccess && !AsksForLogin;
+
+    public bool AsksForLogin => exchange.Status == Statuses.Unauthorized
+        || exchange.Response.ValuesOf("Location").Any(static url => url.Contains("ReturnUrl=", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>A larger value is closer to reaching the route.</summary>
+    public (bool, int, int, int) Progress => (IsAccepted, Statements.Length, Stage, -Blamed.Length);
+
+    /// <summary>Is equal for attempts that are refused for the same reason.</summary>
+    public string Signature =>
+        $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values.Replace(Refusal, "_")}";
+
+    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT|SET)\b|\().*",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline)]
+    private static partial Regex Details { get; }
+
+    [GeneratedRegex(@"\S*(\d|anna|bert)\S*")]
+    private static partial Regex Values { get; }
+
+    private bool HasEffect => exchange.Rows.Count + exchange.Mail.Count > 0 || exchange.Response.Cookies.Any()
+        || exchange.Calls.Any(static call => call.Effect is not null) || KnownValue.In(this).Any(static value => value.IsToken);
+
+    // The order in which ASP.NET Core checks a request. A handler that has found its rows comes last.
+    private int Stage => exchange.Status switch
+    {
+        _ when AsksForLogin => 0,
+        Statuses.Forbidden => 1,
+        _ when exchange.Route != step.Route!.Route => 1,
+        Statuses.NotFound or RequestOutcome.Threw => 2,
+        _ => Statements is [] ? 2 : 3,
+    };
+
+    public bool IsBetterThan(Attempt? other) => other is null || Progress.CompareTo(other.Progress) > 0;
+
+    public bool Writes(string table) => exchange.Rows.Any(row => TableNames.Matches(table, row.Table));
+}

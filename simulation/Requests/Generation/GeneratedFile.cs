@@ -1,0 +1,52 @@
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>A generated <c>.http</c> file. Its last request belongs to its route, and the others prepare that.</summary>
+/// <param name="Name">Its name without the extension, such as <c>post-orders</c>.</param>
+/// <param name="Route">The route.</param>
+/// <param name="Text">The content.</param>
+internal sealed record GeneratedFile(string Name, Route Route, string Text)
+{
+    private const int NameLengthMax = 80;
+
+    /// <summary>Why the route is not reached, as a phrase that follows "The best request"; null if this file is not about that.</summary>
+    [JsonIgnore]
+    public string? Refusal { get; init; }
+
+    [JsonIgnore]
+    public int RefusalStatus { get; init; }
+
+    /// <summary>Whether it runs as a test. A request that has merely changed nothing does.</summary>
+    internal bool IsTest => Refusal is null || Statuses.IsSuccess(RefusalStatus);
+
+    /// <summary>Returns a name that is not yet taken, and takes it.</summary>
+    public static string NameOf(RouteShape shape, HashSet<string> taken)
+    {
+        string letters = string.Concat($"{shape.Method} {shape.Template}".Take(NameLengthMax)
+            .Select(static one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : ' '));
+        string name = string.Join('-', letters.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        return Enumerable.Range(2, taken.Count).Select(number => $"{name}-{number}").Prepend(name).First(taken.Add);
+    }
+
+    public static GeneratedFile OfSuccess(RequestStep step, int index) =>
+        index == 0 ? Of(step, string.Empty, "succeeds") : Of(step, $".{index + 1}", "succeeds with other statements");
+
+    public static GeneratedFile OfCrash(Attempt crash) => Of(crash.Step, ".500", "gets status 500");
+
+    public static GeneratedFile OfRefusal(Attempt best)
+    {
+        string refusal = best.IsAccepted ? $"got {best.Exchange.Status}, but changed nothing" : best.Exchange.Describe();
+        return Of(best.Step, string.Empty, $"is not reached: the best request {refusal}") with { Refusal = refusal, RefusalStatus =
+            best.Exchange.Status };
+    }
+
+    private static GeneratedFile Of(RequestStep step, string suffix, string outcome) => new(
+        step.Route!.Name + suffix,
+        step.Route.Route,
+        $"# {step.Route.Route} {outcome}.\n# To keep this file, move it into the folder of the project.\n"
+            + StepText.Host + SequenceRunner.TextOf(step));
+}

@@ -1,0 +1,17 @@
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>The result of a <see cref="RouteSearch"/>.</summary>
+internal sealed record GeneratedRequests
+{
+    public IReadOnlyList<Route> Routes { get; init; } = [];
+
+    /// <summary>The routes that a generated file or one of the user reaches.</summary>
+    public IReadOnlyList<Route> Reached { get; init; } = [];
+
+    public IReadOnlyList<GeneratedFile> Files { get; init; } = [];
+
+    /// <summary>The route whose request has ended the run; null if none has.</summary>
+    public Route? Current { get; init; }
+}

@@ -1,0 +1,46 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Endpoints;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+// Names only order the guesses of the search. No verdict depends on them.
+/// <summary>Compares the names of inputs, columns and tables, in whatever case and number.</summary>
+internal static partial class InputNames
+{
+    [GeneratedRegex(@"\p{Lu}+s?(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
+    private static partial Regex Word { get; }
+
+    [GeneratedRegex("(ies|es|s|y|e)$")]
+    private static partial Regex Ending { get; }
+
+    /// <summary>Returns "product id" for <c>ProductId</c> and for <c>product_id</c>.</summary>
+    public static string WordsOf(string name) => string.Join(' ', Word.Matches(name).Select(static word => word.Value)).ToLowerInvariant();
+
+    /// <summary>Returns "categor" for <c>Categories</c> and for <c>category</c>.</summary>
+    public static string StemOf(string name) => Ending.Replace(string.Concat(name.Where(char.IsLetter)).ToLowerInvariant(), string.Empty);
+
+    public static bool IsMentioned(string name, string text) =>
+        name is not [] && $" {WordsOf(text)} ".Contains($" {WordsOf(name)} ", StringComparison.Ordinal);
+
+    public static bool IsId(string name) => WordsOf(name).Split(' ') is [.., "id" or "ids" or "uuid" or "guid"] or ["id", ..];
+
+    public static bool IsKey(RouteInput input) => input.Kind == InputKind.Guid || (IsId(input.Name) && input.Children is []);
+
+    /// <summary>Returns "product" for <c>productId</c>, and nothing for <c>id</c>.</summary>
+    public static string SubjectOf(string name) => string.Concat(WordsOf(name).Split(' ').Where(static word => !IsId(word)));
+
+    public static bool Has(string name, string pattern) => Regex.IsMatch(WordsOf(name), pattern);
+
+    /// <summary>Returns 3 for the same noun, 2 if one ends with the other, 1 if one contains the other, and otherwise 0.</summary>
+    public static int Similarity(string one, string other)
+    {
+        string[] stems = [.. new[] { one, other }.Select(StemOf).OrderBy(static stem => stem.Length)];
+        return stems switch
+        {
+            [[], _] => 0,
+            _ when stems[0] == stems[1] => 3,
+            _ when stems[1].EndsWith(stems[0], StringComparison.Ordinal) => 2,
+            _ => stems[1].Contains(stems[0], StringComparison.Ordinal) ? 1 : 0,
+        };
+    }
+}

@@ -1,0 +1,142 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>Invents values for an input from its type, its name, its attributes and a refusal, the most promising first.</summary>
+internal static partial class InventedValues
+{
+    private const string User = InputValue.User, Letters = InputValue.Letters, Digits = InputValue.Digits;
+    private const string OwnMail = $"{User}@example.com", OtherMail = $"{User}.{Letters}@example.com";
+    private const string EndOfPeriod = @"\b(end|ends|until|to|out|expir\w*|due|return|deadline|close|closing|arrival|max)\b";
+    private const int LengthMax = 500;
+
+    // The length of a text such as "annaabc", with which each invented one begins.
+    private const int StartLength = 7;
+
+    // The first row whose pattern matches the words of a name applies.
+    private static readonly (string Name, string[] Texts)[] TextsByName =
+    [
+        ("new e?mail", [OtherMail]),
+        ("mail", [OwnMail, OtherMail]),
+        ("new pass", ["Other@Passw0rd!"]),
+        ("pass(word|wd|phrase)?( |$)|pwd", ["Some@Passw0rd!", "Other@Passw0rd!", "SomePassw0rd"]),
+        ("user ?name|login|identifier", [$"{User}user", OwnMail, $"{User}{Letters}"]),
+        ("url|uri|link|image|website|avatar|photo|picture", [$"https://example.com/{Letters}.png"]),
+        ("phone|mobile", [$"+1202555{Digits}", $"091234{Digits}", $"0101234{Digits}", $"987654{Digits}"]),
+        ("currency", ["USD", "EUR"]),
+        ("country", ["US", "Germany"]),
+        ("language|locale|culture", ["en", "en-US"]),
+        ("zip|postal", ["12345"]),
+        ("colou?r", ["#336699"]),
+        ("time ?zone", ["UTC"]),
+        (@"\bdate\b", [Day(7)]),
+        ("time$", ["10:00", "11:00"]),
+        ("card number", ["4242424242424242"]),
+        ("cv[vc]", ["123"]),
+        ("isbn", ["9780306406157"]),
+        ("iban", ["DE89370400440532013000"]),
+        ("json|metadata", ["{}"]),
+        ("roles?( name)?$", ["Admin", "User"]),
+        ("^(api )?version$", ["1", "2"]),
+    ];
+
+    private static readonly (string Name, double First)[] NumbersByName =
+    [
+        ("^page( number| index)?$|version", 1), ("offset|skip", 0), (@"year", 2024), (@"\bage\b|minutes|duration", 30),
+        ("stock|capacity|balance|limit|initial|total|max|available", 100), ("quantity|qty|count$|rating|guests|seats|min", 2),
+    ];
+
+    [GeneratedRegex(@"(?<![\w.-])\d{1,7}(\.\d+)?\b")]
+    private static partial Regex Number { get; }
+
+    // Words in quotes, and the items of a list such as "one of: Open, Paid or Sent".
+    [GeneratedRegex("""(?<=['"])[\w-]{2,30}(?=['"])|(?<=: |, | or | be |\(|\[)[A-Za-z][\w-]{1,29}(?=,| or |\.|\)|\]|$)""")]
+    private static partial Regex Suggested { get; }
+
+    /// <param name="step">The request.</param>
+    /// <param name="input">One of its inputs that has no children.</param>
+    /// <param name="refusal">A refusal that may be about this input, or nothing.</param>
+    public static IEnumerable<InputValue> For(RequestStep step, RouteInput input, string refusal)
+    {
+        // The texts go into files, so they must not repeat a secret that the application has quoted.
+        refusal = Secrets.Hide(refusal);
+        double[] numbers = [.. Number.Matches(refusal).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Take(4)];
+        bool isEnd = InputNames.Has(input.Name, EndOfPeriod);
+        string time = isEnd ? "11:00:00" : "10:00:00";
+        IEnumerable<InputValue> examples = ExamplesOf(step, input).Select(static json => new InputValue(json));
+        return input.Kind switch
+        {
+            InputKind.Choice => examples,
+            InputKind.Integer or InputKind.Decimal => examples.Concat(NumbersFor(step, input, numbers)),
+            InputKind.Guid => Texts($"00000000-0000-4000-8000-00000000{Digits}"),
+            InputKind.Time => Texts(time),
+            InputKind.Date => Texts(DaysFor(input, isEnd).Select(Day)),
+            InputKind.DateTime => Texts(DaysFor(input, isEnd).Select(days => $"{Day(days)}T{time}Z").Append($"{Day(7)}T{time}")),
+            InputKind.File => Texts("a.png image/png", "a.pdf application/pdf", "a.csv text/csv"),
+            InputKind.Text => TextsFor(step, input, examples, refusal, numbers),
+            _ => [new("{}"), .. Texts($"{User}{Letters}"), new("1"), .. Texts(Day(7), $"{Day(7)}T{time}Z")],
+        };
+    }
+
+    private static IEnumerable<InputValue> Texts(params IEnumerable<string> texts) => texts.Select(InputValue.OfText);
+
+    private static string Day(int offset) => FormattableString.Invariant($"{{{{$datetime 'yyyy-MM-dd' {offset} d}}}}");
+
+    private static int[] DaysFor(RouteInput input, bool isEnd) =>
+        InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 9, 0];
+
+    // A row begins in its first state, so an update to that state would change nothing.
+    private static IEnumerable<string> ExamplesOf(RequestStep step, RouteInput input) =>
+        step.Route!.Shape.Method is "PUT" or "PATCH" && InputNames.Has(input.Name, "status|state")
+            ? [.. input.Examples.Skip(1), .. input.Examples.Take(1)]
+            : input.Examples;
+
+    private static IEnumerable<InputValue> NumbersFor(RequestStep step, RouteInput input, double[] suggested)
+    {
+        bool isUpdate = step.Route!.Shape.Method is "PUT" or "PATCH";
+        double first = NumbersByName.Where(row => InputNames.Has(input.Name, row.Name)).Select(static row => row.First).FirstOrDefault(10);
+        IEnumerable<double> all = InputNames.IsKey(input) ? [1, 2, 0] : [first + (isUpdate ? 1 : 0), 1, .. suggested, 100, 0, 10_000, -1];
+        return all.Select(number => Math.Min(Math.Max(number, input.Min ?? number), input.Max ?? double.MaxValue))
+            .Select(number =>
+                new InputValue((input.Kind == InputKind.Integer ? Math.Ceiling(number) : number).ToString(CultureInfo.InvariantCulture)));
+    }
+
+    private static IEnumerable<InputValue> TextsFor(
+        RequestStep step, RouteInput input, IEnumerable<InputValue> examples, string refusal, double[] lengths)
+    {
+        string[] named = TextsByName.FirstOrDefault(row => InputNames.Has(input.Name, row.Name)).Texts ?? [];
+        bool repeatsNewPassword =
+            InputNames.Has(input.Name, "confirm|repeat") && step.Route!.Inputs.Any(static one => InputNames.Has(one.Name, "new pass"));
+
+        // A user who is logged in has the own address already, and now names someone else.
+        bool namesOther = step.HasLogin && InputNames.Has(input.Name, "mail|user ?name");
+        IEnumerable<InputValue> all =
+        [
+            .. examples,
+            .. Texts(namesOther ? named.Reverse() : named.Skip(repeatsNewPassword ? 1 : 0)),
+            .. Texts(OfLength(Math.Min(Math.Max(input.Min ?? 0, StartLength), input.Max ?? LengthMax), $"{User}{Letters}")),
+            .. Texts(input.Pattern is null ? [] : [PatternSample.Of(input.Pattern)]),
+            .. Texts(Suggested.Matches(refusal).Select(static word => word.Value).Where(word => InputNames.Similarity(word, input.Name) < 2)
+                .Take(6)),
+            .. Texts(lengths.Where(static length => length is > 0 and <= LengthMax).SelectMany(static length =>
+                new[] { OfLength(length, $"{User}{Letters}"), OfLength(length, $"{Digits}123") })),
+            .. Texts($"AB{Digits}", $"123456{Digits}", OwnMail, "ABC", $"AB-{Digits}", "https://example.com/",
+                $"00000000-0000-4000-8000-00000000{Digits}"),
+        ];
+        return all.OrderByDescending(value => IsValid(StepText.Fill(step, value)[1..^1], input));
+    }
+
+    private static string OfLength(double length, string start)
+    {
+        bool isNumeric = start.StartsWith(Digits, StringComparison.Ordinal);
+        return length < StartLength
+            ? (isNumeric ? "123456" : "ABCDEF")[..(int)Math.Max(0, length)]
+            : start + new string(isNumeric ? '1' : 'x', (int)Math.Min(length, LengthMax) - StartLength);
+    }
+
+    private static bool IsValid(string text, RouteInput input) =>
+        !(text.Length < input.Min || text.Length > input.Max) && (input.Pattern is null || PatternSample.MayMatch(text, input.Pattern));
+}

@@ -1,0 +1,89 @@
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Rows;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>A value that a successful request has revealed, and to which later ones can refer.</summary>
+/// <param name="Source">That request.</param>
+/// <param name="Part">See <see cref="Exchange.Find"/>.</param>
+/// <param name="Subject">Its table, or the noun of its route or its JSON object.</param>
+/// <param name="Name">Its column or member.</param>
+/// <param name="Sample">What it has been once. That shows its type, and is never written to a file.</param>
+internal sealed record KnownValue(Attempt Source, string Part, string Subject, string Name, string Sample)
+{
+    private const int TokenLengthMin = 16;
+
+    /// <summary>Whether it identifies its <see cref="Subject"/>.</summary>
+    public bool IsKey { get; init; }
+
+    /// <summary>Whether its request has written it, and not merely read it.</summary>
+    public bool IsStored { get; init; }
+
+    public bool IsMailed => Part.StartsWith("mail", StringComparison.Ordinal);
+
+    /// <summary>Whether the answer offers it as a login.</summary>
+    public bool IsToken =>
+        Part.StartsWith("response", StringComparison.Ordinal) && Sample.Length >= TokenLengthMin && !InputNames.Has(Name, "refresh")
+        && (Sample.StartsWith("eyJ", StringComparison.Ordinal) || InputNames.Has(Name, "^((access|auth|bearer|session) )?token$"));
+
+    public string Reference => ReferenceTo(Source, Part);
+
+    public static string ReferenceTo(Attempt source, string part) =>
+        $"{{{{{(source.Step.Route is null ? source.Exchange.Name : InputValue.SourceName)}.{part}}}}}";
+
+    public static IEnumerable<KnownValue> In(Attempt attempt)
+    {
+        KnownValue[] answered = [.. InAnswer(attempt)];
+        IEnumerable<KnownValue> mailed =
+            from value in MailValues.Of(attempt.Exchange.Mail) select new KnownValue(attempt, $"mail.{value.Name}", string.Empty,
+                value.Name, value.Value);
+        return [.. mailed, .. attempt.Exchange.Cells().Select(cell => OfCell(cell.Part, cell.Row, cell.Column)), .. answered];
+
+        // The editors can read an answer, but no row. So a value that is in both is taken from the answer.
+        KnownValue OfCell(string part, RowChange row, ColumnChange column)
+        {
+            var stored = new KnownValue(attempt, part, row.Table.Split('.')[^1], column.Name, column.New!)
+            {
+                IsKey = InputNames.StemOf(row.KeyName) == InputNames.StemOf(column.Name),
+                IsStored = true,
+            };
+            return stored with { Part = Array.Find(answered, stored.IsShownBy)?.Part ?? part };
+        }
+    }
+
+    /// <summary>Returns the last segment of a path that is no parameter.</summary>
+    public static string NounOf(string? path) => $"{path}".Split('/').LastOrDefault(static part => part is [not '{', ..], string.Empty);
+
+    private static IEnumerable<KnownValue> InAnswer(Attempt attempt)
+    {
+        (string text, string noun) = (attempt.Exchange.Response.Text, NounOf(attempt.Exchange.Route.Pattern));
+        if (JsonValues.Parse(text) is not { } json)
+        {
+            return text is [] || text.Any(char.IsWhiteSpace) ? [] : [new(attempt, "response.body.*", noun, "id", text)];
+        }
+
+        // A member such as "data" or "items" only wraps what the route is about.
+        return
+            from leaf in JsonValues.LeavesOf(json, itemsMax: 1)
+            let name = IsWrapper(leaf.Name) ? "id" : leaf.Name
+            let subject = IsWrapper(leaf.Parent) ? noun : leaf.Parent
+            select new KnownValue(attempt, $"response.body.{leaf.Path}", subject, name, leaf.Value) { IsKey =
+                InputNames.StemOf(name) == "id" };
+
+        static bool IsWrapper(string name) => InputNames.Has(name, "^(data|items|results?|values?|content|)$");
+    }
+
+    // Small numbers are often equal by chance.
+    private bool IsShownBy(KnownValue answered)
+    {
+        if (!answered.Sample.Equals(Sample, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
+
+        bool hasSameSubject = Source.Exchange.Rows is [_] || InputNames.Similarity(answered.Subject, Subject) == 3;
+        return Sample.Length >= TokenLengthMin
+            || InputNames.Similarity(answered.Name, Name) == 3 && (hasSameSubject || !InputNames.IsId(Name))
+            || (IsKey && InputNames.Similarity(InputNames.SubjectOf(answered.Name), Subject) == 3);
+    }
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+// A step is a recipe. It has no key or token itself, but refers to the steps whose answers have them. So it can be sent again after the
+// rows have been restored, and its sequence follows from its references: "add a product to the cart" needs "log in" and "create a product".
+/// <summary>A generated request, or a file of the user.</summary>
+/// <param name="Name">Identifies it among the steps of one user.</param>
+/// <param name="Route">Null for a file, whose path is the name.</param>
+internal sealed record RequestStep(string Name, SearchedRoute? Route)
+{
+    public ImmutableDictionary<RouteInput, InputValue> Values { get; init; } = ImmutableDictionary<RouteInput, InputValue>.Empty;
+
+    /// <summary>The steps that it needs although it uses none of their values, as a checkout needs an item in the cart.</summary>
+    public IReadOnlyList<RequestStep> Preconditions { get; init; } = [];
+
+    /// <summary>Steps that begin its sequence in this order, whichever user it has.</summary>
+    public IReadOnlyList<RequestStep> Earlier { get; init; } = [];
+
+    public bool IsOfSecondUser { get; init; }
+
+    /// <summary>Tells the steps of one route apart, from 0 to 4.</summary>
+    public int Variant { get; init; }
+
+    /// <summary>Its name in a file.</summary>
+    public string FullName => IsOfSecondUser ? $"{Name}_bert" : Name;
+
+    public bool HasLogin => Route is not null && this[Route.Login] != InputValue.Omitted;
+
+    public InputValue this[RouteInput input] => Values.GetValueOrDefault(input, InputValue.Omitted);
+
+    public RequestStep With(RouteInput input, InputValue value) => this with { Values = Values.SetItem(input, value) };
+
+    public RequestStep After(params IEnumerable<RequestStep> steps) => this with { Preconditions = [.. Preconditions, .. steps] };
+
+    /// <summary>Returns the same step for the other user, who creates rows of their own for it.</summary>
+    public RequestStep ForOtherUser() => Route is null ? this : this with { IsOfSecondUser = !IsOfSecondUser };
+
+    /// <summary>Returns a second step of this kind, such as the one that opens a second account.</summary>
+    public RequestStep Again() => Route is null ? this : this with { Name = $"{Name}_again", Variant = 4 };
+
+    /// <summary>Returns the step with which the other user competes for the same rows, for example buys the same product.</summary>
+    public RequestStep AsRival() => !HasLogin ? ForOtherUser() : ForOtherUser() with
+    {
+        Name = $"{Name}_rival",
+        Preconditions = [.. Preconditions.Select(static step => step.AsRival().ForOtherUser())],
+        Values = Values.ToImmutableDictionary(
+            static one => one.Key, one =>
+                one.Key == Route!.Login ? one.Value : one.Value with { Source = one.Value.Source?.ForOtherUser() }),
+    };
+
+    /// <summary>A step refers to others as the first user sees them. For the second user, the two swap their roles.</summary>
+    public RequestStep Resolve(RequestStep reference) => IsOfSecondUser ? reference.ForOtherUser() : reference;
+
+    /// <summary>Lists the inputs that are part of the request.</summary>
+    public IEnumerable<RouteInput> GivenInputs()
+    {
+        return Route is null ? [] : Given([Route.Login, Route.Grant, .. Route.Shape.Inputs]);
+
+        IEnumerable<RouteInput> Given(IEnumerable<RouteInput> inputs) => inputs.Where(input => this[input] != InputValue.Omitted)
+            .SelectMany(input => Given(this[input] == InputValue.Filled ? input.Children : []).Prepend(input));
+    }
+
+    /// <summary>Returns all steps that it needs, and then itself. The files of the user come first.</summary>
+    public RequestStep[] Sequence()
+    {
+        List<RequestStep> sequence = [];
+        HashSet<string> visited = [];
+        Earlier.Append(this).ToList().ForEach(Visit);
+        return [.. sequence.OrderBy(static step => step.Route is not null)];
+
+        void Visit(RequestStep step)
+        {
+            if (visited.Add(step.FullName))
+            {
+                IEnumerable<RequestStep> sources = step.GivenInputs().Select(input => step[input].Source).OfType<RequestStep>();
+                sources.Concat(step.Preconditions).Select(step.Resolve).ToList().ForEach(Visit);
+                sequence.Add(step);
+            }
+        }
+    }
+}

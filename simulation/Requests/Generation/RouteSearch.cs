@@ -1,0 +1,203 @@
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+// For one route, this is a best-first search. It sends the likeliest request, and learns from the refusal: which inputs it names, and
+// which tables the handler has read. A change that gets further, or gets a new refusal, is continued first.
+//
+// The routes take turns in rounds, because each success can supply a login, a key or a precondition for the others. When no route makes
+// progress, logins are invented, and then the successful requests are varied in search of other statements. There are no random choices,
+// and all limits count requests, so the result is the same on every machine.
+/// <summary>Finds sequences of requests that reach the routes of an application.</summary>
+internal sealed class RouteSearch
+{
+    private const int QuickTurn = 5, FullTurn = 30, AttemptsPerRoute = 80, SequencesPerRoute = 3;
+
+    // These are added to the costs of the changes that follow an attempt.
+    private const int AfterProgress = -10, AfterNewRefusal = -2, AfterSetback = 8;
+
+    private readonly StepCatalog _catalog = new();
+    private readonly SequenceRunner _runner;
+    private readonly StepProposals _proposals;
+    private readonly SearchedRoute[] _routes;
+    private readonly SearchedRoute[] _searched;
+    private readonly Dictionary<Route, int> _spent = [];
+    private readonly Dictionary<string, RequestStep> _withRivals = [];
+    private readonly HashSet<Route> _reachedByFiles = [];
+
+    /// <param name="shapes">The routes.</param>
+    /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
+    /// <param name="runner">Sends the requests.</param>
+    public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<Route> omitted, SequenceRunner runner)
+    {
+        HashSet<string> names = [];
+        _routes =
+            [.. shapes.OrderBy(OrderOf).Select((shape, number) => new SearchedRoute(shape, number, GeneratedFile.NameOf(shape, names)))];
+        _searched = Array.FindAll(_routes, route => !omitted.Contains(route.Route));
+        (_runner, _proposals) = (runner, new StepProposals(_catalog));
+    }
+
+    /// <param name="files">The paths of the user's files, which serve as beginnings.</param>
+    public void Run(IEnumerable<string> files)
+    {
+        foreach (RequestStep file in files.Select(static path => new RequestStep(path, Route: null)))
+        {
+            foreach (Exchange exchange in _runner.Run(file).Where(static one => one.IsSuccess))
+            {
+                _catalog.Add(new Attempt(file, exchange));
+                _reachedByFiles.Add(exchange.Route);
+            }
+        }
+
+        ReachRoutes();
+        _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
+        ReachRoutes();
+        SearchedRoute[] writers = Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [] });
+        Array.ForEach(writers, FindBranches);
+        ReachRoutes();
+        Array.ForEach(writers, AddRival);
+    }
+
+    /// <summary>Returns what has been found so far.</summary>
+    public GeneratedRequests Result() => new()
+    {
+        Routes = [.. _routes.Select(static route => route.Route)],
+        Reached = [.. from route in _routes where route.Successes is not [] || _reachedByFiles.Contains(route.Route) select route.Route],
+        Files = [.. _routes.SelectMany(FilesOf)],
+        Current = _runner.Current,
+    };
+
+    // Registrations and logins come first, and a route that needs keys follows those that may create them.
+    private static (bool, int, int, int) OrderOf(RouteShape shape)
+    {
+        RouteInput[] inputs = [.. shape.Inputs.SelectMany(static input => input.WithDescendants())];
+        int keys = inputs.Count(static input => input.Place == InputPlace.Path || (InputNames.IsKey(input) && !input.IsOptional));
+        bool isEntrance = !shape.NeedsLogin && inputs.Any(static input => InputNames.Has(input.Name, "^password"));
+        int stage = shape.Method switch { "POST" => keys == 0 ? 0 : 2, "GET" => keys == 0 ? 1 : 3, "DELETE" => 5, _ => 4 };
+        return (!isEntrance, stage, keys, isEntrance && InputNames.Has(shape.Template, "regist|sign ?up") ? 0 : shape.Template.Length);
+    }
+
+    private static int CostAfter(Attempt attempt, Attempt? previous)
+    {
+        // A refusal of the very value that has been changed may hide all other complaints.
+        if (previous is null || attempt.Blamed.Any(input => attempt.Step[input] != previous.Step[input])
+            && attempt.Statements.Length <= previous.Statements.Length)
+        {
+            return AfterSetback;
+        }
+
+        return attempt.IsBetterThan(previous) ? AfterProgress : attempt.Statements.Length < previous.Statements.Length
+            ? AfterSetback
+            : AfterNewRefusal;
+    }
+
+    private IEnumerable<GeneratedFile> FilesOf(SearchedRoute route) =>
+    [
+        .. route.Successes.Select((one, index) => GeneratedFile.OfSuccess(_withRivals.GetValueOrDefault(one.Step.Name, one.Step), index)),
+        .. route is { Successes: [], Best: { } best } && !_reachedByFiles.Contains(route.Route)
+            ? [GeneratedFile.OfRefusal(best)]
+            : (GeneratedFile[])[],
+        .. route.Crash is { } crash ? [GeneratedFile.OfCrash(crash)] : (GeneratedFile[])[],
+    ];
+
+    // Most refusals only mean that another route must come first, so long turns wait until short ones make no progress.
+    private void ReachRoutes()
+    {
+        int turn = QuickTurn;
+        while (turn > 0)
+        {
+            int known = _catalog.Count;
+            foreach (SearchedRoute route in _searched.Where(static route => route.Successes is []))
+            {
+                int before = _runner.Attempts, spent = _spent.GetValueOrDefault(route.Route);
+
+                // A route that has used up its attempts still tries what the others have found since.
+                Search(route, spent < AttemptsPerRoute ? turn : 2);
+                _spent[route.Route] = spent + _runner.Attempts - before;
+            }
+
+            turn = _catalog.Count > known ? QuickTurn : turn == QuickTurn ? FullTurn : 0;
+        }
+    }
+
+    private void Search(SearchedRoute route, int attempts)
+    {
+        var queue = new PriorityQueue<(RequestStep Step, Attempt? Previous, int Level), (int Cost, int Number)>();
+        queue.Enqueue((_proposals.First(route), null, 0), default);
+        HashSet<string> refusals = [];
+        int limit = _runner.Attempts + attempts, number = 0;
+        while (_runner.Attempts < limit && queue.TryDequeue(out var next, out _))
+        {
+            if (Try(next.Step) is not { } attempt)
+            {
+                continue;
+            }
+
+            if (attempt.Reaches)
+            {
+                Accept(WithFewerPreconditions(attempt));
+                return;
+            }
+
+            route.Best = attempt.IsBetterThan(route.Best) ? attempt : route.Best;
+            if (refusals.Add(attempt.Signature))
+            {
+                int level = next.Level + CostAfter(attempt, next.Previous);
+                _proposals.After(attempt).ToList()
+                    .ForEach(change => queue.Enqueue((change.Step, attempt, level), (level + change.Cost, ++number)));
+            }
+        }
+    }
+
+    private Attempt? Try(RequestStep step)
+    {
+        // A value in the path can lead to another route.
+        if (_runner.Run(step) is not [var exchange] || (exchange.IsSuccess && exchange.Route != step.Route!.Route))
+        {
+            return null;
+        }
+
+        var attempt = new Attempt(step, exchange);
+        bool hasInventedUser = step[step.Route!.Login].Text.StartsWith(GrantHeaders.User, StringComparison.Ordinal);
+        step.Route.Crash ??= exchange.IsServerError && !hasInventedUser ? attempt : null;
+        return attempt;
+    }
+
+    private void Accept(Attempt success)
+    {
+        success.Step.Route!.Successes.Add(success);
+        _catalog.Add(success);
+    }
+
+    private Attempt WithFewerPreconditions(Attempt success) => success.Step.Preconditions.Aggregate(success, (shortest, needless) =>
+        Try(shortest.Step with { Preconditions = [.. shortest.Step.Preconditions.Except([needless])] }) is { Reaches: true } fewer
+            ? fewer
+            : shortest);
+
+    private void FindBranches(SearchedRoute route)
+    {
+        foreach (RequestStep branch in _proposals.Branches(route.Successes[0]).TakeWhile(_ => route.Successes.Count < SequencesPerRoute))
+        {
+            if (Try(StepProposals.Renamed(branch)) is { Reaches: true } attempt
+                && attempt.Statements.Except(route.Successes.SelectMany(static known => known.Statements)).Any())
+            {
+                Accept(attempt);
+            }
+        }
+    }
+
+    // Both users prepare their requests before either sends it, so that a trial can overlap the two.
+    private void AddRival(SearchedRoute route)
+    {
+        RequestStep own = route.Successes[0].Step, rival = own.AsRival();
+        bool mayShareRow =
+            own.Sequence().Any(step => step.HasLogin && step.GivenInputs().Skip(1).Any(input => step[input].Source is not null));
+        RequestStep both = rival with { Earlier = [.. own.Sequence()[..^1], .. rival.Sequence()[..^1], own] };
+        if (own.HasLogin && route.Shape.Method == "POST" && mayShareRow && Try(both) is { Reaches: true })
+        {
+            _withRivals[own.Name] = both;
+        }
+    }
+}

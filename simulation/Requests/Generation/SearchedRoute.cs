@@ -1,0 +1,38 @@
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>A route, and what the search has found for it so far.</summary>
+/// <param name="shape">Its inputs.</param>
+/// <param name="number">Its position among all routes.</param>
+/// <param name="name">A unique name for its file, such as <c>post-orders</c>.</param>
+internal sealed class SearchedRoute(RouteShape shape, int number, string name)
+{
+    public RouteShape Shape => shape;
+
+    public int Number => number;
+
+    public string Name => name;
+
+    public Route Route { get; } = Route.OfHttp(shape.Method, shape.Pattern);
+
+    /// <summary>The input whose values are the header lines of a login.</summary>
+    public RouteInput Login { get; } = new() { Name = string.Empty, Place = InputPlace.Header };
+
+    /// <summary>Like <see cref="Login"/>, for <see cref="GrantHeaders.Claims"/>.</summary>
+    public RouteInput Grant { get; } = new() { Name = string.Empty, Place = InputPlace.Header };
+
+    public IEnumerable<RouteInput> Inputs => shape.Inputs.SelectMany(static input => input.WithDescendants());
+
+    public bool Writes => shape.Method is not ("GET" or "HEAD" or "OPTIONS");
+
+    /// <summary>The requests that have reached it. Each executes a statement that the earlier ones do not.</summary>
+    public List<Attempt> Successes { get; } = [];
+
+    /// <summary>The request that has come furthest without reaching it.</summary>
+    public Attempt? Best { get; set; }
+
+    /// <summary>The first request that has got status 500.</summary>
+    public Attempt? Crash { get; set; }
+}

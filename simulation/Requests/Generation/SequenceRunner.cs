@@ -1,0 +1,70 @@
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>Sends a step after exactly the steps that it needs. It restores the rows only if other steps have changed them.</summary>
+internal sealed class SequenceRunner(IWebApplication application, string? environment)
+{
+    private readonly Dictionary<string, List<Exchange>> _results = [];
+    private readonly List<string> _sent = [];
+    private HttpPlayer _player = new(application, environment);
+
+    /// <summary>The number of steps that have been tried, without those whose result was known.</summary>
+    public int Attempts { get; private set; }
+
+    /// <summary>The route whose request is under way; null for a file of the user, and between requests.</summary>
+    public Route? Current { get; private set; }
+
+    public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
+
+    /// <summary>Returns the exchanges of the step itself; none if a step before it has been refused.</summary>
+    public List<Exchange> Run(RequestStep step)
+    {
+        RequestStep[] sequence = step.Sequence();
+        string[] texts = Array.ConvertAll(sequence, StepText.Of);
+        string key = string.Concat(texts);
+        if (!_results.TryGetValue(key, out List<Exchange>? result))
+        {
+            Attempts++;
+            _results[key] = result = Send(sequence, texts);
+        }
+
+        return result;
+    }
+
+    private List<Exchange> Send(RequestStep[] sequence, string[] texts)
+    {
+        if (_sent.Count >= texts.Length || !_sent.SequenceEqual(texts.Take(_sent.Count)))
+        {
+            application.Reset();
+            _sent.Clear();
+            _player = new HttpPlayer(application, environment);
+        }
+
+        // A file of the user may have done what a generated step does, such as a registration.
+        bool toleratesRefusals = sequence[0].Route is null;
+        for (int index = _sent.Count; index < texts.Length; index++)
+        {
+            Current = sequence[index].Route?.Route;
+            List<Exchange> sent = _player.Play("generated", StepText.Host + texts[index]);
+            Current = null;
+            bool isLast = index == texts.Length - 1, isRefused = sent is not [{ IsSuccess: true }];
+            if (!isLast && (toleratesRefusals || !isRefused))
+            {
+                _sent.Add(texts[index]);
+                continue;
+            }
+
+            if (sent.Exists(static one => one.Rows is not [] || one.Response.Cookies.Any()))
+            {
+                // No sequence continues after a refused step.
+                _sent.Add(isRefused ? string.Empty : texts[index]);
+            }
+
+            return isLast ? sent : [];
+        }
+
+        return [];
+    }
+}

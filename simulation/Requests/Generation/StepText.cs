@@ -1,0 +1,79 @@
+using System.Text;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.HttpFiles;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>
+/// Writes a step in the syntax of <c>.http</c> files. The search sends that very text, so a file does what the search has seen.
+/// </summary>
+internal static class StepText
+{
+    public const string Host = "@host = http://localhost:5000\n";
+
+    public static string Of(RequestStep step)
+    {
+        if (step.Route is not { Shape: var shape })
+        {
+            return $"\n###\n{HttpEntry.Run} ./{step.Name}\n";
+        }
+
+        ILookup<InputPlace, RouteInput> given = step.GivenInputs().ToLookup(static input => input.Place);
+        string path = given[InputPlace.Path].Aggregate(
+            shape.Template, (text, input) => text.Replace($"{{{input.Name}}}", InUrl(step, input), StringComparison.OrdinalIgnoreCase));
+        string query = string.Join('&', given[InputPlace.Query].Select(input => $"{input.Name}={InUrl(step, input)}"));
+        IEnumerable<string> lines =
+        [
+            string.Empty, "###", $"# @name {step.FullName}", .. step.IsOfSecondUser ? ["# @no-cookie-jar"] : (string[])[],
+            $"{shape.Method} {{{{host}}}}{path}{(query is [] ? null : "?")}{query}",
+            .. given[InputPlace.Header].Select(input => input.Name is [] ? Json(step, input) : $"{input.Name}: {Bare(step, input)}"),
+            .. given[InputPlace.Body].FirstOrDefault() is { } body
+                ? ["Content-Type: application/json", string.Empty, Json(step, body)]
+                : Form(step, [.. given[InputPlace.Form]]),
+        ];
+        return string.Concat(lines.Select(static line => $"{line}\n"));
+    }
+
+    /// <summary>Replaces the placeholders of an <see cref="InputValue"/>.</summary>
+    public static string Fill(RequestStep step, InputValue value)
+    {
+        int user = step.IsOfSecondUser ? 1 : 0, number = (step.Route!.Number * 10) + (step.Variant * 2) + user;
+        return new StringBuilder(value.Text)
+            .Replace(InputValue.User, step.IsOfSecondUser ? "bert" : "anna")
+            .Replace(InputValue.UserNumber, $"{user + 1}")
+            .Replace(InputValue.Letters, $"{LetterOf(number / 26 / 26)}{LetterOf(number / 26)}{LetterOf(number)}")
+            .Replace(InputValue.Digits, $"{1000 + (number % 9000)}")
+            .Replace(InputValue.SourceName, value.Source is null ? null : step.Resolve(value.Source).FullName).ToString();
+
+        static char LetterOf(int digit) => (char)('a' + (digit % 26));
+    }
+
+    private static IEnumerable<string> Form(RequestStep step, RouteInput[] fields) => fields is [] ? [] :
+    [
+        "Content-Type: multipart/form-data; boundary=part", string.Empty,
+        .. from field in fields
+           let file = field.Kind == InputKind.File ? Bare(step, field).Split(' ') : null
+           let details = file is [var name, var type] ? $"; filename=\"{name}\"\nContent-Type: {type}" : null
+           select $"--part\nContent-Disposition: form-data; name=\"{field.Name}\"{details}\n\n{Bare(step, field)}",
+        "--part--",
+    ];
+
+    private static string Bare(RequestStep step, RouteInput input) => Json(step, input).Trim('"');
+
+    private static string InUrl(RequestStep step, RouteInput input) =>
+        Bare(step, input) is var text && text.Contains("{{", StringComparison.Ordinal) ? text : Uri.EscapeDataString(text);
+
+    private static string Json(RequestStep step, RouteInput input, string indent = "")
+    {
+        if (step[input] != InputValue.Filled)
+        {
+            return Fill(step, step[input]);
+        }
+
+        IEnumerable<RouteInput> children = input.Children.Where(child => step[child] != InputValue.Omitted);
+        return input.Kind == InputKind.List
+            ? $"[{string.Concat(children.Select(item => Json(step, item, indent)))}]"
+            : $"{{{string.Join(',', children.Select(child => $"\n{indent}  \"{child.Name}\": {Json(step, child,
+                $"{indent}  ")}"))}\n{indent}}}";
+    }
+}

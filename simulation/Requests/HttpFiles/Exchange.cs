@@ -1,0 +1,107 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Requests.HttpFiles;
+
+/// <summary>A request that has been sent, with its answer and its effects.</summary>
+/// <param name="Request">The request.</param>
+/// <param name="Status">See <see cref="RequestOutcome.Status"/>.</param>
+/// <param name="Response">The answer.</param>
+internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMessage Response)
+{
+    private const int RefusalLengthMax = 2000;
+
+    // These members of RFC 9457 and of error pages say nothing about the request.
+    private static readonly string[] Boilerplate = ["type", "instance", "traceid", "requestid", "timestamp", "stacktrace"];
+
+    public Route Route { get; init; } = Route.None;
+
+    /// <summary>The file and the line of the request.</summary>
+    public string Place { get; init; } = string.Empty;
+
+    /// <summary>A name by which later requests can refer to it, even if its author has given it none.</summary>
+    public string Name { get; init; } = string.Empty;
+
+    public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
+
+    /// <summary>The rows that it has changed. Each is compared with the state after the application's start.</summary>
+    public IReadOnlyList<RowChange> Rows { get; init; } = [];
+
+    /// <summary>The texts that it has passed to a replaced sender of mail, with the names of their parameters.</summary>
+    public IReadOnlyList<(string Name, string Text)> Mail { get; init; } = [];
+
+    /// <summary>The last exception that has passed the application's code.</summary>
+    public RequestError? Error { get; init; }
+
+    /// <summary>What it has needed from outside the simulation, as a phrase such as "it looks up the host example.org".</summary>
+    public string? Lack { get; init; }
+
+    public bool IsSuccess => Statuses.IsSuccess(Status);
+
+    /// <summary>Whether the application itself has failed, and not a service that the simulation lacks.</summary>
+    public bool IsServerError => Status == RequestOutcome.Threw && Lack is null;
+
+    /// <summary>What the application says about a request that it has not executed, in one line.</summary>
+    public string Refusal
+    {
+        get
+        {
+            string thrown = Error?.Text.Split("\n   at ")[0] ?? string.Empty;
+            string said = JsonValues.Parse(Response.Text) is { } json ? MessagesIn(json) : Response.Text.Split("   at ")[0];
+            string text = Blanks.Replace(Statuses.IsServerError(Status) || said is [] ? thrown is [] ? said : thrown : said, " ").Trim();
+            return text[..Math.Min(text.Length, RefusalLengthMax)];
+        }
+    }
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Blanks { get; }
+
+    /// <summary>Returns a phrase such as <c>got 400: "the name is missing"</c>.</summary>
+    public string Describe()
+    {
+        const int LengthMax = 240;
+        string refusal = SafeText.Of(Refusal);
+        string? quote = refusal is [] ? null : $": \"{(refusal.Length > LengthMax ? $"{refusal[..LengthMax]}…" : refusal)}\"";
+        return $"got {(Status == RequestOutcome.Hung ? "no answer" : Status)}{quote}{(Lack is null ? null : $", because {Lack}")}";
+    }
+
+    /// <summary>Returns the value of a part such as <c>response.body.$.id</c>; null if it has none.</summary>
+    public string? Find(string part) => part.Split('.', 3) switch
+    {
+        ["response", "headers", "Set-Cookie"] => string.Join("; ", Response.Cookies),
+        ["request" or "response", "headers", var name] => MessageOf(part).ValuesOf(name).FirstOrDefault(),
+        ["request" or "response", "body"] => MessageOf(part).Text,
+        ["request" or "response", "body", var path] => JsonValues.Find(MessageOf(part).Text, path),
+        ["mail", var name] => MailValues.Of(Mail).FirstOrDefault(one => one.Name == name).Value,
+        _ => Cells().FirstOrDefault(cell => cell.Part == part).Column?.New,
+    };
+
+    /// <summary>Lists the values of the first row that it has written in each table, with parts such as <c>row.Users.Id</c>.</summary>
+    public IEnumerable<(string Part, RowChange Row, ColumnChange Column)> Cells() =>
+        from row in Rows.Where(static row => row.Kind != RowChangeKind.Deleted).DistinctBy(static row => row.Table)
+        from column in row.Columns
+        where column.New is not null
+        select ($"row.{row.Table.Replace("\"", string.Empty, StringComparison.Ordinal)}.{column.Name}", row, column);
+
+    private static string MessagesIn(JsonElement json)
+    {
+        var leaves = JsonValues.LeavesOf(json, itemsMax: 20).Where(static leaf => leaf.Value.Any(char.IsLetter)).ToList();
+        leaves.RemoveAll(static leaf => leaf.Parent is [] && Boilerplate.Contains(leaf.Name, StringComparer.OrdinalIgnoreCase));
+        bool hasDetails = leaves.Count > 1;
+
+        // The errors of a validation are listed under the names of their inputs.
+        return string.Join(' ',
+            from leaf in leaves
+            where !hasDetails || leaf.Path != "$.title"
+            select leaf.Parent is not [] && leaf.Path.EndsWith("[0]", StringComparison.Ordinal)
+                ? $"[{leaf.Name}] {leaf.Value}"
+                : leaf.Value);
+    }
+
+    private HttpMessage MessageOf(string part) => part.StartsWith("request", StringComparison.Ordinal) ? Request : Response;
+}

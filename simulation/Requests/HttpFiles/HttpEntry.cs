@@ -1,0 +1,24 @@
+namespace SimGraph.Hosting.Requests.HttpFiles;
+
+/// <summary>One request of an <c>.http</c> file, with its variables not yet replaced.</summary>
+/// <param name="Line">The number of its request line.</param>
+/// <param name="Method">The HTTP method, or <see cref="Run"/>.</param>
+/// <param name="Target">The URL, or the path of the file to run.</param>
+internal sealed record HttpEntry(int Line, string Method, string Target)
+{
+    /// <summary>Begins a line that sends all requests of another file.</summary>
+    public const string Run = "run";
+
+    /// <summary>The name by which later requests refer to its answer.</summary>
+    public string? Name { get; init; }
+
+    public bool KeepsCookies { get; init; } = true;
+
+    /// <summary>Each has the form <c>Name: value</c>.</summary>
+    public List<string> Headers { get; } = [];
+
+    public List<string> Body { get; } = [];
+
+    /// <summary>The variables that its response handler sets, each to a part such as <c>response.body.$.token</c>.</summary>
+    public List<(string Variable, string Part)> Assignments { get; } = [];
+}

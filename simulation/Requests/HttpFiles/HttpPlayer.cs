@@ -1,0 +1,149 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.TextFiles;
+
+namespace SimGraph.Hosting.Requests.HttpFiles;
+
+// An .http file has no assertions, and people keep requests in it that are meant to be refused. So no answer ends a file. Only a request
+// that cannot be built is left out, with a message.
+/// <summary>Sends the requests of <c>.http</c> files in their order, as one client with one set of cookies.</summary>
+/// <param name="application">Receives every request, whatever host it names.</param>
+/// <param name="environment">See <see cref="HttpEnvironment"/>.</param>
+internal sealed partial class HttpPlayer(IWebApplication application, string? environment)
+{
+    private const int EntriesMax = 1000;
+
+    private readonly HttpVariables _variables = new(application, environment);
+    private readonly OrderedDictionary<string, string> _cookies = [];
+    private readonly Stack<string> _running = [];
+    private int _entries;
+
+    /// <summary>What has been left out, each with its file and its line.</summary>
+    public List<string> Problems { get; } = [];
+
+    [GeneratedRegex(@"^(\w+://)?[^/?]*/*|#.*")]
+    private static partial Regex HostAndFragment { get; }
+
+    [GeneratedRegex(@"^<(@\w*)?\s+(\S.*)")]
+    private static partial Regex IncludedFile { get; }
+
+    [GeneratedRegex(@"(?<=^Authorization:Basic )([^\s:]+)[\s:](.*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex PlainLogin { get; }
+
+    /// <param name="path">The path from the folder of the project.</param>
+    /// <param name="text">The content; null to read the file.</param>
+    public List<Exchange> Play(string path, string? text = null)
+    {
+        _entries = 0;
+        return Try(path, () => PlayFile(path, text));
+    }
+
+    private List<Exchange> Try(string place, Func<List<Exchange>> send)
+    {
+        try
+        {
+            return send();
+        }
+        catch (FormatException problem)
+        {
+            Problems.Add($"{place}: not sent: {problem.Message}");
+            return [];
+        }
+    }
+
+    private List<Exchange> PlayFile(string path, string? text)
+    {
+        text ??= HttpEnvironment.ReadText(application, path) ?? throw new FormatException($"there is no file {path}");
+        HttpFile file = HttpParser.Parse(path, text);
+        if (_running.Contains(text) || (_entries += file.Entries.Count) > EntriesMax)
+        {
+            throw new FormatException(_running.Contains(text) ? $"{path} runs itself" : $"there are more than {EntriesMax} requests");
+        }
+
+        Problems.AddRange(file.Problems.Select(problem => $"{path}:{problem.Line}: {problem.Text}"));
+        _running.Push(text);
+        List<Exchange> sent = [.. file.Entries.SelectMany((entry, index) => Try($"{path}:{entry.Line}", () => Play(file, entry, index)))];
+        _running.Pop();
+        return sent;
+    }
+
+    private List<Exchange> Play(HttpFile file, HttpEntry entry, int index)
+    {
+        if (entry.Method == HttpEntry.Run)
+        {
+            return entry.Target is ['#', ..]
+                ? throw new FormatException("only whole files can be run")
+                : PlayFile(Locate(file, entry.Target), null);
+        }
+
+        _variables.MoveTo(file, entry.Line);
+        Exchange exchange = application.Send(Build(file, entry)) with
+        {
+            Place = $"{file.Path}:{entry.Line}",
+            Name = $"{string.Concat(Path.GetFileNameWithoutExtension(file.Path).Where(char.IsLetterOrDigit))}_{index + 1}",
+        };
+        _variables.Remember(entry, exchange);
+        foreach (string cookie in entry.KeepsCookies ? exchange.Response.Cookies : [])
+        {
+            _cookies[cookie.Split('=')[0]] = cookie;
+        }
+
+        return [exchange];
+    }
+
+    // A generated file names others by their paths in the project, so that it works wherever it is kept.
+    private string Locate(HttpFile file, string relative) =>
+        application.ReadFile(file.Beside(relative)) is null ? relative : file.Beside(relative);
+
+    private HttpMessage Build(HttpFile file, HttpEntry entry)
+    {
+        if (entry.Headers.Append(entry.Target).Select(static text => InvalidBytes.ProblemOf(text)).OfType<string>()
+            .FirstOrDefault() is { } problem)
+        {
+            throw new FormatException(problem);
+        }
+
+        var request = new HttpMessage([.. entry.Headers.Select(HeaderOf)], [])
+        {
+            Method = entry.Method,
+            Path = $"/{HostAndFragment.Replace(_variables.ReplaceInUrl(entry.Target), string.Empty)}",
+        };
+        string cookies = string.Join("; ", _cookies.Values.Where(static cookie => cookie.Split('=', 2) is [_, not []]));
+        if (cookies is not [] && entry.KeepsCookies && !request.ValuesOf("Cookie").Any())
+        {
+            request = request with { Headers = [.. request.Headers, $"Cookie:{cookies}"] };
+        }
+
+        return request with { Body = BodyOf(file, entry, request.ValuesOf("Content-Type").FirstOrDefault(string.Empty)) };
+    }
+
+    private string HeaderOf(string line) => PlainLogin.Replace(
+        string.Join(':', _variables.Replace(line).Split(':', 2, StringSplitOptions.TrimEntries)),
+        static login => Convert.ToBase64String(Encoding.UTF8.GetBytes($"{login.Groups[1]}:{login.Groups[2]}")));
+
+    private byte[] BodyOf(HttpFile file, HttpEntry entry, string type)
+    {
+        if (type.Contains("x-www-form-urlencoded", StringComparison.OrdinalIgnoreCase))
+        {
+            IEnumerable<string> fields = string.Concat(entry.Body).Split('&')
+                .Select(static field => string.Join('=', field.Split('=', 2, StringSplitOptions.TrimEntries)));
+            return BytesOf(file, string.Join('&', fields));
+        }
+
+        byte[] lineBreak = type.Contains("multipart/", StringComparison.OrdinalIgnoreCase) ? [.. "\r\n"u8] : [.. "\n"u8];
+        return [.. entry.Body.SelectMany(line => lineBreak.Concat(BytesOf(file, line))).Skip(lineBreak.Length)];
+    }
+
+    private byte[] BytesOf(HttpFile file, string line)
+    {
+        if (IncludedFile.Match(line.Trim()) is not { Groups: [_, var hasVariables, var name] })
+        {
+            return InvalidBytes.Encode(_variables.Replace(line));
+        }
+
+        string path = Locate(file, _variables.Replace(name.Value));
+        byte[] content = application.ReadFile(path) ?? throw new FormatException($"there is no file {path}");
+        bool isTemplate = hasVariables.Success || Path.GetExtension(path) == ".json";
+        return isTemplate ? InvalidBytes.Encode(_variables.Replace(HttpEnvironment.ReadText(application, path)!)) : content;
+    }
+}

@@ -1,0 +1,78 @@
+using System.Net;
+using System.Reflection;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using SimGraph.WebRunner.Metadata;
+
+namespace SimGraph.WebRunner;
+
+/// <summary>Starts the application as an integration test would, so that all trials work as they do for tests.</summary>
+internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : WebApplicationFactory<TProgram>
+    where TProgram : class
+{
+    private readonly SettingsWatch _settings = new(setup.Replaced);
+    private readonly DatabaseSchema _schema = new(setup);
+
+    public ApplicationControl Control => (Start, SendAsync, DescribeRoutes, _settings.Missing, ClearCaches, Dispose);
+
+    protected override IEnumerable<Assembly> GetTestAssemblies() => [];
+
+    protected override void ConfigureWebHost(IWebHostBuilder builder) => builder
+        .UseEnvironment(Environment.GetEnvironmentVariable("ASPNETCORE_ENVIRONMENT") ?? Environments.Development)
+        .ConfigureServices(new Replacements(setup).Apply)
+        .ConfigureServices(_schema.Register);
+
+    private void Start()
+    {
+        // Without this, the factory looks for a solution file in order to find the project.
+        string name = setup.Own[0].GetName().Name!.ToUpperInvariant().Replace('.', '_');
+        Environment.SetEnvironmentVariable($"ASPNETCORE_TEST_CONTENTROOT_{name}", Environment.CurrentDirectory);
+        SettingsStartup.Register(_settings);
+        _ = Services;
+    }
+
+    private string DescribeRoutes() => JsonSerializer.Serialize(
+        new RouteReader(Services, setup.Own).Read(), new JsonSerializerOptions { TypeInfoResolver = new DefaultJsonTypeInfoResolver() });
+
+    private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
+
+    private async Task<(int, string[], byte[])> SendAsync(string method, string path, string[] headers, byte[] body)
+    {
+        try
+        {
+            using var client =
+                new HttpMessageInvoker(Server.CreateHandler(static context => context.Connection.RemoteIpAddress = IPAddress.Loopback));
+            using var request = new HttpRequestMessage(new HttpMethod(method), $"https://localhost{path}");
+            request.Content = body is [] ? null : new ByteArrayContent(body);
+            foreach (string[] header in headers.Select(static line => line.Split(':', 2)))
+            {
+                bool isComputed = header[0].Equals("Content-Length", StringComparison.OrdinalIgnoreCase);
+                if (!isComputed && !request.Headers.TryAddWithoutValidation(header[0], header[1]))
+                {
+                    request.Content?.Headers.TryAddWithoutValidation(header[0], header[1]);
+                }
+            }
+
+            using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
+            IEnumerable<string> answered =
+                from header in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated)
+                from value in header.Value
+                select $"{header.Key}:{value}";
+            return ((int)response.StatusCode, [.. answered], await response.Content.ReadAsByteArrayAsync());
+        }
+#pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers with an error.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            int status = (exception as BadHttpRequestException)?.StatusCode ?? StatusCodes.Status500InternalServerError;
+            return (status, [], Encoding.UTF8.GetBytes(exception.Message));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+using SimGraph.Hosting.Driver.Tests.Applications;
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>The generated requests of one web project: saves their files, and says what they reach.</summary>
+internal sealed class GeneratedSuite
+{
+    private const int RoutesShown = 20;
+
+    private readonly HttpReport _search;
+    private readonly Route[] _routes;
+    private readonly GeneratedFile[] _files;
+    private readonly Dictionary<string, string> _paths = [];
+    private readonly string _project;
+    private readonly string _place;
+
+    /// <param name="search">The result of the search.</param>
+    /// <param name="covered">The routes that tests have reached.</param>
+    /// <param name="project">The folder of the project.</param>
+    /// <param name="folder">The folder for the files. If it cannot be written, the requests still run.</param>
+    public GeneratedSuite(HttpReport search, IReadOnlyList<Route> covered, string project, string folder)
+    {
+        (_search, _project, _place) = (search, project, folder);
+        _routes = [.. search.Generated!.Routes.Except(covered)];
+        _files = [.. search.Generated.Files.Where(file => _routes.Contains(file.Route))];
+        try
+        {
+            _paths = new RequestFolder(folder).Write(_files);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            _place = $"not saved: {exception.Message}";
+        }
+    }
+
+    public IReadOnlyList<GeneratedFile> Tests => Array.FindAll(_files, static file => file.IsTest);
+
+    public string Heading =>
+        $"{Reason}: {_routes.Length - Unreached.Length} of {Quantity.Count(_routes.Length, "route")} reached ({_place}).";
+
+    /// <summary>Whether compiled tests have run before.</summary>
+    public bool FollowsTests { get; init; }
+
+    private string Reason =>
+        FollowsTests ? "Requests are generated for the routes that no test reaches" : "No tests were found, so requests are generated";
+
+    private Route[] Unreached => [.. _routes.Except(_search.Generated!.Reached)];
+
+    public SuiteReport AddTo(SuiteReport report, Predicate<Route> isSelected) => report with
+    {
+        HasGenerated = true,
+        RequestNotes = [Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. _search.Problems, .. report.RequestNotes],
+        Findings = [.. report.Findings.Select(finding => finding with { RequestFile = PathOf(finding.Run.Tests[^1]) })],
+    };
+
+    private string? PathOf(TestMethod test) => HttpSuite.IsGenerated(test) ? _paths.GetValueOrDefault(test.Method) : InProject(test.Method);
+
+    private string InProject(string path) => Path.GetRelativePath(".", Path.Join(_project, path));
+
+    private IEnumerable<string> DescribeUnreached(Route[] routes)
+    {
+        foreach (Route route in routes.Take(RoutesShown))
+        {
+            GeneratedFile? best = Array.Find(_files, file => file.Route == route && file.Refusal is not null);
+            yield return best is null
+                ? $"not reached: {route}. No request for it has been answered."
+                : $"not reached: {route}. The best request {best.Refusal}.    {_paths.GetValueOrDefault(best.Name)}";
+        }
+
+        if (routes.Length > RoutesShown)
+        {
+            yield return $"not reached: {routes.Length - RoutesShown} more. The first line of each file has its refusal.";
+        }
+
+        if (routes is not [])
+        {
+            yield return $"  Correct such a file and move it to {InProject("requests")}, and the routes after it are tried too.";
+        }
+
+        bool failsOnServer = _files.Any(static file => Statuses.IsServerError(file.RefusalStatus));
+        if (failsOnServer && WebProject.DescribeMissing(_search.MissingSettings) is { } advice)
+        {
+            yield return $"  {advice}";
+        }
+    }
+}
