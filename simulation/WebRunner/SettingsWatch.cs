@@ -27,7 +27,8 @@ internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigur
     private static partial Regex DatabaseConnection { get; }
 
     [GeneratedRegex(
-        "^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire|(?-i:[a-z])[^:]*$)",
+        "^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
+            + "|AllowedHosts|ReadOnlyDataProtection|(?-i:[a-z])[^:]*$)",
         Options)]
     private static partial Regex OfFramework { get; }
 

@@ -49,7 +49,8 @@ internal static partial class SqlScripts
     private static DbConnection? Connect(IConfiguration settings)
     {
         string text = settings.GetSection("ConnectionStrings").GetChildren().Select(static one => one.Value)
-            .Concat(settings.AsEnumerable().Select(static one => one.Value)).FirstOrDefault(static value => ConnectionString.IsMatch($"{value}"))
+            .Concat(settings.AsEnumerable().Select(static one => one.Value))
+                .FirstOrDefault(static value => ConnectionString.IsMatch($"{value}"))
             ?? $"{settings.GetConnectionString("Default")}";
         Type? type = ConnectionString.Match(text).Groups["server"].Success
             ? Type.GetType("Npgsql.NpgsqlConnection, Npgsql")

@@ -55,6 +55,7 @@ internal sealed class GeneratedSuite
     public SuiteReport AddTo(SuiteReport report, Predicate<Route> isSelected) => report with
     {
         HasGenerated = true,
+        Refusing = Unreached,
         RequestNotes = [Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. _search.Problems, .. report.RequestNotes],
         Findings = [.. report.Findings.Select(finding => finding with { RequestFile = PathOf(finding.Run.Tests[^1]) })],
     };

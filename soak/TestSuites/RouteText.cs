@@ -37,9 +37,9 @@ internal static class RouteText
             lines.Insert(0, $"Simultaneous copies of {Quantity.Count(copied.Count, "route")} ran under the race detector.");
         }
 
-        if (states.Contains(RouteState.NotReached))
+        if (states[RouteState.NotReached].Except(report.Refusing).ToArray() is [_, ..] unreached)
         {
-            lines.AddRange(Listed($"{NoTest(report)} reaches", states[RouteState.NotReached]));
+            lines.AddRange(Listed($"{NoTest(report)} reaches", unreached));
             lines.AddRange(report is { HasGenerated: false, IsFiltered: false }
                 ? ["  Add --generate to try them with generated requests."]
                 : []);

@@ -18,7 +18,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
     private readonly ProgressSchedule _schedule = new(isVerbose: false);
     private readonly HashSet<string> _obstructed = [];
     private readonly HashSet<string> _named = [];
-    private string _state = "listing the tests";
+    private string _state = "preparing the tests";
     private bool _hasEnded;
 
     private string Status => $"{Quantity.Time(clock.GetElapsedTime(_start))}: {_state}";
@@ -27,7 +27,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
     {
         if (terminal.IsInteractive)
         {
-            return terminal.Console.Status().Start("Listing the tests", status => explore((assembly, progress) =>
+            return terminal.Console.Status().Start("Preparing the tests", status => explore((assembly, progress) =>
             {
                 Update(assembly, progress, terminal.Console.WriteLine);
                 status.Status(Markup.Escape(Status));

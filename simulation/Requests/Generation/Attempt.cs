@@ -33,11 +33,7 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
     /// <summary>Whether it has succeeded, and has had an effect if its method promises one.</summary>
     public bool Reaches => IsAccepted && (!step.Route!.Writes || HasEffect);
 
-    /// <summary>Whether its route has answered with success. A redirection to a login page is none.</summary>
-    public bool IsAccepted => exchange.IsSuccess && !AsksForLogin;
-
-    public bool AsksForLogin => exchange.Status == Statuses.Unauthorized
-        || exchange.Response.ValuesOf("Location").Any(static url => url.Contains("ReturnUrl=", StringComparison.OrdinalIgnoreCase));
+    public bool IsAccepted => exchange.IsSuccess;
 
     /// <summary>A larger value is closer to reaching the route.</summary>
     public (bool, int, int, int) Progress => (IsAccepted, Statements.Length, Stage, -Blamed.Length);
@@ -59,7 +55,7 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
     // The order in which ASP.NET Core checks a request. A handler that has found its rows comes last.
     private int Stage => exchange.Status switch
     {
-        _ when AsksForLogin => 0,
+        _ when exchange.AsksForLogin => 0,
         Statuses.Forbidden => 1,
         _ when exchange.Route != step.Route!.Route => 1,
         Statuses.NotFound or RequestOutcome.Threw => 2,

@@ -43,14 +43,20 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
     public RequestStep Again() => Route is null ? this : this with { Name = $"{Name}_again", Variant = 4 };
 
     /// <summary>Returns the step with which the other user competes for the same rows, for example buys the same product.</summary>
-    public RequestStep AsRival() => !HasLogin ? ForOtherUser() : ForOtherUser() with
+    /// <param name="ownsSources">Whether the rows to which it refers are the rival's own too, as a cart is. Only theirs are shared.</param>
+    public RequestStep AsRival(bool ownsSources = false)
     {
-        Name = $"{Name}_rival",
-        Preconditions = [.. Preconditions.Select(static step => step.AsRival().ForOtherUser())],
-        Values = Values.ToImmutableDictionary(
-            static one => one.Key, one =>
-                one.Key == Route!.Login ? one.Value : one.Value with { Source = one.Value.Source?.ForOtherUser() }),
-    };
+        // The rival resolves each reference to the other user. So swapping it here leads back to the step that is meant.
+        return !HasLogin ? ForOtherUser() : ForOtherUser() with
+        {
+            Name = $"{Name}_rival",
+            Preconditions = [.. Preconditions.Select(static step => step.AsRival().ForOtherUser())],
+            Values = Values.ToImmutableDictionary(static one => one.Key, one => one.Key == Route!.Login ? one.Value : Shared(one.Value)),
+        };
+
+        InputValue Shared(InputValue value) =>
+            value with { Source = (ownsSources ? value.Source?.AsRival() : value.Source)?.ForOtherUser() };
+    }
 
     /// <summary>A step refers to others as the first user sees them. For the second user, the two swap their roles.</summary>
     public RequestStep Resolve(RequestStep reference) => IsOfSecondUser ? reference.ForOtherUser() : reference;

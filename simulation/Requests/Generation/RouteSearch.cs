@@ -191,13 +191,13 @@ internal sealed class RouteSearch
     // Both users prepare their requests before either sends it, so that a trial can overlap the two.
     private void AddRival(SearchedRoute route)
     {
-        RequestStep own = route.Successes[0].Step, rival = own.AsRival();
-        bool mayShareRow =
-            own.Sequence().Any(step => step.HasLogin && step.GivenInputs().Skip(1).Any(input => step[input].Source is not null));
-        RequestStep both = rival with { Earlier = [.. own.Sequence()[..^1], .. rival.Sequence()[..^1], own] };
-        if (own.HasLogin && route.Shape.Method == "POST" && mayShareRow && Try(both) is { Reaches: true })
-        {
-            _withRivals[own.Name] = both;
-        }
+        RequestStep own = route.Successes[0].Step;
+        bool mayShareRow = own.Sequence()
+            .Any(static step => step.GivenInputs().Any(input => input != step.Route!.Login && step[input].Source is not null));
+        IEnumerable<RequestStep> sequences =
+            from rival in (RequestStep[])[own.AsRival(), own.AsRival(ownsSources: true)]
+            where own.HasLogin && route.Shape.Method == "POST" && mayShareRow
+            select rival with { Earlier = [.. own.Sequence()[..^1], .. rival.Sequence()[..^1], own] };
+        _withRivals[own.Name] = sequences.FirstOrDefault(both => Try(both) is { Reaches: true }, own);
     }
 }

@@ -39,7 +39,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     /// <summary>Returns the steps that differ in one respect. One with a lower cost is likelier to help.</summary>
     public IEnumerable<(RequestStep Step, int Cost)> After(Attempt refused)
     {
-        bool lacksRights = refused.AsksForLogin || refused.Exchange.Status == Statuses.Forbidden;
+        bool lacksRights = refused.Exchange.AsksForLogin || refused.Exchange.Status == Statuses.Forbidden;
         IEnumerable<(RequestStep, int)> withRights =
             WithOtherRights(refused).Select((step, index) => (step, lacksRights ? index : 6 + (4 * index)));
 

@@ -41,7 +41,11 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
     /// <summary>What it has needed from outside the simulation, as a phrase such as "it looks up the host example.org".</summary>
     public string? Lack { get; init; }
 
-    public bool IsSuccess => Statuses.IsSuccess(Status);
+    public bool IsSuccess => Statuses.IsSuccess(Status) && !AsksForLogin;
+
+    /// <summary>An application with cookies redirects to its login page.</summary>
+    public bool AsksForLogin => Status == Statuses.Unauthorized
+        || Response.ValuesOf("Location").Any(static url => url.Contains("ReturnUrl=", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether the application itself has failed, and not a service that the simulation lacks.</summary>
     public bool IsServerError => Status == RequestOutcome.Threw && Lack is null;

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Text.Json.Serialization.Metadata;
 
 namespace SimGraph.WebRunner.Metadata;
 
@@ -19,23 +18,23 @@ internal sealed record Declaration(string Name, Type Type, object[] Attributes)
         IsOptional = parameter.HasDefaultValue || new NullabilityInfoContext().Create(parameter).WriteState == NullabilityState.Nullable,
     };
 
-    public static Declaration Of(JsonPropertyInfo member) => new(
-        member.Name,
-        member.PropertyType,
-        [.. member.AttributeProvider?.GetCustomAttributes(inherit: true) ?? [],
-            .. member.AssociatedParameter?.AttributeProvider?.GetCustomAttributes(inherit: true) ?? []])
+    /// <summary>Returns null unless a request can set the property. That of a record has its attributes on the constructor.</summary>
+    public static Declaration? Of(PropertyInfo member, string name)
     {
-        IsOptional = member.IsGetNullable && !member.IsRequired,
-    };
-
-    /// <summary>Lists the properties that a query or a form can set. Those of a record have their attributes on its constructor.</summary>
-    public IEnumerable<Declaration> Members() =>
-        from member in Type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-        where member.CanWrite && ItemType == Type
-        let parameter = Type.GetConstructors().SelectMany(static one => one.GetParameters()).FirstOrDefault(one => one.Name == member.Name)
-        select new Declaration(member.Name, member.PropertyType,
-            [.. member.GetCustomAttributes(inherit: true), .. parameter?.GetCustomAttributes(inherit: true) ?? []])
+        ParameterInfo? parameter = member.ReflectedType!.GetConstructors().SelectMany(static one => one.GetParameters())
+            .FirstOrDefault(one => member.Name.Equals(one.Name, StringComparison.OrdinalIgnoreCase));
+        object[] attributes = [.. member.GetCustomAttributes(inherit: true), .. parameter?.GetCustomAttributes(inherit: true) ?? []];
+        return member.SetMethod is not { IsPublic: true } && parameter is null
+            ? null
+            : new Declaration(name, member.PropertyType, attributes)
         {
-            IsOptional = new NullabilityInfoContext().Create(member).WriteState == NullabilityState.Nullable,
+            IsOptional = new NullabilityInfoContext().Create(member).ReadState == NullabilityState.Nullable,
         };
+    }
+
+    /// <summary>Lists the properties that a query or a form can set.</summary>
+    public IEnumerable<Declaration> Members() => ItemType != Type
+        ? []
+        : Type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(static member => Of(member, member.Name))
+            .OfType<Declaration>();
 }

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
+using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
@@ -32,7 +33,7 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
                 .Select(value => JsonSerializer.Serialize(value, _json)));
             if (input.Kind == InputKind.Unknown && place == InputPlace.Body)
             {
-                ReadChildren(input, _json.GetTypeInfo(type), parents);
+                ReadChildren(input, _json.GetTypeInfo(type), (declared with { Type = type }).ItemType, parents);
             }
         }
         catch (Exception exception) when (exception is InvalidOperationException or NotSupportedException or ArgumentException
@@ -106,28 +107,31 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
         return type == typeof(bool) ? [!hidesRow, hidesRow] : type == typeof(string) ? constants.For(name, parents.LastOrDefault()) : [];
     }
 
-    private void ReadChildren(RouteInput input, JsonTypeInfo type, Type[] parents)
+    private void ReadChildren(RouteInput input, JsonTypeInfo type, Type item, Type[] parents)
     {
         input.Kind = type.Kind switch { JsonTypeInfoKind.Enumerable => InputKind.List, JsonTypeInfoKind.Object => InputKind.Object, _ =>
             InputKind.Unknown };
 
         // An entity that serves as a request has properties for its related entities, and those for theirs.
-        input.IsUnusual = parents is [.., var parent] && IsEntity(parent) && IsEntity(type.ElementType ?? type.Type);
-        if (parents.Length == DepthMax || parents.Contains(type.Type) || type.ElementType == type.Type || parents.Count(IsEntity) > 1)
+        input.IsUnusual = parents is [.., var parent] && IsEntity(parent) && IsEntity(item);
+        bool isRecursive = parents.Contains(type.Type) || (input.Kind == InputKind.List && item == type.Type);
+        if (parents.Length == DepthMax || isRecursive || parents.Count(IsEntity) > 1)
         {
             return;
         }
 
         if (input.Kind == InputKind.List)
         {
-            input.Children.Add(Read(new Declaration(input.Name, type.ElementType!, []), input.Place, parents));
+            input.Children.Add(Read(new Declaration(input.Name, item, []), input.Place, parents));
             input.Children[0].IsUnusual = false;
         }
 
         input.Children.AddRange(
             from member in type.Properties
-            where member.Set is not null || member.AssociatedParameter is not null
-            select Read(Declaration.Of(member), input.Place, [.. parents, type.Type]));
+            let declared =
+                member is { Get: not null, AttributeProvider: PropertyInfo property } ? Declaration.Of(property, member.Name) : null
+            where declared is not null
+            select Read(declared, input.Place, [.. parents, type.Type]));
         FluentPatterns.AddTo(input, type.Type, services);
     }
 }

@@ -48,7 +48,9 @@ internal sealed class ProjectFiles(BuiltTests built)
     /// <summary>See <see cref="Model.Suites.HttpSuite.CreatesOwnSchema"/>.</summary>
     public bool CreatesOwnSchema() => MigrationLibraries.Select(PathOf).Any(File.Exists) || CodeMentions([.. "EnsureCreated"u8]);
 
-    /// <summary>Returns the SQL files of the first folder that creates tables, unless the application or a server takes care of that.</summary>
+    /// <summary>
+    /// Returns the SQL files of the first folder that creates tables, unless the application or a server takes care of that.
+    /// </summary>
     public string[] SqlScripts(HostedSystem system)
     {
         bool isInitialized = system.Services.SelectMany(static service => service.Volumes)
@@ -67,7 +69,8 @@ internal sealed class ProjectFiles(BuiltTests built)
             let createsTables = sql.Contains("CREATE TABLE", StringComparison.Ordinal)
             orderby !createsTables && !Path.GetFileName(file).Any(char.IsDigit)
             group (Path.GetRelativePath(Folder, file), createsTables) by Path.GetDirectoryName(file);
-        return [.. folders.FirstOrDefault(static scripts => scripts.Any(static one => one.CreatesTables))?.Select(static one => one.File) ?? []];
+        return [.. folders.FirstOrDefault(static scripts => scripts.Any(static one => one.CreatesTables))?.Select(static one =>
+            one.File) ?? []];
     }
 
     // An assembly has the names of the methods that it calls in UTF-8, and its strings in UTF-16.

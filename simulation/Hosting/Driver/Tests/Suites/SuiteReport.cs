@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 
@@ -51,8 +52,10 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
     /// <summary>Lines about <c>.http</c> files: what was generated, what was not reached, and what was not sent.</summary>
     public IReadOnlyList<string> RequestNotes { get; init; } = [];
 
-    /// <summary>Whether requests have been generated, so that its notes explain each route that is not reached.</summary>
     public bool HasGenerated { get; init; }
+
+    /// <summary>The routes that the <see cref="RequestNotes"/> call not reached.</summary>
+    public IReadOnlyList<Route> Refusing { get; init; } = [];
 
     /// <summary>Sentences about the lines of the baseline that have matched nothing.</summary>
     public IReadOnlyList<string> BaselineNotes { get; init; } = [];
@@ -88,6 +91,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         Skipped = [.. Skipped, .. next.Skipped],
         RequestNotes = [.. RequestNotes, .. next.RequestNotes],
         HasGenerated = HasGenerated || next.HasGenerated,
+        Refusing = [.. Refusing, .. next.Refusing],
         Unfinished = [.. Unfinished, .. next.Unfinished],
     };
 

@@ -1,0 +1,66 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Data.Sqlite;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Runs <c>simgraph test --faults</c> on web projects that have no tests.</summary>
+[Slow]
+public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
+{
+    private readonly HostedTool _tool = new(fixture);
+
+    public void Dispose() => _tool.Dispose();
+
+    [Fact]
+    public async Task The_guide_leads_from_a_project_without_tests_to_a_repair()
+    {
+        var guide = new GuidedSample(_tool, "simulation/samples/Bakery", "docs", "guide", "without-tests.md");
+        guide.Copy();
+
+        guide.AssertShows("findings", await _tool.RunAsync(2, [.. guide.FirstCommand("test"), "--jobs", "1"]));
+
+        guide.ApplyEdit("BakeryDb.cs");
+        guide.AssertShows("fixed", await _tool.RunAsync(0, guide.FirstCommand("repro")));
+    }
+
+    [Fact]
+    public async Task No_request_reaches_the_real_database_folder_or_server_that_the_settings_name()
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        string real = Directory.CreateDirectory(Path.Join(_tool.Folder, "real")).FullName, database = Path.Join(real, "notes.db");
+        byte[] rows = CreateDatabase(database);
+        _tool.Variables["ConnectionStrings__Notes"] = $"Data Source={database}";
+        _tool.Variables["Archive"] = real;
+        _tool.Variables["Partner"] = $"http://{server.LocalEndpoint}";
+        string[] command = ["test", RepositoryFiles.Find("tests/Programs/HandlerTests/Notes"), "--faults", "--jobs", "1"];
+
+        string report = await _tool.RunAsync(0, [.. command, "--route", "DELETE *", "--route", "*/publish"]);
+
+        // Only a confirmed user with a cookie gets this far, and the file of the project runs too.
+        Assert.Contains("5 of 6 routes reached", report, StringComparison.Ordinal);
+        Assert.Matches("not reached: POST /notes/publish. The best request got 500.* because it connects to localhost", report);
+        Assert.Contains("Notes.http:2: DELETE /notes got 302", report, StringComparison.Ordinal);
+        Assert.False(server.Pending(), "the real server has received a connection");
+        Assert.Equal([database], Directory.GetFileSystemEntries(real));
+        Assert.Equal(rows, await File.ReadAllBytesAsync(database, TestContext.Current.CancellationToken));
+
+        _tool.Variables.Remove("Partner");
+        string refusal = await _tool.RunAsync(1, [.. command, "--no-build"]);
+        Assert.Matches("(?s)Notes does not start.*environment variable such as Partner", refusal);
+    }
+
+    private static byte[] CreateDatabase(string path)
+    {
+        using (var connection = new SqliteConnection($"Data Source={path};Pooling=false"))
+        {
+            connection.Open();
+            using var create = new SqliteCommand("CREATE TABLE notes (text); INSERT INTO notes VALUES ('real')", connection);
+            create.ExecuteNonQuery();
+        }
+
+        return File.ReadAllBytes(path);
+    }
+}

@@ -1,0 +1,112 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Tests.Requests.HttpFiles;
+using Xunit;
+
+namespace SimGraph.Tests.Requests.Generation;
+
+/// <summary>Searches a model of an application. Its keys are never reused, so only a reference can have the right one.</summary>
+public sealed class RouteSearchTests
+{
+    private const string ApiKey = "k3y-of-the-user";
+
+    private readonly List<string> _rows = [];
+    private readonly ScriptedApplication _application;
+    private int _lastKey = 100;
+
+    public RouteSearchTests() => _application = new ScriptedApplication(Handle) { Resetting = _rows.Clear };
+
+    [Fact]
+    public void Refusals_and_rows_lead_to_a_sequence_that_replays()
+    {
+        GeneratedFile file = Search().Files.Single(static one => one.Name == "post-boxes-id-ship");
+
+        _application.Reset();
+        List<Exchange> sent = new HttpPlayer(_application, environment: null).Play("a.http", file.Text);
+
+        Assert.Equal(
+            ["POST /boxes 200", "POST /boxes/{id}/items 200", "POST /boxes/{id}/ship 200"],
+            sent.Select(static one => $"{one.Route} {one.Status}"));
+    }
+
+    [Fact]
+    public void A_write_without_an_effect_and_a_refusal_are_not_reached() => Assert.Equal(
+        ["POST /noop got 200, but changed nothing", "GET /audit got 401", "GET /stats got 401"],
+        from file in Search().Files where file.Refusal is not null select $"{file.Route} {file.Refusal}");
+
+    [Fact]
+    public void Other_statements_and_status_500_get_files_of_their_own() => Assert.Equal(
+        ["post-boxes-id-items.2", "post-boxes-id-ship.500"],
+        Search().Files.Select(static file => file.Name).Where(static name => name.Contains('.')).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void A_kept_file_opens_further_routes_and_its_secret_is_not_copied()
+    {
+        _application.Files["own.http"] = Encoding.UTF8.GetBytes($"GET /audit\nKey: {ApiKey}");
+
+        GeneratedRequests result = Search("own.http");
+
+        Assert.Contains(Route.Parse("GET /stats"), result.Reached);
+        Assert.DoesNotContain(result.Files, static file => file.Text.Contains(ApiKey, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_second_search_writes_the_same_files() => Assert.Equal(Search().Files, Search().Files);
+
+    [Theory]
+    [InlineData(@"^[A-Z]{3}-\d{4}$")]
+    [InlineData(@"^(?:open|closed)$")]
+    [InlineData(@"^\+?[1-9]\d{7,14}$")]
+    [InlineData(@"^(0[35])+([0-9]{2}\.){2}\p{L}$")]
+    public void A_sample_matches_its_pattern(string pattern) => Assert.Matches(pattern, PatternSample.Of(pattern));
+
+    private GeneratedRequests Search(params string[] files)
+    {
+        static RouteShape Shape(string method, string path, params List<RouteInput> inputs) => new(method, path, path) { Inputs = inputs };
+        static RouteInput Id() => new() { Name = "id", Place = InputPlace.Path, Kind = InputKind.Integer };
+        var box = new RouteInput { Name = "box", Kind = InputKind.Object, Children = [new() { Name = "size", Kind = InputKind.Text }] };
+        RouteShape[] shapes =
+        [
+            Shape("POST", "/boxes/{id}/ship", Id()), Shape("POST", "/boxes/{id}/items", Id()), Shape("POST", "/boxes", box),
+            Shape("POST", "/noop"), Shape("GET", "/audit"), Shape("GET", "/stats"),
+        ];
+        _application.Reset();
+        var search = new RouteSearch(shapes, [], new SequenceRunner(_application, environment: null));
+        search.Run(files);
+        return search.Result();
+    }
+
+    private Exchange Handle(HttpMessage request)
+    {
+        Exchange exchange = request.Path.Split('/')[1..] switch
+        {
+            ["boxes"] when !request.Text.Contains("Small", StringComparison.Ordinal) => Refuse(400, "Size must be one of: Small, Large."),
+            ["boxes"] => Write("INSERT INTO", "boxes", $"{++_lastKey}"),
+            [_, var id, _] when !_rows.Contains($"boxes {id}") => Refuse(404, string.Empty, "boxes"),
+            [_, var id, "items"] => Write(_rows.Contains($"items {id}") ? "UPDATE" : "INSERT INTO", "items", id),
+            [_, var id, "ship"] =>
+                _rows.Contains($"items {id}") ? Write("INSERT INTO", "trips", id) : Refuse(500, "empty", "boxes", "items"),
+            ["noop"] => Refuse(200, string.Empty),
+            _ => Refuse(request.ValuesOf("Key").Contains(ApiKey) ? 200 : 401, string.Empty),
+        };
+        return exchange with { Route = Route.OfHttp(request.Method, Regex.Replace(request.Path, @"\d+", "{id}")) };
+
+        Exchange Refuse(int status, string text, params string[] tables) => ScriptedApplication.Answer(request, status, text) with
+        {
+            Calls = [.. tables.Select(static table => new ObservedCall($"SELECT FROM {table}", string.Empty))],
+        };
+
+        Exchange Write(string verb, string table, string key)
+        {
+            _rows.Add($"{table} {key}");
+            RowChange row = new(table, key) { KeyName = "id", Columns = [new("id", null, key)] };
+            return Refuse(200, string.Empty) with { Calls = [new($"{verb} {table}", string.Empty)], Rows = [row] };
+        }
+    }
+}

@@ -1,0 +1,26 @@
+using System.Text;
+using SimGraph.Hosting.Requests.HttpFiles;
+
+namespace SimGraph.Tests.Requests.HttpFiles;
+
+/// <summary>An application whose answers a test computes, and whose files are in memory.</summary>
+internal sealed class ScriptedApplication(Func<HttpMessage, Exchange> answer) : IWebApplication
+{
+    public DateTimeOffset Now => new(2030, 1, 15, 12, 0, 0, TimeSpan.Zero);
+
+    public Dictionary<string, byte[]> Files { get; } = [];
+
+    public Action? Resetting { get; init; }
+
+    public static Exchange Answer(HttpMessage request, int status, string body, params string[] headers) =>
+        new(request, status, new(headers, Encoding.UTF8.GetBytes(body)));
+
+    public Exchange Send(HttpMessage request) => answer(request);
+
+    public void Reset() => Resetting?.Invoke();
+
+    public string? VariableOf(string name) => name == "KEY" ? "from-process" : null;
+
+    public byte[]? ReadFile(string path) =>
+        Files.GetValueOrDefault(Path.GetRelativePath("/a/b/c/d/e", Path.Join("/a/b/c/d/e", path)).Replace('\\', '/'));
+}
