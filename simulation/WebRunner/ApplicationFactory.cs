@@ -19,6 +19,7 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
 {
     private readonly SettingsWatch _settings = new(setup.Replaced);
     private readonly DatabaseSchema _schema = new(setup);
+    private readonly JsonSerializerOptions _json = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
     public ApplicationControl Control => (Start, SendAsync, DescribeRoutes, _settings.Missing, ClearCaches, Dispose);
 
@@ -38,8 +39,7 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         _ = Services;
     }
 
-    private string DescribeRoutes() => JsonSerializer.Serialize(
-        new RouteReader(Services, setup.Own).Read(), new JsonSerializerOptions { TypeInfoResolver = new DefaultJsonTypeInfoResolver() });
+    private string DescribeRoutes() => JsonSerializer.Serialize(new RouteReader(Services, setup.Own).Read(), _json);
 
     private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
 

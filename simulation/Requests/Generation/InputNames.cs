@@ -7,6 +7,9 @@ namespace SimGraph.Hosting.Requests.Generation;
 /// <summary>Compares the names of inputs, columns and tables, in whatever case and number.</summary>
 internal static partial class InputNames
 {
+    /// <summary>The values of <see cref="Similarity"/>.</summary>
+    public const int Same = 3, SameEnding = 2, Contained = 1;
+
     [GeneratedRegex(@"\p{Lu}+s?(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
     private static partial Regex Word { get; }
 
@@ -31,16 +34,16 @@ internal static partial class InputNames
 
     public static bool Has(string name, string pattern) => Regex.IsMatch(WordsOf(name), pattern);
 
-    /// <summary>Returns 3 for the same noun, 2 if one ends with the other, 1 if one contains the other, and otherwise 0.</summary>
+    /// <summary>Returns 0 for nouns that have nothing in common.</summary>
     public static int Similarity(string one, string other)
     {
         string[] stems = [.. new[] { one, other }.Select(StemOf).OrderBy(static stem => stem.Length)];
         return stems switch
         {
             [[], _] => 0,
-            _ when stems[0] == stems[1] => 3,
-            _ when stems[1].EndsWith(stems[0], StringComparison.Ordinal) => 2,
-            _ => stems[1].Contains(stems[0], StringComparison.Ordinal) ? 1 : 0,
+            _ when stems[0] == stems[1] => Same,
+            _ when stems[1].EndsWith(stems[0], StringComparison.Ordinal) => SameEnding,
+            _ => stems[1].Contains(stems[0], StringComparison.Ordinal) ? Contained : 0,
         };
     }
 }

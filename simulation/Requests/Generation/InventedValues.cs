@@ -89,7 +89,7 @@ internal static partial class InventedValues
         InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 9, 0];
 
     // A row begins in its first state, so an update to that state would change nothing.
-    private static IEnumerable<string> ExamplesOf(RequestStep step, RouteInput input) =>
+    private static List<string> ExamplesOf(RequestStep step, RouteInput input) =>
         step.Route!.Shape.Method is "PUT" or "PATCH" && InputNames.Has(input.Name, "status|state")
             ? [.. input.Examples.Skip(1), .. input.Examples.Take(1)]
             : input.Examples;
@@ -119,7 +119,8 @@ internal static partial class InventedValues
             .. Texts(namesOther ? named.Reverse() : named.Skip(repeatsNewPassword ? 1 : 0)),
             .. Texts(OfLength(Math.Min(Math.Max(input.Min ?? 0, StartLength), input.Max ?? LengthMax), $"{User}{Letters}")),
             .. Texts(input.Pattern is null ? [] : [PatternSample.Of(input.Pattern)]),
-            .. Texts(Suggested.Matches(refusal).Select(static word => word.Value).Where(word => InputNames.Similarity(word, input.Name) < 2)
+            .. Texts(Suggested.Matches(refusal).Select(static word => word.Value)
+                .Where(word => InputNames.Similarity(word, input.Name) < InputNames.SameEnding)
                 .Take(6)),
             .. Texts(lengths.Where(static length => length is > 0 and <= LengthMax).SelectMany(static length =>
                 new[] { OfLength(length, $"{User}{Letters}"), OfLength(length, $"{Digits}123") })),

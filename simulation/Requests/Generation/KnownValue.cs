@@ -22,9 +22,15 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
     public bool IsMailed => Part.StartsWith("mail", StringComparison.Ordinal);
 
     /// <summary>Whether the answer offers it as a login.</summary>
-    public bool IsToken =>
-        Part.StartsWith("response", StringComparison.Ordinal) && Sample.Length >= TokenLengthMin && !InputNames.Has(Name, "refresh")
-        && (Sample.StartsWith("eyJ", StringComparison.Ordinal) || InputNames.Has(Name, "^((access|auth|bearer|session) )?token$"));
+    public bool IsToken
+    {
+        get
+        {
+            bool isJwt = Sample.StartsWith("eyJ", StringComparison.Ordinal) && !InputNames.Has(Name, "refresh");
+            bool isOpaque = Sample.Length >= TokenLengthMin && InputNames.Has(Name, "^((access|auth|bearer|session) )?token$");
+            return Part.StartsWith("response", StringComparison.Ordinal) && (isJwt || isOpaque);
+        }
+    }
 
     public string Reference => ReferenceTo(Source, Part);
 
@@ -81,9 +87,11 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
             return false;
         }
 
-        bool hasSameSubject = Source.Exchange.Rows is [_] || InputNames.Similarity(answered.Subject, Subject) == 3;
-        return Sample.Length >= TokenLengthMin
-            || InputNames.Similarity(answered.Name, Name) == 3 && (hasSameSubject || !InputNames.IsId(Name))
-            || (IsKey && InputNames.Similarity(InputNames.SubjectOf(answered.Name), Subject) == 3);
+        bool hasSameSubject = Source.Exchange.Rows is [_] || AreSame(answered.Subject, Subject);
+        bool hasSameName = AreSame(answered.Name, Name) && (hasSameSubject || !InputNames.IsId(Name));
+        bool namesTable = IsKey && AreSame(InputNames.SubjectOf(answered.Name), Subject);
+        return Sample.Length >= TokenLengthMin || hasSameName || namesTable;
+
+        static bool AreSame(string one, string other) => InputNames.Similarity(one, other) == InputNames.Same;
     }
 }

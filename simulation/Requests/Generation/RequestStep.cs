@@ -34,6 +34,9 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
 
     public RequestStep With(RouteInput input, InputValue value) => this with { Values = Values.SetItem(input, value) };
 
+    public RequestStep With(IEnumerable<RouteInput> inputs, InputValue value) =>
+        inputs.Aggregate(this, (step, one) => step.With(one, value));
+
     public RequestStep After(params IEnumerable<RequestStep> steps) => this with { Preconditions = [.. Preconditions, .. steps] };
 
     /// <summary>Returns the same step for the other user, who creates rows of their own for it.</summary>

@@ -81,16 +81,19 @@ internal sealed class RouteSearch
 
     private static int CostAfter(Attempt attempt, Attempt? previous)
     {
-        // A refusal of the very value that has been changed may hide all other complaints.
-        if (previous is null || attempt.Blamed.Any(input => attempt.Step[input] != previous.Step[input])
-            && attempt.Statements.Length <= previous.Statements.Length)
+        if (previous is null)
         {
-            return AfterSetback;
+            return 0;
         }
 
-        return attempt.IsBetterThan(previous) ? AfterProgress : attempt.Statements.Length < previous.Statements.Length
-            ? AfterSetback
-            : AfterNewRefusal;
+        // A refusal of the very value that has been changed may hide all other complaints.
+        bool blamesChange = attempt.Blamed.Any(input => attempt.Step[input] != previous.Step[input]);
+        return (attempt.Statements.Length - previous.Statements.Length) switch
+        {
+            < 0 => AfterSetback,
+            0 when blamesChange => AfterSetback,
+            _ => attempt.IsBetterThan(previous) ? AfterProgress : AfterNewRefusal,
+        };
     }
 
     private IEnumerable<GeneratedFile> FilesOf(SearchedRoute route) =>
@@ -118,7 +121,8 @@ internal sealed class RouteSearch
                 _spent[route.Route] = spent + _runner.Attempts - before;
             }
 
-            turn = _catalog.Count > known ? QuickTurn : turn == QuickTurn ? FullTurn : 0;
+            int afterStall = turn == QuickTurn ? FullTurn : 0;
+            turn = _catalog.Count > known ? QuickTurn : afterStall;
         }
     }
 

@@ -10,6 +10,11 @@ internal sealed partial class StepProposals(StepCatalog catalog)
 {
     private const int Writers = 8;
 
+    // The cost of the first change of a kind. The second costs twice as much, and so on.
+    private const int Likely = 1, Possible = 2, Unlikely = 4;
+
+    private readonly InputChoices _choices = new(catalog);
+
     [GeneratedRegex(@"\b(X-[A-Z][\w-]+|Idempotency-Key)\b")]
     private static partial Regex HeaderName { get; }
 
@@ -27,7 +32,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
         foreach (RouteInput input in route.Inputs)
         {
             // A transfer needs two accounts, but the key in the body of a PUT must be the one in its path.
-            InputValue[] values = [.. ValuesFor(step, input, refused: null)];
+            InputValue[] values = _choices.For(step, input, refused: null);
             bool IsTaken(InputValue value) => value.Source is not null
                 && route.Inputs.Any(other => step[other] == value && other.Place == input.Place && other.Name != input.Name);
             step = step.With(input, values.FirstOrDefault(value => !IsTaken(value), values[0]));
@@ -40,8 +45,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     public IEnumerable<(RequestStep Step, int Cost)> After(Attempt refused)
     {
         bool lacksRights = refused.Exchange.AsksForLogin || refused.Exchange.Status == Statuses.Forbidden;
-        IEnumerable<(RequestStep, int)> withRights =
-            WithOtherRights(refused).Select((step, index) => (step, lacksRights ? index : 6 + (4 * index)));
+        IEnumerable<(RequestStep, int)> withRights = Priced(lacksRights ? Likely : Unlikely, WithOtherRights(refused));
 
         // The application has not yet looked at the request.
         if (lacksRights && refused is { Exchange.Calls: [], Blamed: [], Step.Route.Shape.NeedsLogin: true })
@@ -60,18 +64,21 @@ internal sealed partial class StepProposals(StepCatalog catalog)
         IEnumerable<RequestStep> withOthers =
             from input in step.Route!.Inputs
             where input.Kind == InputKind.Choice || input.Examples is not [] || step[input] == InputValue.Omitted
-            from value in ValuesFor(step, input, refused: null).Except([step[input], InputValue.Omitted])
+            from value in _choices.For(step, input, refused: null).Except([step[input], InputValue.Omitted])
                 .Take(Math.Max(1, input.Examples.Count - 1))
             select step.With(input, value);
         return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5)];
     }
 
+    private static IEnumerable<(RequestStep, int)> Priced(int cost, IEnumerable<RequestStep> changes) =>
+        changes.Select((step, index) => (step, cost * (index + 1)));
+
     // No metadata has a header that the handler reads itself, but its refusal may name it.
     private static List<(RequestStep, int)> WithNamedHeaders(Attempt refused)
     {
         List<RouteInput> inputs = refused.Step.Route!.Shape.Inputs;
-        string? name = HeaderName.Matches(refused.Refusal).Select(static match => match.Value).Except(inputs.Select(static one => one.Name))
-            .FirstOrDefault();
+        IEnumerable<string> named = HeaderName.Matches(refused.Refusal).Select(static match => match.Value);
+        string? name = named.Except(inputs.Select(static one => one.Name)).FirstOrDefault();
         if (name is null)
         {
             return [];
@@ -84,13 +91,15 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     private IEnumerable<RequestStep> WithOtherRights(Attempt refused)
     {
         (RequestStep step, SearchedRoute route) = (refused.Step, refused.Step.Route!);
-        string[] claims = [string.Join("; ", route.Shape.Claims.DefaultIfEmpty("role=Admin")), GrantHeaders.AllPolicies];
         InputValue own = step[route.Login];
-        IEnumerable<RequestStep> granted = claims.Select(text => step.With(route.Grant, new($"{GrantHeaders.Claims}: {text}")));
-        IEnumerable<InputValue> logins = catalog.Logins.Prepend(own with { Source = own.Source?.ForOtherUser() });
-        bool isForbidden =
-            step.HasLogin && (refused.Exchange.Status == Statuses.Forbidden || Statuses.IsRedirection(refused.Exchange.Status));
-        return [.. isForbidden ? granted : [], .. logins.Except([own]).Select(login => step.With(route.Login, login))];
+        IEnumerable<RequestStep> asOthers = catalog.Logins.Prepend(own with { Source = own.Source?.ForOtherUser() }).Except([own])
+            .Select(login => step.With(route.Login, login));
+        bool isForbidden = refused.Exchange.Status == Statuses.Forbidden || Statuses.IsRedirection(refused.Exchange.Status);
+        return step.HasLogin && isForbidden
+            ? [Granted(string.Join("; ", route.Shape.Claims.DefaultIfEmpty("role=Admin"))), .. asOthers, Granted(GrantHeaders.AllPolicies)]
+            : asOthers;
+
+        RequestStep Granted(string claims) => step.With(route.Grant, new($"{GrantHeaders.Claims}: {claims}"));
     }
 
     private IEnumerable<(RequestStep, int)> WithPreconditions(Attempt refused)
@@ -98,69 +107,39 @@ internal sealed partial class StepProposals(StepCatalog catalog)
         Attempt[] writers = [.. catalog.WritersFor(refused).Take(Writers)];
         IEnumerable<RequestStep> creators = writers.Where(static writer => writer.Exchange.Request.Method == "POST")
             .DistinctBy(static writer => writer.Exchange.Rows[0].Table).Select(static writer => writer.Step);
-        return writers.SelectMany((writer, index) => new[]
-        {
-            (refused.Step.After(writer.Step), 1 + index), (refused.Step.After(writer.Step.ForOtherUser()), 8 + (2 * index)),
-        }).Append((refused.Step.After(creators), 4));
+        return
+        [
+            .. Priced(Likely, writers.Select(writer => refused.Step.After(writer.Step))),
+            .. Priced(Unlikely, writers.Select(writer => refused.Step.After(writer.Step.ForOtherUser()))),
+            .. Priced(Possible, [refused.Step.After(creators)]),
+        ];
     }
 
     private IEnumerable<(RequestStep, int)> WithOtherValues(Attempt refused)
     {
         RequestStep step = refused.Step;
         RouteInput[] inputs = [.. step.Route!.Inputs];
-        yield return (inputs.Where(static input => input.IsOptional)
-            .Aggregate(step, static (rest, input) => rest.With(input, InputValue.Omitted)), 2);
-        yield return (inputs.Where(static input => input.Kind == InputKind.DateTime).Aggregate(step, WithoutZone), 5);
-        foreach (RouteInput input in inputs)
+        RequestStep minimal = step.With(inputs.Where(static input => input.IsOptional), InputValue.Omitted);
+        RequestStep local = inputs.Where(static input => input.Kind == InputKind.DateTime).Aggregate(step, WithoutZone);
+        return Priced(Possible, [minimal, local]).Concat(inputs.SelectMany(input => Priced(CostOf(input), ChangesOf(input))));
+
+        int CostOf(RouteInput input) => input switch
         {
-            (int start, int stride) =
-                refused.Blamed.Contains(input) ? (0, 1) : step[input].Source is not null || InputNames.IsKey(input) ? (2, 2) : (5, 3);
-            foreach ((int index, InputValue value) in ValuesFor(step, input, refused).Except([step[input]]).Index())
-            {
-                // A key may be in the path and in the body, and a password has its confirmation.
-                IEnumerable<RouteInput> same =
-                    inputs.Where(other => step[other] == step[input] && InputNames.Similarity(other.Name, input.Name) > 1
-                    && other.Kind == input.Kind && value != InputValue.Omitted);
-                yield return (same.Append(input).Aggregate(step, (changed, one) => changed.With(one, value)), start + (stride * index));
-            }
-        }
+            _ when refused.Blamed.Contains(input) => Likely,
+            _ when step[input].Source is not null || InputNames.IsKey(input) => Possible,
+            _ => Unlikely,
+        };
+
+        IEnumerable<RequestStep> ChangesOf(RouteInput input) =>
+            from value in _choices.For(step, input, refused).Except([step[input]])
+            select step.With(inputs.Where(other => other == input || (value != InputValue.Omitted && Repeats(other, input))), value);
+
+        // A key may be in the path and in the body, and a password has its confirmation.
+        bool Repeats(RouteInput other, RouteInput input) =>
+            (step[other], other.Kind) == (step[input], input.Kind)
+                && InputNames.Similarity(other.Name, input.Name) >= InputNames.SameEnding;
 
         static RequestStep WithoutZone(RequestStep step, RouteInput time) =>
             step.With(time, new(step[time].Text.Replace("Z\"", "\"", StringComparison.Ordinal)));
-    }
-
-    private IEnumerable<InputValue> ValuesFor(RequestStep step, RouteInput input, Attempt? refused)
-    {
-        SearchedRoute route = step.Route!;
-        if (input.Kind is InputKind.Object or InputKind.List)
-        {
-            InputValue[] empty = input.Kind == InputKind.List ? [new("[]"), InputValue.Omitted] : [InputValue.Omitted];
-            return route.Shape.Inputs.Contains(input) ? [InputValue.Filled] : input.IsUnusual
-                ? [.. empty, InputValue.Filled]
-                : [InputValue.Filled, .. empty];
-        }
-
-        (InputValue Value, bool IsGood)[] found = catalog.ValuesFor(route, input, refused?.Tables ?? []);
-        InputValue[] known =
-            [.. found.Take(1).SelectMany(static best => WithOtherOwners(best.Value)), .. found.Skip(1).Select(static one => one.Value)];
-        InputValue[] invented = [.. InventedValues.For(step, input, refused?.Refusal ?? string.Empty)];
-        bool isKey = InputNames.IsKey(input), isGood = found is [{ IsGood: true }, ..];
-        bool refers = isKey || input.Place == InputPlace.Path || InputNames.Has(input.Name, "(token|code|otp|version|account number)$");
-        InputValue[] all = refers && isGood
-            ? [.. known, .. invented.Take(3)]
-            : [.. invented.Take(1), .. known, .. invented.Skip(1).Take(isKey ? 1 : int.MaxValue)];
-        if (input.Place == InputPlace.Path)
-        {
-            return all;
-        }
-
-        // An entity that serves as a request has a member for the key that the database assigns.
-        bool isOwnKey =
-            isKey && InputNames.SubjectOf(input.Name) is [] && route.Shape.Method == "POST" && !route.Shape.Template.Contains('{');
-        bool isLeftOut = input.IsUnusual || isOwnKey || (input.IsOptional && refers && !isGood);
-        return isLeftOut ? [InputValue.Omitted, .. all] : [.. all.Take(input.IsOptional ? 1 : 4), InputValue.Omitted, .. all];
-
-        static InputValue[] WithOtherOwners(InputValue value) =>
-            [value, value with { Source = value.Source!.ForOtherUser() }, value with { Source = value.Source.Again() }];
     }
 }

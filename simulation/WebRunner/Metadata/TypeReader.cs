@@ -94,7 +94,7 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
             (attribute as AllowedValuesAttribute)?.Values.OfType<object>().Select(value => JsonSerializer.Serialize(value, _json)) ?? []);
     }
 
-    private IEnumerable<object> ExamplesOf(Type type, string name, Type[] parents)
+    private object[] ExamplesOf(Type type, string name, Type[] parents)
     {
         if (type.IsEnum)
         {
@@ -103,8 +103,12 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
             return [.. names.Take(ChoicesMax - 1).Select(member => Enum.Parse(type, member)), .. names.Take(1)];
         }
 
-        bool hidesRow = name.Contains("deleted", StringComparison.OrdinalIgnoreCase);
-        return type == typeof(bool) ? [!hidesRow, hidesRow] : type == typeof(string) ? constants.For(name, parents.LastOrDefault()) : [];
+        if (type == typeof(bool))
+        {
+            return name.Contains("deleted", StringComparison.OrdinalIgnoreCase) ? [false, true] : [true, false];
+        }
+
+        return type == typeof(string) ? [.. constants.For(name, parents.LastOrDefault())] : [];
     }
 
     private void ReadChildren(RouteInput input, JsonTypeInfo type, Type item, Type[] parents)

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;
@@ -15,8 +16,8 @@ public sealed class RequestFolderTests : IDisposable
     public void Only_unchanged_generated_files_are_replaced_and_all_others_are_tests()
     {
         var requests = new RequestFolder(Path.Join(_folder.Path, "requests"));
-        _folder.Write("requests/own.http", "mine");
-        _folder.Write("bin/copy.http", "built");
+        Write("requests", "own.http", "mine");
+        Write("bin", "copy.http", "built");
         Dictionary<string, string> first = requests.Write(Files("own", "edited", "outdated"));
         File.WriteAllText(first["edited"], "edited");
 
@@ -26,6 +27,9 @@ public sealed class RequestFolderTests : IDisposable
         Assert.Equal(["own.new.http", "edited.new.http"], second.Values.Select(Path.GetFileName));
         Assert.False(File.Exists(first["outdated"]));
     }
+
+    private void Write(string folder, string name, string text) =>
+        File.WriteAllText(Path.Join(Directory.CreateDirectory(Path.Join(_folder.Path, folder)).FullName, name), text);
 
     private static IEnumerable<GeneratedFile> Files(params string[] names) =>
         names.Select(static name => new GeneratedFile(name, Route.None, "generated"));

@@ -102,12 +102,15 @@ internal sealed class RequestTargets
         return [successful is [] ? RequestGaps.NoSuccess : RequestGaps.NoCalls];
     }
 
+    // An early request has cheaper runs. But of the generated files, the first has the second user, and so the longest beginning.
+    private static (bool, bool, int, int) OrderOf(RequestTarget one) =>
+        (one.Request.Message is null, one.IsPreparation, -one.Shape.Length, HttpSuite.IsGenerated(one.Test) ? 0 : one.Request.Number);
+
     private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
     {
         HashSet<(string, bool)> known = [];
         bool isFirst = true;
-        foreach (RequestTarget target in route.OrderBy(static one =>
-            (one.Request.Message is null, one.IsPreparation, -one.Shape.Length, one.Request.Number)))
+        foreach (RequestTarget target in route.OrderBy(OrderOf))
         {
             if (isFirst || !known.IsSupersetOf(target.Shape))
             {

@@ -43,6 +43,9 @@ internal sealed class HttpEngine
         session.Process.Observer!.Outside.RedirectsNames = true;
     }
 
+    // The process has the settings of the application, which may switch the default resolver off.
+    private static JsonSerializerOptions Json => new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+
     private bool IsSearch => _session.Run.IsSearch;
 
     public void Attach(RequestRun run)
@@ -150,8 +153,7 @@ internal sealed class HttpEngine
         var application = new HostedApplication(_run, control, _mail) { IsSearched = true };
         Caller.Unsimulated(() =>
         {
-            var json = new JsonSerializerOptions { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
-            _search = new RouteSearch(JsonSerializer.Deserialize<RouteShape[]>(routes, json)!, _suite.Omitted,
+            _search = new RouteSearch(JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!, _suite.Omitted,
                 new(application, _suite.Environment));
             _search.Run(_suite.Kept);
             return _search;

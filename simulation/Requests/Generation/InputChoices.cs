@@ -1,0 +1,50 @@
+using SimGraph.Hosting.Requests.Endpoints;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+/// <summary>Lists the values to try for an input, the likeliest first: references to earlier answers, invented values, and none.</summary>
+internal sealed class InputChoices(StepCatalog catalog)
+{
+    private const string NamesExistingValue = "(token|code|otp|version|account number)$";
+
+    /// <param name="step">The request.</param>
+    /// <param name="input">One of its inputs.</param>
+    /// <param name="refused">Its refusal; null before the first attempt.</param>
+    public InputValue[] For(RequestStep step, RouteInput input, Attempt? refused)
+    {
+        RouteShape shape = step.Route!.Shape;
+        if (input.Kind is InputKind.Object or InputKind.List)
+        {
+            return shape.Inputs.Contains(input) ? [InputValue.Filled] : ForContainer(input);
+        }
+
+        (InputValue[] found, bool isGood) = new ValueRanking(step.Route, input, refused?.Tables ?? []).BestOf(catalog.Values);
+        InputValue[] known = [.. found.Take(1).SelectMany(WithOtherRows), .. found.Skip(1)];
+        bool isKey = InputNames.IsKey(input);
+        bool refers = isKey || input.Place == InputPlace.Path || InputNames.Has(input.Name, NamesExistingValue);
+
+        // A key cannot be guessed, except that of an initial row.
+        InputValue[] invented = [.. InventedValues.For(step, input, refused?.Refusal ?? string.Empty).Take(isKey ? 2 : int.MaxValue)];
+        InputValue[] all = refers && isGood ? [.. known, .. invented] : [.. invented.Take(1), .. known, .. invented.Skip(1)];
+        if (input.Place == InputPlace.Path)
+        {
+            return all;
+        }
+
+        // An entity that serves as a request has a member for the key that the database assigns.
+        bool isOwnKey = isKey && InputNames.SubjectOf(input.Name) is [] && shape.Method == "POST" && !shape.Template.EndsWith('}');
+        bool isLeftOut = input.IsUnusual || isOwnKey || (input.IsOptional && refers && !isGood);
+        int beforeOmission = input.IsOptional ? 1 : 4;
+        return [.. all.Take(isLeftOut ? 0 : beforeOmission).Append(InputValue.Omitted).Union(all)];
+    }
+
+    private static InputValue[] ForContainer(RouteInput input)
+    {
+        InputValue[] empty = input.Kind == InputKind.List ? [new("[]"), InputValue.Omitted] : [InputValue.Omitted];
+        return input.IsUnusual ? [.. empty, InputValue.Filled] : [InputValue.Filled, .. empty];
+    }
+
+    // A request may need the other user's row, or a second one of its own user.
+    private static InputValue[] WithOtherRows(InputValue value) =>
+        [value, value with { Source = value.Source!.ForOtherUser() }, value with { Source = value.Source.Again() }];
+}
