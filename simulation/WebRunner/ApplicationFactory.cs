@@ -20,8 +20,10 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     private readonly SettingsWatch _settings = new(setup.Replaced);
     private readonly DatabaseSchema _schema = new(setup);
     private readonly JsonSerializerOptions _json = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    private CancellationToken _stopping;
 
-    public ApplicationControl Control => (Start, SendAsync, DescribeRoutes, _settings.Missing, ClearCaches, Dispose);
+    public ApplicationControl Control =>
+        (Start, SendAsync, DescribeRoutes, _settings.Missing, Settings, () => _stopping.IsCancellationRequested, ClearCaches, Dispose);
 
     protected override IEnumerable<Assembly> GetTestAssemblies() => [];
 
@@ -36,10 +38,12 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         string name = setup.Own[0].GetName().Name!.ToUpperInvariant().Replace('.', '_');
         Environment.SetEnvironmentVariable($"ASPNETCORE_TEST_CONTENTROOT_{name}", Environment.CurrentDirectory);
         SettingsStartup.Register(_settings);
-        _ = Services;
+        _stopping = Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
     }
 
     private string DescribeRoutes() => JsonSerializer.Serialize(new RouteReader(Services, setup.Own).Read(), _json);
+
+    private KeyValuePair<string, string?>[] Settings() => _settings.Given();
 
     private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
 

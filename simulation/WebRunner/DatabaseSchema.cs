@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Reflection;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -60,6 +61,22 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
         }
     }
 
+    private static bool TryCreateTables(object database)
+    {
+        Type creator = Type.GetType($"{Library}.Storage.IRelationalDatabaseCreator, {Library}.Relational")!;
+        var services = (IServiceProvider)database.GetType().GetInterface("IInfrastructure`1")!.GetProperty("Instance")!.GetValue(database)!;
+        try
+        {
+            creator.GetMethod("CreateTables")!.Invoke(services.GetService(creator), BindingFlags.DoNotWrapExceptions, null, [], null);
+            return true;
+        }
+        catch (DbException)
+        {
+            // They exist.
+            return false;
+        }
+    }
+
     private void Create(IServiceProvider services)
     {
         using IServiceScope scope = services.CreateScope();
@@ -73,10 +90,12 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
         object[] unmigrated = Array.FindAll(databases, database => setup.CreatesOwnSchema || !TryMigrate(database));
         SqlScripts.Run(setup, services.GetRequiredService<IConfiguration>(), hasTables: unmigrated.Length < databases.Length);
 
-        // This does nothing to a database that has tables.
         foreach (object database in unmigrated)
         {
-            if (database.GetType().GetMethod("EnsureCreated")!.Invoke(database, BindingFlags.DoNotWrapExceptions, null, [], null) is true)
+            // EnsureCreated does nothing to a database that has any table, even one of another context.
+            object? isNew =
+                database.GetType().GetMethod("EnsureCreated")!.Invoke(database, BindingFlags.DoNotWrapExceptions, null, [], null);
+            if (isNew is true || (databases.Length > 1 && TryCreateTables(database)))
             {
                 setup.Replaced("the schema, which is created from the model");
             }

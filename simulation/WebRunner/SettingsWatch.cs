@@ -4,88 +4,81 @@ using Microsoft.Extensions.Configuration;
 
 namespace SimGraph.WebRunner;
 
-// A repository rarely has its connection string and the key that signs its tokens. Inside the simulation, any value will do for those two.
-// Every other setting could change what the application does, so it is only reported.
-/// <summary>Notes the settings that the application reads in vain, and supplies those that it safely can.</summary>
+/// <summary>The last source of the configuration. It notes which settings the application reads, and which have no value.</summary>
 internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigurationSource
 {
-    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
-
-    // It is valid as text, as Base64 and as hexadecimal digits, and long enough for HS512.
-    private static readonly string SigningKey = string.Concat(Enumerable.Repeat("0123456789abcdef", 8));
+    private const string AnyMember = "NAME";
 
     private readonly ConcurrentDictionary<string, int> _missing = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<string, string?> _given = new(StringComparer.OrdinalIgnoreCase);
     private int _reads;
 
-    [GeneratedRegex("^(?!.*validate).*(jwt|token|signing).*(key|secret)$|^appsettings:(secret|token)$", Options)]
-    private static partial Regex KeyOfTokens { get; }
-
-    [GeneratedRegex("^(?!.*validate).*(jwt|token).*(issuer|audience)$", Options)]
-    private static partial Regex PartyOfTokens { get; }
-
-    [GeneratedRegex("^ConnectionStrings:(?!.*(redis|cache|mongo|rabbit|azure|blob|bus|storage|config|vault))", Options)]
-    private static partial Regex DatabaseConnection { get; }
-
-    [GeneratedRegex(
-        "^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
-            + "|AllowedHosts|ReadOnlyDataProtection|(?-i:[a-z])[^:]*$)",
-        Options)]
+    // The keys of the host begin with a small letter, and have no sections.
+    [GeneratedRegex("^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
+        + "|AllowedHosts|ReadOnlyDataProtection|[a-z][^:]*$)")]
     private static partial Regex OfFramework { get; }
 
     public string[] Missing() => [.. _missing.OrderByDescending(static one => one.Value).Select(static one => one.Key)];
 
-    public IConfigurationProvider Build(IConfigurationBuilder builder) => new Provider(this, builder as IConfigurationRoot);
+    public KeyValuePair<string, string?>[] Given() => _given.ToArray();
 
-    private static bool Uses(string library) => File.Exists(Path.Join(AppContext.BaseDirectory, $"{library}.dll"));
-
-    private string? Supply(string key, string? given)
+    public IConfigurationProvider Build(IConfigurationBuilder builder)
     {
-        const int KeyLengthMin = 32;
-        bool isMissing = string.IsNullOrWhiteSpace(given);
+        // Unlike WebApplicationBuilder, the builder of a Startup class does not show its providers.
+        IConfigurationRoot root = builder as IConfigurationRoot
+            ?? new ConfigurationRoot([.. builder.Sources.TakeWhile(source => source != this).Select(source => source.Build(builder))]);
+        return new Provider(this, root);
+    }
 
-        // A placeholder such as "YOUR_KEY" counts as missing.
-        bool lacksKey = $"{given}".Length < KeyLengthMin && KeyOfTokens.IsMatch(key);
-        bool lacksDatabase = !given.AsSpan().ContainsAny("=/") && DatabaseConnection.IsMatch(key);
-        string? supplied = key switch
-        {
-            _ when lacksKey => SigningKey,
-            _ when isMissing && PartyOfTokens.IsMatch(key) => "localhost",
-            _ when lacksDatabase && Uses("Npgsql") => "Host=localhost;Database=app;Username=postgres",
-            _ when lacksDatabase && Uses("Microsoft.Data.Sqlite") => "Data Source=simgraph.db",
-            _ => null,
-        };
-        if (supplied is not null)
+    private string? OnRead(string key, string? given)
+    {
+        if (DefaultSettings.For(key, given) is { } supplied)
         {
             replaced($"the missing setting {key}");
+            return supplied;
         }
-        else if (isMissing)
+
+        if (string.IsNullOrWhiteSpace(_given[key] = given))
         {
             _missing[key] = Interlocked.Increment(ref _reads);
         }
 
-        return supplied;
+        return null;
     }
 
-    private sealed class Provider(SettingsWatch watch, IConfigurationRoot? root) : ConfigurationProvider
+    private sealed class Provider(SettingsWatch watch, IConfigurationRoot root) : ConfigurationProvider
     {
-        private IEnumerable<IConfigurationProvider> Others => root!.Providers.TakeWhile(other => other != this).Reverse();
+        private IEnumerable<IConfigurationProvider> Others => root.Providers.TakeWhile(other => other != this).Reverse();
 
         public override bool TryGet(string key, out string? value)
         {
-            value = null;
-            if (root is not null && !OfFramework.IsMatch(key) && !Others.Any(other => other.GetChildKeys([], key).Any()))
+            string? given = null;
+            bool isOwnValue = !OfFramework.IsMatch(key) && (Others.Any(other => other.TryGet(key, out given)) || !IsSection(key));
+            value = isOwnValue ? watch.OnRead(key, given) : null;
+            return value is not null;
+        }
+
+        // The binder asks for the members of a section only if it has at least one.
+        public override IEnumerable<string> GetChildKeys(IEnumerable<string> earlierKeys, string? parentPath)
+        {
+            if (parentPath is null || parentPath.Contains(':', StringComparison.Ordinal) || IsSection(parentPath))
             {
-                string? given = null;
-                _ = Others.Any(other => other.TryGet(key, out given));
-                value = watch.Supply(key, given);
+                return earlierKeys;
             }
 
-            return value is not null;
+            if (watch._missing.TryRemove(parentPath, out int read))
+            {
+                watch._missing[$"{parentPath}:{AnyMember}"] = read;
+            }
+
+            return DefaultSettings.MembersOf(parentPath);
         }
 
         // The other providers keep what the application sets.
         public override void Set(string key, string? value)
         {
         }
+
+        private bool IsSection(string key) => Others.Any(other => other.GetChildKeys([], key).Any());
     }
 }

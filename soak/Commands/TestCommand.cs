@@ -108,7 +108,7 @@ internal static class TestCommand
         ParseResult parsed, TestArguments arguments, TestOutputs outputs, SuiteOptions options, ResultFiles results, Terminal terminal)
     {
         SuiteSetup setup =
-            arguments.SetupOf(parsed) with { RequestFolder = options.InjectsFaults ? outputs.RequestFolderOf(parsed) : null };
+            arguments.SetupOf(parsed) with { GeneratedFolder = options.InjectsFaults ? outputs.GeneratedFolderOf(parsed) : null };
         Shard shard = outputs.ShardOf(parsed);
         var files = new FindingFiles(outputs.FolderOf(parsed));
         BaselineFile baseline = outputs.OpenBaseline(parsed);

@@ -24,7 +24,7 @@ internal sealed class TestOutputs
     public string FolderOf(ParseResult parsed) => parsed.GetRequiredValue(_artifacts);
 
     /// <summary>Shards may run at the same time, so each has a folder of its own.</summary>
-    public string RequestFolderOf(ParseResult parsed) =>
+    public string GeneratedFolderOf(ParseResult parsed) =>
         Path.Join(FolderOf(parsed), ShardOf(parsed) is { Count: > 1 } shard ? $"requests-{shard.Number}-of-{shard.Count}" : "requests");
 
     /// <exception cref="UsageException">The file cannot be read or created, or is malformed.</exception>

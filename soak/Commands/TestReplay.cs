@@ -59,6 +59,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         {
             string verdict = result.Verdict == TestVerdict.Excused ? "Failed only by the error of a scripted fault" : $"{result.Verdict}";
             terminal.Out.WriteLine($"{verdict} with seed {options.Seed}.");
+            result.Http?.Problems.Select(TestText.Line).ToList().ForEach(terminal.Out.WriteLine);
             GapText.Write(result.World!.Counters, terminal);
             RaceView.Write(result.World, isVerbose: true, terminal);
             WritePage(assembly, finding);

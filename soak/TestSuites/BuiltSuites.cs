@@ -78,7 +78,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         setup.CommandOf(Find(assembly), selection);
 
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
-        () => Find(path) is { RequestFolder: not null } application
+        () => Find(path) is { KeptFolder: not null } application
             ? ProjectOf(application, cancellation).OpenKept(cancellation)
             : Open(Find(path), setup.Compose, application: null, cancellation),
         cancellation);
@@ -157,13 +157,13 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     private BuiltTests Find(string assembly) => built.First(suite => suite.Assembly == assembly);
 
-    private bool IsApplication(string assembly) => Find(assembly).RequestFolder is not null;
+    private bool IsApplication(string assembly) => Find(assembly).KeptFolder is not null;
 
     private SuiteReport WithCommands(SuiteReport report, string assembly)
     {
         var sources = new SourceFiles([assembly]);
-        return report with { Findings =
-            [.. report.Findings.Select(found => found with { Command = CommandOf(assembly, found.Run), Sources = sources })] };
+        TestFinding Completed(TestFinding found) => found with { Command = CommandOf(assembly, found.Run), Sources = sources };
+        return report with { Findings = [.. report.Findings.Select(Completed)] };
     }
 
     private TestAssembly Open(BuiltTests tests, string[] compose, ApplicationServices? application, CancellationToken cancellation) =>
@@ -178,7 +178,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     private TestAssembly? Generate(BuiltTests tests, Route[] covered, out GeneratedSuite? generated, CancellationToken cancellation)
     {
         generated = null;
-        if (tests.RequestFolder is null || setup.RequestFolder is not { } folder)
+        if (tests.KeptFolder is null || setup.GeneratedFolder is not { } folder)
         {
             return null;
         }
@@ -186,8 +186,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         (TestAssembly assembly, HttpReport search) = Checked(() => ProjectOf(tests, cancellation).Generate(cancellation), cancellation);
         int applications = Assemblies.Count(IsApplication);
         folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
-        generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests =
-            applications < built.Count };
+        bool hasTests = applications < built.Count || assembly.Plan.Http!.Kept.Count > 0;
+        generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
         Note(generated.Heading);
         return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests });
     }

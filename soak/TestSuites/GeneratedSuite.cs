@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
@@ -44,11 +45,11 @@ internal sealed class GeneratedSuite
     public string Heading =>
         $"{Reason}: {_routes.Length - Unreached.Length} of {Quantity.Count(_routes.Length, "route")} reached ({_place}).";
 
-    /// <summary>Whether compiled tests have run before.</summary>
+    /// <summary>Whether the project has compiled tests, or files of the user.</summary>
     public bool FollowsTests { get; init; }
 
     private string Reason =>
-        FollowsTests ? "Requests are generated for the routes that no test reaches" : "No tests were found, so requests are generated";
+        FollowsTests ? "Requests are generated beyond the tests" : "No tests were found, so requests are generated";
 
     private Route[] Unreached => [.. _routes.Except(_search.Generated!.Reached)];
 
@@ -56,9 +57,22 @@ internal sealed class GeneratedSuite
     {
         HasGenerated = true,
         Refusing = Unreached,
-        RequestNotes = [Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. _search.Problems, .. report.RequestNotes],
-        Findings = [.. report.Findings.Select(finding => finding with { RequestFile = PathOf(finding.Run.Tests[^1]) })],
+        RequestNotes = [Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(), .. _search.Problems,
+            .. report.RequestNotes],
+        Findings =
+        [
+            .. from finding in report.Findings
+            where finding.Result.Verdict != TestVerdict.ServerError || finding.Routes.Intersect(_routes).Any(isSelected.Invoke)
+            select finding with { RequestFile = PathOf(finding.Run.Tests[^1]) },
+        ],
+        Search = report.Search is { } totals ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused)] } : null,
     };
+
+    // The file that shows a status 500 has sent the route a request, but has not reached it.
+    private RouteCoverage WithoutRefused(RouteCoverage route) =>
+        route.Gaps.Contains(RequestGaps.NoSuccess) && Unreached.Contains(route.Route) ? new RouteCoverage(route.Route) : route;
+
+    private string[] DescribeReplaced() => _search.Replaced is [] ? [] : [$"Replaced: {string.Join("; ", _search.Replaced)}"];
 
     private string? PathOf(TestMethod test) => HttpSuite.IsGenerated(test) ? _paths.GetValueOrDefault(test.Method) : InProject(test.Method);
 
@@ -79,7 +93,7 @@ internal sealed class GeneratedSuite
             yield return $"not reached: {routes.Length - RoutesShown} more. The first line of each file has its refusal.";
         }
 
-        if (routes is not [])
+        if (_files.Any(file => !file.IsTest && routes.Contains(file.Route)))
         {
             yield return $"  Correct such a file and move it to {InProject("requests")}, and the routes after it are tried too.";
         }

@@ -20,7 +20,7 @@ internal sealed record SuiteSetup
     public bool Generates { get; init; }
 
     /// <summary>The folder for generated requests; null if none are generated.</summary>
-    public string? RequestFolder { get; init; }
+    public string? GeneratedFolder { get; init; }
 
     /// <summary>See <see cref="HttpSuite.Environment"/>.</summary>
     public string? HttpEnvironment { get; init; }

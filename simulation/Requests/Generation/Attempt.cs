@@ -14,7 +14,8 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
 
     public Exchange Exchange => exchange;
 
-    public string Refusal => field ??= exchange.IsSuccess ? string.Empty : exchange.Refusal;
+    /// <summary>Some applications refuse with status 200.</summary>
+    public string Refusal => field ??= exchange.Refusal;
 
     /// <summary>Its distinct statements without their conditions and values.</summary>
     public string[] Statements => field ??=

@@ -39,9 +39,12 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
 
     public static GeneratedFile OfRefusal(Attempt best)
     {
-        string refusal = best.IsAccepted ? $"got {best.Exchange.Status}, but changed nothing" : best.Exchange.Describe();
-        return Of(best.Step, string.Empty, $"is not reached: the best request {refusal}") with { Refusal = refusal, RefusalStatus =
-            best.Exchange.Status };
+        string refusal = best.Exchange.Describe() + (best.IsAccepted ? ", but changed no row or server" : null);
+
+        // A successful answer may have the rows of a real database.
+        string shown = best.IsAccepted ? "changed no row or server" : refusal;
+        GeneratedFile file = Of(best.Step, string.Empty, $"is not reached: the best request {shown}");
+        return file with { Refusal = refusal, RefusalStatus = best.Exchange.Status };
     }
 
     private static GeneratedFile Of(RequestStep step, string suffix, string outcome) => new(

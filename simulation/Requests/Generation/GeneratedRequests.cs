@@ -12,6 +12,6 @@ internal sealed record GeneratedRequests
 
     public IReadOnlyList<GeneratedFile> Files { get; init; } = [];
 
-    /// <summary>The route whose request has ended the run; null if none has.</summary>
-    public Route? Current { get; init; }
+    /// <summary>The route or the file whose request has ended the run; null if none has.</summary>
+    public string? Current { get; init; }
 }

@@ -30,12 +30,12 @@ internal sealed class RouteSearch
     /// <param name="shapes">The routes.</param>
     /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
     /// <param name="runner">Sends the requests.</param>
-    public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<Route> omitted, SequenceRunner runner)
+    public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<string> omitted, SequenceRunner runner)
     {
         HashSet<string> names = [];
         _routes =
             [.. shapes.OrderBy(OrderOf).Select((shape, number) => new SearchedRoute(shape, number, GeneratedFile.NameOf(shape, names)))];
-        _searched = Array.FindAll(_routes, route => !omitted.Contains(route.Route));
+        _searched = Array.FindAll(_routes, route => !omitted.Contains($"{route.Route}"));
         (_runner, _proposals) = (runner, new StepProposals(_catalog));
     }
 
@@ -143,6 +143,12 @@ internal sealed class RouteSearch
             {
                 Accept(WithFewerPreconditions(attempt));
                 return;
+            }
+
+            // The application may keep its data in memory. The key in the answer is useful all the same.
+            if (attempt.IsAccepted && route is { Best: not { IsAccepted: true }, Shape.Method: "POST" })
+            {
+                _catalog.Add(new Attempt(attempt.Step with { Name = $"{attempt.Step.Name}_accepted" }, attempt.Exchange));
             }
 
             route.Best = attempt.IsBetterThan(route.Best) ? attempt : route.Best;

@@ -6,6 +6,9 @@ namespace SimGraph.Hosting.Requests.Generation;
 /// <summary>Sends a step after exactly the steps that it needs. It restores the rows only if other steps have changed them.</summary>
 internal sealed class SequenceRunner(IWebApplication application, string? environment)
 {
+    // Stands for a refused step that has changed something. No sequence has this text, so the next one restores the rows.
+    private const string RefusedChange = "refused";
+
     private readonly Dictionary<string, List<Exchange>> _results = [];
     private readonly List<string> _sent = [];
     private HttpPlayer _player = new(application, environment);
@@ -13,8 +16,8 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     /// <summary>The number of steps that have been tried, without those whose result was known.</summary>
     public int Attempts { get; private set; }
 
-    /// <summary>The route whose request is under way; null for a file of the user, and between requests.</summary>
-    public Route? Current { get; private set; }
+    /// <summary>The route or the user's file whose request is under way; null between requests.</summary>
+    public string? Current { get; private set; }
 
     public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
 
@@ -46,7 +49,7 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
         bool toleratesRefusals = sequence[0].Route is null;
         for (int index = _sent.Count; index < texts.Length; index++)
         {
-            Current = sequence[index].Route?.Route;
+            Current = sequence[index].Route?.Route.ToString() ?? sequence[index].Name;
             List<Exchange> sent = _player.Play("generated", StepText.Host + texts[index]);
             Current = null;
             bool isLast = index == texts.Length - 1, isRefused = sent is not [{ IsSuccess: true }];
@@ -58,8 +61,7 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
 
             if (sent.Exists(static one => one.Rows is not [] || one.Response.Cookies.Any()))
             {
-                // No sequence continues after a refused step.
-                _sent.Add(isRefused ? string.Empty : texts[index]);
+                _sent.Add(isRefused ? RefusedChange : texts[index]);
             }
 
             return isLast ? sent : [];

@@ -71,9 +71,13 @@ internal static class StepText
         }
 
         IEnumerable<RouteInput> children = input.Children.Where(child => step[child] != InputValue.Omitted);
-        return input.Kind == InputKind.List
-            ? $"[{string.Concat(children.Select(item => Json(step, item, indent)))}]"
-            : $"{{{string.Join(',', children.Select(child => $"\n{indent}  \"{child.Name}\": {Json(step, child,
-                $"{indent}  ")}"))}\n{indent}}}";
+        if (input.Kind == InputKind.List)
+        {
+            return $"[{string.Concat(children.Select(item => Json(step, item, indent)))}]";
+        }
+
+        string inner = $"{indent}  ";
+        IEnumerable<string> members = children.Select(child => $"\n{inner}\"{child.Name}\": {Json(step, child, inner)}");
+        return "{" + string.Join(',', members) + $"\n{indent}" + "}";
     }
 }

@@ -41,6 +41,9 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
     /// <summary>What it has needed from outside the simulation, as a phrase such as "it looks up the host example.org".</summary>
     public string? Lack { get; init; }
 
+    /// <summary>Masks the secret settings of the application, which a refusal may quote.</summary>
+    public Func<string, string> HideSecrets { get; init; } = static text => text;
+
     public bool IsSuccess => Statuses.IsSuccess(Status) && !AsksForLogin;
 
     /// <summary>An application with cookies redirects to its login page.</summary>
@@ -57,7 +60,8 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
         {
             string thrown = Error?.Text.Split("\n   at ")[0] ?? string.Empty;
             string said = JsonValues.Parse(Response.Text) is { } json ? MessagesIn(json) : Response.Text.Split("   at ")[0];
-            string text = Blanks.Replace(Statuses.IsServerError(Status) || said is [] ? thrown is [] ? said : thrown : said, " ").Trim();
+            bool showsException = thrown is not [] && (Statuses.IsServerError(Status) || said is []);
+            string text = Blanks.Replace(HideSecrets(showsException ? thrown : said), " ").Trim();
             return text[..Math.Min(text.Length, RefusalLengthMax)];
         }
     }

@@ -41,9 +41,14 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
     /// <exception cref="FormatException">Another variable has no value.</exception>
     public string ReplaceInUrl(string url)
     {
-        bool lacksHost = Reference.Match(url) is { Index: 0, Groups: [_, { Value: var name }] }
-            && !name.Contains(".response.", StringComparison.Ordinal) && DefinitionOf(name.Trim()) is null;
-        return Replace(lacksHost ? Reference.Replace(url, "localhost", count: 1) : url, isUrl: true, depth: 0);
+        if (Reference.Match(url) is { Index: 0, Groups: [var whole, { Value: var name }] }
+            && !name.Contains(".response.", StringComparison.Ordinal) && DefinitionOf(name.Trim()) is null)
+        {
+            string rest = url[whole.Length..];
+            url = rest is [':', ..] ? $"localhost{rest}" : $"/{rest}";
+        }
+
+        return Replace(url, isUrl: true, depth: 0);
     }
 
     private string Replace(string text, bool isUrl, int depth) => Reference.Replace(text, match =>

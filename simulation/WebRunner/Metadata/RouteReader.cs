@@ -129,7 +129,8 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         {
             place = IsInPath(shape, declared.Name) ? InputPlace.Path : place ?? InputPlace.Query;
             RouteInput input = types.Read(declared with { Type = declared.ItemType }, place.Value, []);
-            input.IsUnusual |= input.IsOptional && (!hasBody || place == InputPlace.Header);
+            bool isFlag = place == InputPlace.Query && input.Examples.Contains("true");
+            input.IsUnusual |= input.IsOptional && (!hasBody || isFlag || place == InputPlace.Header);
             shape.Inputs.Add(input);
         }
         else if (place is null or InputPlace.Body && !declared.Attributes.OfType<AsParametersAttribute>().Any())

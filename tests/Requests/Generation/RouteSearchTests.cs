@@ -37,7 +37,7 @@ public sealed class RouteSearchTests
 
     [Fact]
     public void A_write_without_an_effect_and_a_refusal_are_not_reached() => Assert.Equal(
-        ["POST /noop got 200, but changed nothing", "GET /audit got 401", "GET /stats got 401"],
+        ["POST /noop got 200, but changed no row or server", "GET /audit got 401", "GET /stats got 401"],
         from file in Search().Files where file.Refusal is not null select $"{file.Route} {file.Refusal}");
 
     [Fact]

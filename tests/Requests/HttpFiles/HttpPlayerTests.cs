@@ -23,7 +23,7 @@ public sealed class HttpPlayerTests
     [Theory]
     [InlineData("@host = https://example.org:5001||GET {{host}}/a/ HTTP/1.1|Accept: x||###", "GET /a/ Accept:x")]
     [InlineData("// comment|http://192.0.2.1/a#part", "GET /a")]
-    [InlineData("get {{unknownHost}}/a|  ?b=1|  # &c=2|  &d={{ late }}|###|@late=4", "GET /a?b=1&d=4")]
+    [InlineData("get {{unknownHost}}a|  ?b=1|  # &c=2|  &d={{ late }}|###|@late=4", "GET /a?b=1&d=4")]
     [InlineData("@a=1|GET /{{a}}|###|@a=2|GET /{{a}}", "GET /2")]
     [InlineData("GET /{{a}}/{{b}}/{{c}}/{{$dotenv TOKEN}}/{{$processEnv KEY}}", "GET /d/private/3/dot/from-process")]
     [InlineData("GET /{{$datetime 'YYYY-MM-DD' -1 d}}/{{$timestamp}}/{{$randomInt 5 6}}", "GET /2030-01-14/1894708800/5")]

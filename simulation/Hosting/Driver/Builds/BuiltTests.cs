@@ -12,5 +12,5 @@ internal sealed record BuiltTests(string Source, string Assembly)
     public string? SettingsFile { get; init; }
 
     /// <summary>For a web project, the folder in and below which its <c>.http</c> files are; null for a project of tests.</summary>
-    public string? RequestFolder { get; init; }
+    public string? KeptFolder { get; init; }
 }

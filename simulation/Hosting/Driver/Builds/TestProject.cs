@@ -106,7 +106,7 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
         return new BuiltTests(path, facts.Assembly ?? throw new UsageException($"{path} builds no assembly"))
         {
             Options = chosen,
-            RequestFolder = IsApplication ? Path.GetDirectoryName(path) : null,
+            KeptFolder = IsApplication ? Path.GetDirectoryName(path) : null,
             SettingsFile = facts.SettingsFile is { } file ? Path.GetFullPath(file, Path.GetDirectoryName(path)!) : null,
         };
     }

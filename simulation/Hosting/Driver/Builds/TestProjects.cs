@@ -31,7 +31,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
         {
             string[] tested = [.. all.SelectMany(built => _opened.GetValueOrDefault(built.Source)?.References ?? []).Where(File.Exists)];
             all.AddRange(BuildEach(tested, IsApplication, [], cancellation));
-            if (all.TrueForAll(static built => built.RequestFolder is null))
+            if (all.TrueForAll(static built => built.KeptFolder is null))
             {
                 throw new UsageException($"--generate: no web project has been built for {string.Join(", ", existing)}; pass its path too");
             }
@@ -103,7 +103,7 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
             // All .http files of a solution belong to its only application.
             BuiltTests[] applications = BuildEach(projects, IsApplication, problems, cancellation);
             string? folder = Directory.Exists(path) ? path : Path.GetDirectoryName(path);
-            built = [.. built, .. applications is [var only] ? [only with { RequestFolder = folder }] : applications];
+            built = [.. built, .. applications is [var only] ? [only with { KeptFolder = folder }] : applications];
         }
 
         if (built is [])

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
@@ -48,6 +49,18 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         ? run.Tests.Select(static test => test.ParallelGroup).OfType<string>().Distinct().Count() == run.Tests.Count
         : !run.Tests.Any(static test => test.IsOrdered);
 
+    // A request that is refused for a missing login, or after a refused preparation, has not come as far as the one that got status 500.
+    private static FixAnswer JudgeStatus(Route route, HttpReport sent)
+    {
+        int[] statuses = [.. from answer in sent.Answers where answer.Route == route select answer.Status];
+        bool isPrepared = sent.Subject is null || sent.Answers.All(answer => answer.Route == route || Statuses.IsSuccess(answer.Status));
+        bool isHandled = statuses is not []
+            && statuses.All(static status => status is not (Statuses.Unauthorized or Statuses.Forbidden or >= RequestOutcome.Threw));
+        return isPrepared && isHandled && sent.Answers.All(static answer => answer.Status != RequestOutcome.Hung)
+            ? FixAnswer.Fixed($"{route} now answers with status {string.Join(" and ", statuses.Distinct())}.")
+            : FixAnswer.CannotTell($"the request to {route} is no longer handled. {string.Join(' ', sent.Problems)}".TrimEnd());
+    }
+
     /// <summary>Runs the tests with these names, or all tests for null.</summary>
     private SuiteReport Explore(SuiteOptions campaign, IReadOnlyList<string>? tests, CancellationToken cancellation)
     {
@@ -88,11 +101,10 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         var found = new TestFinding(FindingRank.Error, name, run, assembly.Run(run, cancellation));
-        if (run is { Seed: TestRun.QuietSeed, NeedsRecording: false } && known.Context.Routes is [var route]
-            && found.Result.Http is { } sent
-            && sent.Crashed is null && sent.Sequence.Contains(route))
+        if (run is { Seed: TestRun.QuietSeed, NeedsRecording: false } && (_before.Routes, found.Result.Http) is ([var route], { } sent)
+            && sent.Crashed != route)
         {
-            return FixAnswer.Fixed($"{route} no longer answers these requests with status 500.");
+            return JudgeStatus(route, sent);
         }
 
         if (!found.Result.IsFailure || !known.Is(found))

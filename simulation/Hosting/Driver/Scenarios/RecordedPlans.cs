@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
@@ -27,18 +28,26 @@ internal static class RecordedPlans
             plan = secrets.Reveal(PlanPaths.MoveTo(recorded, folder), changed);
         }
 
+        // A repair may be a new migration.
+        if (plan.Http is { } suite && TestPlan.AssemblyOf(plan) is var assembly && File.Exists(assembly))
+        {
+            plan = plan with { Http = new ProjectFiles(FolderOf(plan), assembly).WithSchema(suite, plan.System) };
+        }
+
         // As with another build, a run with another value may differ without being nondeterministic.
         IEnumerable<KeyValuePair<string, Guid>> inputs = changed.Select(static one => KeyValuePair.Create($"variable {one}", Guid.Empty));
         return artifact with { Plan = PlanText.Write(plan), Build = new BuildIdentity([.. artifact.Build.Modules, .. inputs]) };
     }
+
+    private static string FolderOf(HostedPlan plan) =>
+        plan.System.Services.First(service => service.Name == plan.System.Workload).Program.WorkingFolder!;
 
     private static HostedPlan[] ReadAgain(HostedPlan plan)
     {
         try
         {
             HostedService? tests = TestPlan.AssemblyOf(plan) is { } assembly ? TestPlan.ServiceOf(assembly) : null;
-            string? folder = plan.System.Services.FirstOrDefault(service => service.Name == plan.System.Workload)?.Program.WorkingFolder;
-            ApplicationServices? application = plan.Http is { } suite ? new(folder!, suite.UsesAllServices) : null;
+            ApplicationServices? application = plan.Http is { } suite ? new(FolderOf(plan), suite.UsesAllServices) : null;
             return plan.System.Files is [] ? []
                 : [new HostedPlan { System =
                     SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application) }];

@@ -91,7 +91,7 @@ internal sealed partial class PlanSecrets
         }
     }
 
-    private static IEnumerable<string> SecretsOf(string name, string value)
+    public static IEnumerable<string> SecretsOf(string name, string value)
     {
         // Options about passwords, and the paths of keys, are not secret themselves.
         bool isPlain = bool.TryParse(value, out _) || (value.Length <= NumberLengthMax && value.All(char.IsAsciiDigit))

@@ -8,11 +8,13 @@ global using ApplicationSetup = (
     System.Action<string> Replaced, System.Action<string, string> Mailed);
 
 // The application, which is not yet started. Send takes the method, the path, the headers and the body. DescribeRoutes returns a JSON
-// array of RouteShape. MissingSettings lists the keys that the application has read in vain, the latest first.
+// array of RouteShape. MissingSettings lists the keys that the application has read without getting a value, the latest first.
 global using ApplicationControl = (
     System.Action Start,
     System.Func<string, string, string[], byte[], System.Threading.Tasks.Task<(int Status, string[] Headers, byte[] Body)>> Send,
     System.Func<string> DescribeRoutes,
     System.Func<string[]> MissingSettings,
+    System.Func<System.Collections.Generic.KeyValuePair<string, string?>[]> Settings,
+    System.Func<bool> HasStopped,
     System.Action ClearCaches,
     System.Action Stop);

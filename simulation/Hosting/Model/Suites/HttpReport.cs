@@ -11,6 +11,9 @@ internal sealed record HttpReport
     /// <summary>The routes of the requests before the one that has failed, or has had a trial.</summary>
     public IReadOnlyList<Route> Sequence { get; init; } = [];
 
+    /// <summary>The status of each request that has been sent.</summary>
+    public IReadOnlyList<(Route Route, int Status)> Answers { get; init; } = [];
+
     /// <summary>The route for which the file was generated; null for a file of the user.</summary>
     public Route? Subject { get; init; }
 
@@ -23,7 +26,7 @@ internal sealed record HttpReport
     /// <summary>The requests that were refused or not sent, and the lines that are not supported, each with its place.</summary>
     public IReadOnlyList<string> Problems { get; init; } = [];
 
-    /// <summary>The keys that the application has read in vain, the latest first.</summary>
+    /// <summary>The keys that the application has read without getting a value, the latest first.</summary>
     public IReadOnlyList<string> MissingSettings { get; init; } = [];
 
     /// <summary>Null unless the run is the <see cref="HttpSuite.Search"/>, and the application has started.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Model.Suites;
 
@@ -32,9 +31,9 @@ internal sealed record HttpSuite
     /// <summary>Whether the user has named the Compose files. Of those that SimGraph has found, only the servers run.</summary>
     public bool UsesAllServices { get; init; }
 
-    /// <summary>The routes that the <see cref="Search"/> leaves out.</summary>
+    /// <summary>The routes and files that the <see cref="Search"/> leaves out.</summary>
     [JsonIgnore]
-    public IReadOnlyList<Route> Omitted { get; init; } = [];
+    public IReadOnlyList<string> Omitted { get; init; } = [];
 
     public static bool IsGenerated(TestMethod test) => test.Class == GeneratedClass;
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Requests.Generation;
 
 namespace SimGraph.Hosting.Driver.Tests.Applications;

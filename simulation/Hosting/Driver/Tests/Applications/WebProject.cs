@@ -1,5 +1,6 @@
 using SimGraph;
 using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
@@ -7,7 +8,7 @@ using SimGraph.Hosting.Model.Suites;
 namespace SimGraph.Hosting.Driver.Tests.Applications;
 
 // A repository may describe its servers in a Compose file, in an AppHost, or only by its connection strings, and any of these may be
-// outdated. So they are tried in this order, until the application starts and a request changes something.
+// outdated. So they are tried in this order until a writing route is reached, and the one that reaches the most routes is used.
 /// <summary>Opens a web project as a suite of tests: the user's <c>.http</c> files, and generated ones.</summary>
 /// <param name="built">The project.</param>
 /// <param name="open">Opens its assembly with some Compose files.</param>
@@ -17,7 +18,7 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
     // A request that ends the process also ends the search, which then begins again without that route.
     private const int SearchesMax = 6;
 
-    private readonly ProjectFiles _files = new(built);
+    private readonly ProjectFiles _files = new(Path.GetDirectoryName(built.Source)!, built.Assembly);
 
     /// <summary>The Compose files that the user has named.</summary>
     public string[] Compose { get; init; } = [];
@@ -33,16 +34,14 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
     {
         HttpSuite suite = Suite();
         TestMethod first = suite.Tests().FirstOrDefault()
-            ?? throw new UsageException($"{Name} has neither tests nor .http files. With --faults, its requests are generated");
-        return Open(suite, assembly => Started(assembly, first, cancellation), static _ => true).Assembly;
+            ?? throw new UsageException($"{Name} has neither tests nor .http files. A search with --faults generates them");
+        return Open(suite, assembly => Started(assembly, first, cancellation)).Assembly;
     }
 
     /// <summary>Opens it after a search. The caller adds the generated files that it wants to the plan.</summary>
     /// <exception cref="UsageException">The application does not start.</exception>
-    public (TestAssembly Assembly, HttpReport Search) Generate(CancellationToken cancellation) => Open(
-        Suite(),
-        assembly => Search(assembly, cancellation),
-        static search => search.Generated!.Reached.Any(static route => route.HttpMethod != "GET"));
+    public (TestAssembly Assembly, HttpReport Search) Generate(CancellationToken cancellation) =>
+        Open(Suite(), assembly => Search(assembly, cancellation));
 
     /// <summary>Returns the advice about settings; null if the application has missed none.</summary>
     public static string? DescribeMissing(IReadOnlyList<string> settings) => settings is not [var latest, ..] ? null
@@ -52,52 +51,77 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
 
     private HttpSuite Suite() => new()
     {
-        Kept = [.. RequestFolder.KeptIn(built.RequestFolder!).Select(file => Path.GetRelativePath(_files.Folder, file))],
+        Kept = [.. RequestFolder.KeptIn(built.KeptFolder!).Select(file => Path.GetRelativePath(_files.Folder, file))],
         Environment = Environment,
-        CreatesOwnSchema = _files.CreatesOwnSchema(),
         UsesAllServices = Compose is not [],
     };
 
-    private (TestAssembly Assembly, HttpReport Report) Open(HttpSuite suite, Func<TestAssembly, HttpReport> run,
-        Predicate<HttpReport> works)
+    private static bool Works(HttpReport report) =>
+        report.Generated is not { } found || found.Reached.Count == found.Routes.Count
+            || found.Reached.Any(static route => route.HttpMethod != "GET");
+
+    /// <summary>Lists the nearest folder with a Compose file, an AppHost that references the project, and then nothing.</summary>
+    private IEnumerable<string[]> Systems()
     {
-        foreach (string system in Compose is [] ? _files.Systems() : [])
+        for (string? above = _files.Folder; above?.Length >= _files.Repository.Length; above = Path.GetDirectoryName(above))
         {
-            string source = Directory.Exists(system) ? $"the Compose file in {system}" : system;
-            progress($"Taking the servers and settings of {Name} from {source}");
-            try
+            if (ComposeFiles.ExistIn(above))
             {
-                return OpenWith([system], works);
-            }
-            catch (UsageException problem)
-            {
-                progress($"Continuing without that: {string.Join('\n', problem.Message.Split('\n').Take(2))}");
+                progress($"Taking the servers and settings of {Name} from the Compose file in {above}");
+                yield return [above];
+                break;
             }
         }
 
-        return OpenWith(Compose, static _ => true);
-
-        (TestAssembly, HttpReport) OpenWith(string[] files, Predicate<HttpReport> accepts)
+        IEnumerable<string> appHosts = ProjectFiles.Below(_files.Repository).Where(ProjectBuild.IsProject).Where(AppHost.IsAppHost);
+        if (appHosts.FirstOrDefault(one =>
+            File.ReadAllText(one).Contains(Path.GetFileName(built.Source), StringComparison.Ordinal)) is { } host)
         {
-            TestAssembly assembly = open(files, new ApplicationServices(_files.Folder, suite.UsesAllServices));
-            try
+            progress($"Taking the servers and settings of {Name} from {host}");
+            yield return [host];
+        }
+
+        yield return [];
+    }
+
+    private (TestAssembly Assembly, HttpReport Report) Open(HttpSuite suite, Func<TestAssembly, HttpReport> run)
+    {
+        List<TestAssembly> opened = [];
+        List<(TestAssembly Assembly, HttpReport Report)> started = [];
+        try
+        {
+            foreach (string[] files in Compose is [] ? Systems() : [Compose])
             {
-                assembly.With(suite with { SqlScripts = _files.SqlScripts(assembly.Plan.System) });
-                return run(assembly) is var report && accepts(report)
-                    ? (assembly, report)
-                    : throw new UsageException("no request has changed anything");
+                try
+                {
+                    TestAssembly assembly = open(files, new ApplicationServices(_files.Folder, suite.UsesAllServices));
+                    opened.Add(assembly);
+                    started.Add((assembly, run(assembly.With(_files.WithSchema(suite, assembly.Plan.System)))));
+                }
+                catch (UsageException problem) when (started is not [] || files.Length > Compose.Length)
+                {
+                    progress($"That attempt is given up: {problem.Message}");
+                }
+
+                if (started is [.., var latest] && Works(latest.Report))
+                {
+                    break;
+                }
             }
-            catch
-            {
-                assembly.Dispose();
-                throw;
-            }
+
+            (TestAssembly Assembly, HttpReport) best = started.MaxBy(static one => one.Report.Generated?.Reached.Count ?? 0);
+            opened.Remove(best.Assembly);
+            return best;
+        }
+        finally
+        {
+            opened.ForEach(static assembly => assembly.Dispose());
         }
     }
 
     private HttpReport Search(TestAssembly assembly, CancellationToken cancellation)
     {
-        progress($"Generating requests for {Name}");
+        progress($"Generating requests for {Name}{(assembly.Plan.System.Files is [] ? ", with the settings of its project" : null)}");
         List<string> problems = [];
         while (true)
         {
@@ -119,7 +143,7 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         if (result.Http is { HasStarted: true } report && (test != HttpSuite.Search || report.Generated is not null))
         {
             string cause =
-                report.Generated?.Current is { } route ? $"A request to {route} has ended the run" : "The search has ended early";
+                report.Generated?.Current is { } fatal ? $"{fatal} has ended the run" : "The search has ended early";
             return report with { Problems = result.HasPassed ? [] : [$"{cause}: {lines[0]}"] };
         }
 

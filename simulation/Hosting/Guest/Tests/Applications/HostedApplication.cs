@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Requests;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
@@ -37,8 +38,18 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         Exchange exchange = AsProgram(() => SendAsProgram(request));
         bool mayHaveWritten =
             exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
+        if (AsProgram(control.HasStopped))
+        {
+            throw new InvalidOperationException($"The application has stopped after {exchange.Route}.");
+        }
+
+        KeyValuePair<string, string?>[] settings = AsProgram(control.Settings);
+        string Hide(string text) =>
+            new SecretValues(settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"))).Hide(text);
         exchange = exchange with
         {
+            HideSecrets = Hide,
+            Error = exchange.Error is { } error ? error with { Text = Hide(error.Text) } : null,
             Rows = mayHaveWritten ? NewChanges() : [],
             Lack = run.Session.Process.Observer!.Outside.TakeLack($"{exchange.Error?.Text}"),
         };
@@ -119,7 +130,8 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         if (!answer.Wait(TimeLimit))
         {
             run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
-            return new Exchange(request, RequestOutcome.Hung, new([], []));
+            return new Exchange(request, RequestOutcome.Hung, new([], [])) { Route =
+                Route.OfHttp(request.Method, request.Path.Split('?')[0]) };
         }
 
         (int status, string[] headers, byte[] body) = answer.Result;

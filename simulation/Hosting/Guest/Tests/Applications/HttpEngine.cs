@@ -12,6 +12,7 @@ using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Guest.Tests.Applications;
@@ -28,6 +29,7 @@ internal sealed class HttpEngine
     private readonly List<(string Name, string Text)> _mail = [];
     private readonly List<string> _replaced = [];
     private readonly List<Route> _sequence = [];
+    private readonly List<(Route, int)> _answers = [];
     private HttpReport _report = new();
     private RequestRun _run = null!;
     private RouteSearch? _search;
@@ -56,7 +58,7 @@ internal sealed class HttpEngine
             Found = _session.Run.Tests is [] ? [.. _suite.Tests()] : [],
             IsHarmless = result.IsHarmless || result.Verdict == TestVerdict.ServerError,
             Requests = IsSearch ? null : result.Requests,
-            Http = _report with { Sequence = _sequence, Replaced = _replaced, Generated = _search?.Result() },
+            Http = _report with { Sequence = _sequence, Answers = _answers, Replaced = _replaced, Generated = _search?.Result() },
         });
 
         // Each file begins with an empty database, so no two share a run.
@@ -88,7 +90,6 @@ internal sealed class HttpEngine
             _session.Begin(test);
             Action<ApplicationControl, TestMethod> execute = IsSearch ? Search : Play;
             execute(control, test);
-            _session.Report(TestVerdict.Passed, string.Empty, string.Empty);
             _session.End(test);
         }
 
@@ -155,7 +156,7 @@ internal sealed class HttpEngine
         {
             _search = new RouteSearch(JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!, _suite.Omitted,
                 new(application, _suite.Environment));
-            _search.Run(_suite.Kept);
+            _search.Run(_suite.Kept.Except(_suite.Omitted));
             return _search;
         });
         _report = _report with { MissingSettings = control.MissingSettings() };
@@ -173,10 +174,13 @@ internal sealed class HttpEngine
             return [.. player.Problems, .. from one in sent where !one.IsSuccess select $"{one.Place}: {one.Route} {one.Describe()}"];
         });
         _report = _report with { Subject = generated?.Route, Problems = problems };
+        bool hasSent = _answers is not [];
+        _session.Report(hasSent ? TestVerdict.Passed : TestVerdict.Skipped, string.Empty, hasSent ? string.Empty : "It sends no request.");
     }
 
     private void OnAnswer(Exchange exchange)
     {
+        _answers.Add((exchange.Route, exchange.AsksForLogin ? Statuses.Unauthorized : exchange.Status));
         if (_report.Crashed is not null)
         {
             return;
