@@ -2,6 +2,7 @@ using System.Globalization;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Requests.Doubts;
@@ -89,7 +90,7 @@ internal sealed class LogTable : DoubtAboutChanges
 
     private static bool IsUnused(string table, Expectation expected)
     {
-        if (expected.Alone.Calls.Where(static call => !call.Writes).Any(call => TableNames.IsRead(table, call)))
+        if (IsRead(table, expected))
         {
             return false;
         }
@@ -106,6 +107,16 @@ internal sealed class LogTable : DoubtAboutChanges
             .Any(cell => cell is { IsKey: false, Mask: not Mask.None } && keys.Contains(cell.New));
         bool isReturned = keys.Where(expected.Answers.Issues).Any(key => expected.Alone.Rows.Count(row => row.Key == key) == 1);
         return !isReferenced && !isReturned && !changes.Has(row => HasAmount(row, expected));
+    }
+
+    // After the handler, a middleware may read its log in order to skip a repeated entry. That has no influence on anything else.
+    private static bool IsRead(string table, Expectation expected)
+    {
+        ObservedCall[] calls = [.. expected.Alone.Calls];
+        int handled = Array.FindLastIndex(calls, static call => call.Handler is not null) + 1;
+        bool endsWithLogging = handled > 0 && calls[handled..].All(call => call is { Owner: CallOwners.Request, Protocol.IsSql: true }
+            && TableNames.WrittenBy(call).All(name => TableNames.Matches(name, table)));
+        return (endsWithLogging ? calls[..handled] : calls).Any(call => !call.Writes && TableNames.IsRead(table, call));
     }
 
     // Beside its words, an entry of a log has numbers too, such as the ID of a user. A number is an amount if it has a fraction or a sign,

@@ -55,8 +55,14 @@ internal sealed class PartialWrite : RequestRule
 
         // No design can intend remains that lock the client out for good.
         Harm harm = evidence.StaysRefusedAfterCrash ? Harm.Defect : Harm.Remains;
-        return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Regular);
+        return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Regular) { Site = SiteOf(evidence, fault) };
     }
+
+    // Many routes may end with the same separate step, such as an entry in an audit log. That is one finding.
+    private string? SiteOf(Evidence evidence, FaultEvidence fault) =>
+        fault.Missing.Parts.ToArray() is [{ IsInsertion: true } row] && evidence.FaultedCall is { Source: { } source } call
+            ? $"{Name} {row.Subject} {call.Name} {source.File}:{source.Line}"
+            : null;
 
     // The request has failed after its last visible change, which is fine. But it may have missed an invisible one, such as the new time
     // in a column "last_bonus_at". That shows if a second request usually changes nothing, while the retry now grants the bonus again.

@@ -2,6 +2,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Trace;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
@@ -38,6 +39,20 @@ public sealed class DesignTests
     [InlineData("duplicate-row", "DELETE FROM t WHERE name = ?")]
     public void A_table_whose_rows_the_request_changes_is_no_log(string verdict, string statement) => Assert.Equal(
         verdict, new JudgedRequest($"200 {Renamed} +t") { Calls = [Call(statement)] }.VerdictOf(Trial($"200 {Renamed} +t +t")));
+
+    [Theory]
+    [InlineData("duplicate-row? log-table", false, true)]
+    [InlineData("duplicate-row", false, false)]
+    [InlineData("duplicate-row", true, true)]
+    public void A_log_may_be_read_only_after_the_handler_has_ended(string verdict, bool isReadByHandler, bool isReadLast)
+    {
+        var handler = new SourceFrame("Docs.Rename", "Docs.cs", 7);
+        ObservedCall update = Call("UPDATE docs") with { Handler = handler };
+        ObservedCall read = Call("SELECT * FROM t") with { Handler = isReadByHandler ? handler : null };
+        var request = new JudgedRequest($"200 {Renamed} +t") { Calls = isReadLast ? [update, read] : [read, update] };
+
+        Assert.Equal(verdict, request.VerdictOf(Trial($"200 {Renamed} +t +t")));
+    }
 
     [Theory]
     [InlineData("toggle", "+likes:active=1", "+likes:active=0", "+likes:active=1")]

@@ -127,6 +127,20 @@ public sealed class FaultVerdictTests
     }
 
     [Fact]
+    public void Routes_that_lose_the_same_row_at_the_same_line_are_one_finding()
+    {
+        static string? SiteOf(string own, string lost, int line)
+        {
+            ObservedCall call = Call("SELECT FROM users") with { Stack = [new("Audit.Write", "Audit.cs", line)] };
+            return new JudgedRequest($"200 +{own} +{lost}").Judge.Judge(At(Trial($"500 +{own}", $"409 +{own}"), call))!.Site;
+        }
+
+        Assert.Equal(SiteOf("orders", "audit", 7), SiteOf("cases", "audit", 7));
+        Assert.NotEqual(SiteOf("orders", "audit", 7), SiteOf("cases", "audit", 8));
+        Assert.NotEqual(SiteOf("orders", "audit", 7), SiteOf("cases", "notes", 7));
+    }
+
+    [Fact]
     public void A_missing_idempotency_key_is_one_cause()
     {
         const string Double = $"{Paid} /charges /charges";
