@@ -7,7 +7,7 @@ internal static class EntryPoint
     {
         // The factory finds the application by the assembly of its type argument.
         Type factory = typeof(ApplicationFactory<>).MakeGenericType(setup.Own[0].EntryPoint!.DeclaringType!);
-        return (ApplicationControl)factory.GetProperty(nameof(ApplicationFactory<>.Control))!.GetValue(Activator.CreateInstance(factory,
-            setup))!;
+        object? instance = Activator.CreateInstance(factory, setup);
+        return (ApplicationControl)factory.GetProperty(nameof(ApplicationFactory<>.Control))!.GetValue(instance)!;
     }
 }

@@ -45,9 +45,8 @@ internal sealed class GrantedLogins(IAuthenticationService inner, Action<string>
     {
         replaced("the login");
         string[] ofId = [ClaimTypes.NameIdentifier, ClaimTypes.Name, "sub", "oid", "id", "uid", "userId", "user_id", "preferred_username"];
-        Claim[] claims =
-            [.. ofId.Select(type => new Claim(type, user)), new(ClaimTypes.Email, $"{user}@example.com"),
-                new("email", $"{user}@example.com")];
+        string mail = $"{user}@example.com";
+        Claim[] claims = [.. ofId.Select(type => new Claim(type, user)), new(ClaimTypes.Email, mail), new("email", mail)];
         return AuthenticateResult.Success(new(new(new ClaimsIdentity(claims, Scheme)), scheme));
     }
 }

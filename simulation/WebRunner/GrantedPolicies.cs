@@ -7,8 +7,8 @@ namespace SimGraph.WebRunner;
 /// <summary>Lets a user with <see cref="GrantHeaders.AllPolicies"/> pass, where a policy reads permissions that no route assigns.</summary>
 internal sealed class GrantedPolicies(IAuthorizationService inner) : IAuthorizationService
 {
-    public Task<AuthorizationResult> AuthorizeAsync(ClaimsPrincipal user, object? resource,
-        IEnumerable<IAuthorizationRequirement> requirements) =>
+    public Task<AuthorizationResult> AuthorizeAsync(
+        ClaimsPrincipal user, object? resource, IEnumerable<IAuthorizationRequirement> requirements) =>
         IsGranted(user) ? Task.FromResult(AuthorizationResult.Success()) : inner.AuthorizeAsync(user, resource, requirements);
 
     public Task<AuthorizationResult> AuthorizeAsync(ClaimsPrincipal user, object? resource, string policyName) =>

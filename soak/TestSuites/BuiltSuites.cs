@@ -74,8 +74,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     public string CommandOf(string assembly, TestRun run) => setup.CommandOf(Find(assembly), run);
 
     /// <summary>The same for the options that select the run.</summary>
-    public string CommandOf(string assembly, string selection) =>
-        setup.CommandOf(Find(assembly), selection);
+    public string CommandOf(string assembly, string selection) => setup.CommandOf(Find(assembly), selection);
 
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
         () => Find(path) is { KeptFolder: not null } application
@@ -129,9 +128,13 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                 TestAssembly OpenWithRequests() => Generate(Find(path), covered, out generated, cancellation) ?? Open(path, cancellation);
                 using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
                 deadline?.Share = ShareOfFirst(paths[index..]);
-                SuiteOptions part =
-                    options with { Covered = covered, Deadline = deadline, Time = options.Time / paths.Length, CpuTime =
-                        options.CpuTime / paths.Length };
+                SuiteOptions part = options with
+                {
+                    Covered = covered,
+                    Deadline = deadline,
+                    Time = options.Time / paths.Length,
+                    CpuTime = options.CpuTime / paths.Length,
+                };
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
                 all = all.Plus(WithCommands(generated?.AddTo(one, options.IsSelected) ?? one, path));
@@ -152,8 +155,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     }
 
     private static Route[] CoveredIn(SuiteReport report) =>
-        [.. from route in report.Search?.Coverage ?? [] where route.IsReached
-            && !route.Gaps.Contains(RequestGaps.NoSuccess) select route.Route];
+    [
+        .. from route in report.Search?.Coverage ?? []
+           where route.IsReached && !route.Gaps.Contains(RequestGaps.NoSuccess)
+           select route.Route,
+    ];
 
     private BuiltTests Find(string assembly) => built.First(suite => suite.Assembly == assembly);
 
@@ -171,8 +177,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             .In(setup.Region).From(tests);
 
     private WebProject ProjectOf(BuiltTests tests, CancellationToken cancellation) =>
-        new(tests, (compose, application) => Open(tests, compose, application, cancellation), Note) { Compose = setup.Compose, Environment =
-            setup.HttpEnvironment };
+        new(tests, (compose, application) => Open(tests, compose, application, cancellation), Note)
+        {
+            Compose = setup.Compose,
+            Environment = setup.HttpEnvironment,
+        };
 
     /// <summary>Returns null unless the assembly gets generated requests.</summary>
     private TestAssembly? Generate(BuiltTests tests, Route[] covered, out GeneratedSuite? generated, CancellationToken cancellation)
@@ -186,7 +195,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         (TestAssembly assembly, HttpReport search) = Checked(() => ProjectOf(tests, cancellation).Generate(cancellation), cancellation);
         int applications = Assemblies.Count(IsApplication);
         folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
-        bool hasTests = applications < built.Count || assembly.Plan.Http!.Kept.Count > 0;
+        bool hasTests = applications < built.Count || search.Generated!.HasWorkingFile;
         generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
         Note(generated.Heading);
         return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests });

@@ -57,8 +57,11 @@ internal sealed class GeneratedSuite
     {
         HasGenerated = true,
         Refusing = Unreached,
-        RequestNotes = [Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(), .. _search.Problems,
-            .. report.RequestNotes],
+        RequestNotes =
+        [
+            Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(),
+            .. _search.Problems, .. report.RequestNotes,
+        ],
         Findings =
         [
             .. from finding in report.Findings

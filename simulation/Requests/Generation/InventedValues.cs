@@ -10,6 +10,7 @@ internal static partial class InventedValues
 {
     private const string User = InputValue.User, Letters = InputValue.Letters, Digits = InputValue.Digits;
     private const string OwnMail = $"{User}@example.com", OtherMail = $"{User}.{Letters}@example.com";
+    private const string NewGuid = $"00000000-0000-4000-8000-00000000{Digits}";
     private const string EndOfPeriod = @"\b(end|ends|until|to|out|expir\w*|due|return|deadline|close|closing|arrival|max)\b";
     private const int LengthMax = 500;
 
@@ -45,11 +46,11 @@ internal static partial class InventedValues
 
     private static readonly (string Name, double First)[] NumbersByName =
     [
-        ("^page( number| index)?$|version", 1), ("offset|skip", 0), (@"year", 2024), (@"\bage\b|minutes|duration", 30),
+        ("^page( number| index)?$|version", 1), ("offset|skip", 0), ("year", 2024), (@"\bage\b|minutes|duration", 30),
         ("stock|capacity|balance|limit|initial|total|max|available", 100), ("quantity|qty|count$|rating|guests|seats|min", 2),
     ];
 
-    [GeneratedRegex(@"(?<![\w.-])\d{1,7}(\.\d+)?\b")]
+    [GeneratedRegex(@"(?<![\w.-])[0-9]{1,7}(\.[0-9]+)?\b")]
     private static partial Regex Number { get; }
 
     // Words in quotes, and the items of a list such as "one of: Open, Paid or Sent".
@@ -71,7 +72,7 @@ internal static partial class InventedValues
         {
             InputKind.Choice => examples,
             InputKind.Integer or InputKind.Decimal => examples.Concat(NumbersFor(step, input, numbers)),
-            InputKind.Guid => Texts($"00000000-0000-4000-8000-00000000{Digits}"),
+            InputKind.Guid => Texts(NewGuid),
             InputKind.Time => Texts(time),
             InputKind.Date => Texts(DaysFor(input, isEnd).Select(Day)),
             InputKind.DateTime => Texts(DaysFor(input, isEnd).Select(days => $"{Day(days)}T{time}Z").Append($"{Day(7)}T{time}")),
@@ -100,8 +101,8 @@ internal static partial class InventedValues
         double first = NumbersByName.Where(row => InputNames.Has(input.Name, row.Name)).Select(static row => row.First).FirstOrDefault(10);
         IEnumerable<double> all = InputNames.IsKey(input) ? [1, 2, 0] : [first + (isUpdate ? 1 : 0), 1, .. suggested, 100, 0, 10_000, -1];
         return all.Select(number => Math.Min(Math.Max(number, input.Min ?? number), input.Max ?? double.MaxValue))
-            .Select(number =>
-                new InputValue((input.Kind == InputKind.Integer ? Math.Ceiling(number) : number).ToString(CultureInfo.InvariantCulture)));
+            .Select(number => input.Kind == InputKind.Integer ? Math.Ceiling(number) : number)
+            .Select(static number => new InputValue(number.ToString(CultureInfo.InvariantCulture)));
     }
 
     private static IEnumerable<InputValue> TextsFor(
@@ -113,19 +114,18 @@ internal static partial class InventedValues
 
         // A user who is logged in has the own address already, and now names someone else.
         bool namesOther = step.HasLogin && InputNames.Has(input.Name, "mail|user ?name");
+        IEnumerable<string> suggested = Suggested.Matches(refusal).Select(static word => word.Value)
+            .Where(word => InputNames.Similarity(word, input.Name) < InputNames.SameEnding);
         IEnumerable<InputValue> all =
         [
             .. examples,
             .. Texts(namesOther ? named.Reverse() : named.Skip(repeatsNewPassword ? 1 : 0)),
             .. Texts(OfLength(Math.Min(Math.Max(input.Min ?? 0, StartLength), input.Max ?? LengthMax), $"{User}{Letters}")),
             .. Texts(input.Pattern is null ? [] : [PatternSample.Of(input.Pattern)]),
-            .. Texts(Suggested.Matches(refusal).Select(static word => word.Value)
-                .Where(word => InputNames.Similarity(word, input.Name) < InputNames.SameEnding)
-                .Take(6)),
+            .. Texts(suggested.Take(6)),
             .. Texts(lengths.Where(static length => length is > 0 and <= LengthMax).SelectMany(static length =>
                 new[] { OfLength(length, $"{User}{Letters}"), OfLength(length, $"{Digits}123") })),
-            .. Texts($"AB{Digits}", $"123456{Digits}", OwnMail, "ABC", $"AB-{Digits}", "https://example.com/",
-                $"00000000-0000-4000-8000-00000000{Digits}"),
+            .. Texts($"AB{Digits}", $"123456{Digits}", OwnMail, "ABC", $"AB-{Digits}", "https://example.com/", NewGuid),
         ];
         return all.OrderByDescending(value => IsValid(StepText.Fill(step, value)[1..^1], input));
     }

@@ -41,8 +41,8 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
     {
         KnownValue[] answered = [.. InAnswer(attempt)];
         IEnumerable<KnownValue> mailed =
-            from value in MailValues.Of(attempt.Exchange.Mail) select new KnownValue(attempt, $"mail.{value.Name}", string.Empty,
-                value.Name, value.Value);
+            from value in MailValues.Of(attempt.Exchange.Mail)
+            select new KnownValue(attempt, $"mail.{value.Name}", string.Empty, value.Name, value.Value);
         return [.. mailed, .. attempt.Exchange.Cells().Select(cell => OfCell(cell.Part, cell.Row, cell.Column)), .. answered];
 
         // The editors can read an answer, but no row. So a value that is in both is taken from the answer.
@@ -73,8 +73,8 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
             from leaf in JsonValues.LeavesOf(json, itemsMax: 1)
             let name = IsWrapper(leaf.Name) ? "id" : leaf.Name
             let subject = IsWrapper(leaf.Parent) ? noun : leaf.Parent
-            select new KnownValue(attempt, $"response.body.{leaf.Path}", subject, name, leaf.Value) { IsKey =
-                InputNames.StemOf(name) == "id" };
+            let isKey = InputNames.StemOf(name) == "id"
+            select new KnownValue(attempt, $"response.body.{leaf.Path}", subject, name, leaf.Value) { IsKey = isKey };
 
         static bool IsWrapper(string name) => InputNames.Has(name, "^(data|items|results?|values?|content|)$");
     }

@@ -37,6 +37,10 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
     public RequestStep With(IEnumerable<RouteInput> inputs, InputValue value) =>
         inputs.Aggregate(this, (step, one) => step.With(one, value));
 
+    /// <summary>Returns the step that takes those values from the replacement that this one takes from the source.</summary>
+    public RequestStep WithSource(RequestStep source, RequestStep replacement) => Route!.Inputs.Where(input => this[input].Source == source)
+        .Aggregate(this, (step, input) => step.With(input, this[input] with { Source = replacement }));
+
     public RequestStep After(params IEnumerable<RequestStep> steps) => this with { Preconditions = [.. Preconditions, .. steps] };
 
     /// <summary>Returns the same step for the other user, who creates rows of their own for it.</summary>
@@ -63,6 +67,10 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
 
     /// <summary>A step refers to others as the first user sees them. For the second user, the two swap their roles.</summary>
     public RequestStep Resolve(RequestStep reference) => IsOfSecondUser ? reference.ForOtherUser() : reference;
+
+    /// <summary>Lists the generated steps whose values it uses, apart from its login.</summary>
+    public IEnumerable<RequestStep> Sources() => (Route?.Inputs ?? []).Select(input => this[input].Source).OfType<RequestStep>()
+        .Where(static source => source.Route is not null).Distinct();
 
     /// <summary>Lists the inputs that are part of the request.</summary>
     public IEnumerable<RouteInput> GivenInputs()

@@ -66,6 +66,7 @@ internal sealed class RouteSearch
         Routes = [.. _routes.Select(static route => route.Route)],
         Reached = [.. from route in _routes where route.Successes is not [] || _reachedByFiles.Contains(route.Route) select route.Route],
         Files = [.. _routes.SelectMany(FilesOf)],
+        HasWorkingFile = _reachedByFiles.Count > 0,
         Current = _runner.Current,
     };
 
@@ -141,7 +142,7 @@ internal sealed class RouteSearch
 
             if (attempt.Reaches)
             {
-                Accept(WithFewerPreconditions(attempt));
+                Accept(Shrink(attempt));
                 return;
             }
 
@@ -155,8 +156,10 @@ internal sealed class RouteSearch
             if (refusals.Add(attempt.Signature))
             {
                 int level = next.Level + CostAfter(attempt, next.Previous);
-                _proposals.After(attempt).ToList()
-                    .ForEach(change => queue.Enqueue((change.Step, attempt, level), (level + change.Cost, ++number)));
+                foreach ((RequestStep changed, int cost) in _proposals.After(attempt))
+                {
+                    queue.Enqueue((changed, attempt, level), (level + cost, ++number));
+                }
             }
         }
     }
@@ -181,10 +184,24 @@ internal sealed class RouteSearch
         _catalog.Add(success);
     }
 
-    private Attempt WithFewerPreconditions(Attempt success) => success.Step.Preconditions.Aggregate(success, (shortest, needless) =>
-        Try(shortest.Step with { Preconditions = [.. shortest.Step.Preconditions.Except([needless])] }) is { Reaches: true } fewer
-            ? fewer
-            : shortest);
+    private Attempt Shrink(Attempt success)
+    {
+        SearchedRoute route = success.Step.Route!;
+        Attempt shortest = success;
+        foreach (RequestStep precondition in success.Step.Preconditions)
+        {
+            KeepIfReaching(shortest.Step with { Preconditions = [.. shortest.Step.Preconditions.Except([precondition])] });
+        }
+
+        if (shortest.Step.HasLogin && !route.Shape.NeedsLogin)
+        {
+            KeepIfReaching(shortest.Step.With([route.Login, route.Grant], InputValue.Omitted));
+        }
+
+        return shortest;
+
+        void KeepIfReaching(RequestStep step) => shortest = Try(step) is { Reaches: true } attempt ? attempt : shortest;
+    }
 
     private void FindBranches(SearchedRoute route)
     {

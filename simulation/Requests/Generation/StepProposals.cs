@@ -53,7 +53,11 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             return withRights;
         }
 
-        return [.. WithNamedHeaders(refused), .. withRights, .. WithPreconditions(refused), .. WithOtherValues(refused)];
+        return
+        [
+            .. WithNamedHeaders(refused), .. withRights, .. WithPreconditions(refused), .. WithOtherValues(refused),
+            .. Priced(Possible, WithOtherSources(refused.Step)),
+        ];
     }
 
     /// <summary>Returns variants of a successful step that may take another branch of its handler.</summary>
@@ -109,11 +113,34 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             .DistinctBy(static writer => writer.Exchange.Rows[0].Table).Select(static writer => writer.Step);
         return
         [
-            .. Priced(Likely, writers.Select(writer => refused.Step.After(writer.Step))),
+            .. Priced(Likely, writers.Select(writer => OnRowsOf(writer.Step, refused.Step).After(writer.Step))),
             .. Priced(Unlikely, writers.Select(writer => refused.Step.After(writer.Step.ForOtherUser()))),
             .. Priced(Possible, [refused.Step.After(creators)]),
         ];
     }
+
+    // A precondition is of no use if it prepares another variant of the row that the step names.
+    private static RequestStep OnRowsOf(RequestStep precondition, RequestStep step)
+    {
+        IEnumerable<(RequestStep Own, RequestStep Prepared)> variants =
+            from own in step.Sources().Except(precondition.Sources())
+            from prepared in precondition.Sources().Except(step.Sources())
+            where (own.Route, own.IsOfSecondUser) == (prepared.Route, prepared.IsOfSecondUser)
+            select (own, prepared);
+        return variants.Aggregate(step, static (changed, variant) => changed.WithSource(variant.Own, variant.Prepared));
+    }
+
+    // The row that a request names may be of the wrong kind, for example because it was created with "archived": true.
+    private IEnumerable<RequestStep> WithOtherSources(RequestStep step) =>
+        from source in step.Sources()
+        from other in WithOtherChoices(source).Select((one, index) => one with { Name = $"{one.Name}_other{index + 1}", Variant = 3 })
+        select step.WithSource(source, other);
+
+    private IEnumerable<RequestStep> WithOtherChoices(RequestStep step) =>
+        from input in step.Route!.Inputs
+        where input.Kind == InputKind.Choice
+        from value in _choices.For(step, input, refused: null).Except([step[input], InputValue.Omitted]).Take(2)
+        select step.With(input, value);
 
     private IEnumerable<(RequestStep, int)> WithOtherValues(Attempt refused)
     {

@@ -33,8 +33,9 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
 
         string environment = chosen ?? names.OrderByDescending(IsForDevelopment).FirstOrDefault(Shared);
         IEnumerable<JsonElement?> values =
-            from section in (string[])[environment, Shared] from json in files select JsonValues.ChildOf(JsonValues.ChildOf(json, section),
-                variable);
+            from section in (string[])[environment, Shared]
+            from json in files
+            select JsonValues.ChildOf(JsonValues.ChildOf(json, section), variable);
         return values.FirstOrDefault(static value => value is not null) switch
         {
             { ValueKind: JsonValueKind.Object } =>

@@ -18,6 +18,7 @@ internal sealed record HttpMessage(string[] Headers, byte[] Body)
     public IEnumerable<string> Cookies => ValuesOf("Set-Cookie").Select(static cookie => cookie.Split(';')[0]);
 
     public IEnumerable<string> ValuesOf(string name) =>
-        from header in Headers where header.StartsWith($"{name}:",
-            StringComparison.OrdinalIgnoreCase) select header[(name.Length + 1)..].Trim();
+        from header in Headers
+        where header.StartsWith($"{name}:", StringComparison.OrdinalIgnoreCase)
+        select header[(name.Length + 1)..].Trim();
 }

@@ -17,7 +17,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => _tool.Dispose();
 
     [Fact]
-    public async Task The_guide_leads_from_the_finding_of_theReadme.Lines_to_its_repair()
+    public async Task The_guide_leads_from_the_finding_of_the_readme_to_its_repair()
     {
         Guide.Copy("Api", "Tests");
         Assert.Contains($"    dotnet run -c Release --project soak -- {string.Join(' ', Guide.FirstCommand("test"))}", Readme.Lines);

@@ -36,6 +36,10 @@ public sealed class RouteSearchTests
     }
 
     [Fact]
+    public void A_row_of_the_wrong_kind_is_created_again_with_another_choice() => Assert.Contains(
+        "\"sealed\": false", Search().Files.Single(static one => one.Name == "post-boxes-id-items").Text, StringComparison.Ordinal);
+
+    [Fact]
     public void A_write_without_an_effect_and_a_refusal_are_not_reached() => Assert.Equal(
         ["POST /noop got 200, but changed no row or server", "GET /audit got 401", "GET /stats got 401"],
         from file in Search().Files where file.Refusal is not null select $"{file.Route} {file.Refusal}");
@@ -70,7 +74,9 @@ public sealed class RouteSearchTests
     {
         static RouteShape Shape(string method, string path, params List<RouteInput> inputs) => new(method, path, path) { Inputs = inputs };
         static RouteInput Id() => new() { Name = "id", Place = InputPlace.Path, Kind = InputKind.Integer };
-        var box = new RouteInput { Name = "box", Kind = InputKind.Object, Children = [new() { Name = "size", Kind = InputKind.Text }] };
+        RouteInput size = new() { Name = "size", Kind = InputKind.Text };
+        RouteInput isSealed = new() { Name = "sealed", Kind = InputKind.Choice, Examples = ["true", "false"] };
+        RouteInput box = new() { Name = "box", Kind = InputKind.Object, Children = [size, isSealed] };
         RouteShape[] shapes =
         [
             Shape("POST", "/boxes/{id}/ship", Id()), Shape("POST", "/boxes/{id}/items", Id()), Shape("POST", "/boxes", box),
@@ -87,8 +93,9 @@ public sealed class RouteSearchTests
         Exchange exchange = request.Path.Split('/')[1..] switch
         {
             ["boxes"] when !request.Text.Contains("Small", StringComparison.Ordinal) => Refuse(400, "Size must be one of: Small, Large."),
-            ["boxes"] => Write("INSERT INTO", "boxes", $"{++_lastKey}"),
+            ["boxes"] => CreateBox($"{++_lastKey}"),
             [_, var id, _] when !_rows.Contains($"boxes {id}") => Refuse(404, string.Empty, "boxes"),
+            [_, var id, "items"] when _rows.Contains($"seals {id}") => Refuse(409, string.Empty, "boxes"),
             [_, var id, "items"] => Write(_rows.Contains($"items {id}") ? "UPDATE" : "INSERT INTO", "items", id),
             [_, var id, "ship"] =>
                 _rows.Contains($"items {id}") ? Write("INSERT INTO", "trips", id) : Refuse(500, "empty", "boxes", "items"),
@@ -101,6 +108,12 @@ public sealed class RouteSearchTests
         {
             Calls = [.. tables.Select(static table => new ObservedCall($"SELECT FROM {table}", string.Empty))],
         };
+
+        Exchange CreateBox(string key)
+        {
+            _rows.AddRange(request.Text.Contains("true", StringComparison.Ordinal) ? [$"seals {key}"] : []);
+            return Write("INSERT INTO", "boxes", key);
+        }
 
         Exchange Write(string verb, string table, string key)
         {

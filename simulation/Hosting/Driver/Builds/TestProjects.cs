@@ -69,8 +69,8 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
     // Asking for its tests evaluates a project.
     private static bool IsApplication(TestProject project) => !project.HasTests() && project.IsApplication;
 
-    private BuiltTests[] BuildEach(string[] projects, Predicate<TestProject> isWanted, List<string> problems,
-        CancellationToken cancellation)
+    private BuiltTests[] BuildEach(
+        string[] projects, Predicate<TestProject> isWanted, List<string> problems, CancellationToken cancellation)
     {
         foreach (string file in projects.Where(file => !_visited.ContainsKey(file)))
         {

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -48,9 +49,9 @@ internal static class RecordedPlans
         {
             HostedService? tests = TestPlan.AssemblyOf(plan) is { } assembly ? TestPlan.ServiceOf(assembly) : null;
             ApplicationServices? application = plan.Http is { } suite ? new(FolderOf(plan), suite.UsesAllServices) : null;
-            return plan.System.Files is [] ? []
-                : [new HostedPlan { System =
-                    SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application) }];
+            HostedSystem Read() =>
+                SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application);
+            return plan.System.Files is [] ? [] : [new HostedPlan { System = Read() }];
         }
         catch (UsageException)
         {

@@ -38,8 +38,10 @@ internal sealed record HttpSuite
     public static bool IsGenerated(TestMethod test) => test.Class == GeneratedClass;
 
     public IEnumerable<TestMethod> Tests() =>
-        [.. Kept.Select(static path => new TestMethod(KeptClass, path)),
-            .. Generated.Select(static file => new TestMethod(GeneratedClass, file.Name))];
+    [
+        .. Kept.Select(static path => new TestMethod(KeptClass, path)),
+        .. Generated.Select(static file => new TestMethod(GeneratedClass, file.Name)),
+    ];
 
     /// <summary>Returns null for a file of the user.</summary>
     public GeneratedFile? FileOf(TestMethod test) => IsGenerated(test) ? Generated.First(file => file.Name == test.Method) : null;

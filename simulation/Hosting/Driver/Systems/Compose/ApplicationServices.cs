@@ -19,8 +19,8 @@ internal sealed record ApplicationServices(string Folder, bool UsesAll)
     private static readonly string[] OfContainer = ["ASPNET", "DOTNET_", "Kestrel", "OTEL_", "PATH", "HTTP_PORTS", "HTTPS_PORTS"];
 
     /// <summary>Returns the workload with the variables of its own service, and the names of the services that do not run.</summary>
-    public (HostedService Workload, ComposeNode[] Omitted) Divide(HostedService workload, ComposeNode[] services, ProgramReader programs,
-        ComposeInput input)
+    public (HostedService Workload, ComposeNode[] Omitted) Divide(
+        HostedService workload, ComposeNode[] services, ProgramReader programs, ComposeInput input)
     {
         ComposeNode? own = Array.Find(services, service => service["build"] is not null && IsOwn(TryRead(service, programs).Program));
         IEnumerable<KeyValuePair<string, string>> variables =

@@ -130,8 +130,8 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         if (!answer.Wait(TimeLimit))
         {
             run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
-            return new Exchange(request, RequestOutcome.Hung, new([], [])) { Route =
-                Route.OfHttp(request.Method, request.Path.Split('?')[0]) };
+            var unknown = Route.OfHttp(request.Method, request.Path.Split('?')[0]);
+            return new Exchange(request, RequestOutcome.Hung, new([], [])) { Route = unknown };
         }
 
         (int status, string[] headers, byte[] body) = answer.Result;

@@ -101,16 +101,16 @@ internal sealed class HttpEngine
     {
         HostedProcess process = _session.Process;
         string? profile = Environment.GetEnvironmentVariable(LaunchProfile.Variable);
-        foreach ((string name, string value) in Caller.Unsimulated(() =>
-            LaunchProfile.VariablesOf(LaunchProfile.PathIn(process.Command.WorkingFolder), profile).ToArray()))
+        KeyValuePair<string, string>[] variables =
+            Caller.Unsimulated(() => LaunchProfile.VariablesOf(LaunchProfile.PathIn(process.Command.WorkingFolder), profile).ToArray());
+        foreach ((string name, string value) in variables)
         {
             Environment.SetEnvironmentVariable(name, Environment.GetEnvironmentVariable(name) ?? value);
         }
 
         Assembly[] own = !IsSearch ? [] : Caller.Unsimulated(() => OwnAssemblies.Of(process.Command.Program).Select(Load).ToArray());
-        var create =
-            Caller.Unsimulated(() => Load(Runner[0]).GetType("SimGraph.WebRunner.EntryPoint", throwOnError: true)!.GetMethod("Create")!
-            .CreateDelegate<Func<ApplicationSetup, ApplicationControl>>());
+        var create = Caller.Unsimulated(() => Load(Runner[0]).GetType("SimGraph.WebRunner.EntryPoint", throwOnError: true)!
+            .GetMethod("Create")!.CreateDelegate<Func<ApplicationSetup, ApplicationControl>>());
         own = [application, .. own.Where(one => one != application)];
         return create((own, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text))));
 
@@ -154,8 +154,8 @@ internal sealed class HttpEngine
         var application = new HostedApplication(_run, control, _mail) { IsSearched = true };
         Caller.Unsimulated(() =>
         {
-            _search = new RouteSearch(JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!, _suite.Omitted,
-                new(application, _suite.Environment));
+            RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
+            _search = new RouteSearch(shapes, _suite.Omitted, new SequenceRunner(application, _suite.Environment));
             _search.Run(_suite.Kept.Except(_suite.Omitted));
             return _search;
         });
