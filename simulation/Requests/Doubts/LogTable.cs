@@ -113,10 +113,12 @@ internal sealed class LogTable : DoubtAboutChanges
     private static bool IsRead(string table, Expectation expected)
     {
         ObservedCall[] calls = [.. expected.Alone.Calls];
-        int handled = Array.FindLastIndex(calls, static call => call.Handler is not null) + 1;
-        bool endsWithLogging = handled > 0 && calls[handled..].All(call => call is { Owner: CallOwners.Request, Protocol.IsSql: true }
-            && TableNames.WrittenBy(call).All(name => TableNames.Matches(name, table)));
-        return (endsWithLogging ? calls[..handled] : calls).Any(call => !call.Writes && TableNames.IsRead(table, call));
+        string? handler = Array.FindLast(calls, MayHaveOtherEffect)?.Handler?.Method;
+        int end = handler is null ? calls.Length : Array.FindLastIndex(calls, call => call.Handler?.Method == handler) + 1;
+        return calls[..end].Any(call => !call.Writes && TableNames.IsRead(table, call));
+
+        bool MayHaveOtherEffect(ObservedCall call) => call is not { Owner: CallOwners.Request, Protocol.IsSql: true }
+            || TableNames.WrittenBy(call).Any(name => !TableNames.Matches(name, table));
     }
 
     // Beside its words, an entry of a log has numbers too, such as the ID of a user. A number is an amount if it has a fraction or a sign,

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using SimGraph;
 using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
@@ -17,18 +18,18 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
         ["http-client.env.json.user", "http-client.private.env.json", "http-client.env.json", EditorSettings];
 
     /// <summary>Returns null if there is no such file.</summary>
-    /// <exception cref="FormatException">The file is not text.</exception>
+    /// <exception cref="UsageException">The file is not text.</exception>
     public static string? ReadText(IWebApplication application, string path) =>
         application.ReadFile(path) is { } bytes ? TextFile.Join(TextFile.Lines(new MemoryStream(bytes))) : null;
 
-    /// <exception cref="FormatException">A file is malformed, or the variable is not supported.</exception>
+    /// <exception cref="UsageException">A file is malformed, or the variable is not supported.</exception>
     public string? Find(HttpFile file, string variable)
     {
         JsonElement?[] files = [.. Files.Select(name => EnvironmentsIn(file, name))];
         string[] names = [.. files.SelectMany(JsonValues.MembersOf).Select(static one => one.Name).Except([Shared])];
         if (chosen is not null && names is not [] && !names.Contains(chosen))
         {
-            throw new FormatException($"--http-env: there is no environment '{chosen}', but only {string.Join(", ", names)}");
+            throw new UsageException($"--http-env: there is no environment '{chosen}', but only {string.Join(", ", names)}");
         }
 
         string environment = chosen ?? names.OrderByDescending(IsForDevelopment).FirstOrDefault(Shared);
@@ -39,7 +40,7 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
         return values.FirstOrDefault(static value => value is not null) switch
         {
             { ValueKind: JsonValueKind.Object } =>
-                throw new FormatException($"'{variable}' comes from a store of secrets, which is not read. Use $processEnv instead"),
+                throw new UsageException($"'{variable}' comes from a store of secrets, which is not read. Use $processEnv instead"),
             { ValueKind: JsonValueKind.String } text => text.GetString(),
             var other => other?.GetRawText(),
         };
@@ -56,7 +57,7 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
     {
         null or [] => null,
         var text when name == EditorSettings => JsonValues.ChildOf(JsonValues.Parse(text), "rest-client.environmentVariables"),
-        var text => JsonValues.Parse(text) ?? throw new FormatException($"{name} is not valid JSON"),
+        var text => JsonValues.Parse(text) ?? throw new UsageException($"{name} is not valid JSON"),
     };
 
     private string? Nearest(HttpFile file, string name) => Enumerable.Range(0, FoldersAbove + 1)

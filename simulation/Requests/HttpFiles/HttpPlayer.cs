@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph;
 using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
@@ -44,7 +45,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         {
             return send();
         }
-        catch (FormatException problem)
+        catch (UsageException problem)
         {
             Problems.Add($"{place}: not sent: {problem.Message}");
             return [];
@@ -53,11 +54,11 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
 
     private List<Exchange> PlayFile(string path, string? text)
     {
-        text ??= HttpEnvironment.ReadText(application, path) ?? throw new FormatException($"there is no file {path}");
+        text ??= HttpEnvironment.ReadText(application, path) ?? throw new UsageException($"there is no file {path}");
         HttpFile file = HttpParser.Parse(path, text);
         if (_running.Contains(text) || (_entries += file.Entries.Count) > EntriesMax)
         {
-            throw new FormatException(_running.Contains(text) ? $"{path} runs itself" : $"there are more than {EntriesMax} requests");
+            throw new UsageException(_running.Contains(text) ? $"{path} runs itself" : $"there are more than {EntriesMax} requests");
         }
 
         Problems.AddRange(file.Problems.Select(problem => $"{path}:{problem.Line}: {problem.Text}"));
@@ -72,7 +73,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         if (entry.Method == HttpEntry.Run)
         {
             return entry.Target is ['#', ..]
-                ? throw new FormatException("only whole files can be run")
+                ? throw new UsageException("only whole files can be run")
                 : PlayFile(Locate(file, entry.Target), null);
         }
 
@@ -100,7 +101,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         if (entry.Headers.Append(entry.Target).Select(static text => InvalidBytes.ProblemOf(text)).OfType<string>()
             .FirstOrDefault() is { } problem)
         {
-            throw new FormatException(problem);
+            throw new UsageException(problem);
         }
 
         var request = new HttpMessage([.. entry.Headers.Select(HeaderOf)], [])
@@ -142,7 +143,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         }
 
         string path = Locate(file, _variables.Replace(name.Value));
-        byte[] content = application.ReadFile(path) ?? throw new FormatException($"there is no file {path}");
+        byte[] content = application.ReadFile(path) ?? throw new UsageException($"there is no file {path}");
         bool isTemplate = hasVariables.Success || Path.GetExtension(path) == ".json";
         return isTemplate ? InvalidBytes.Encode(_variables.Replace(HttpEnvironment.ReadText(application, path)!)) : content;
     }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
@@ -34,11 +35,11 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
         }
     }
 
-    /// <exception cref="FormatException">A variable has no value.</exception>
+    /// <exception cref="UsageException">A variable has no value.</exception>
     public string Replace(string text) => Replace(text, isUrl: false, depth: 0);
 
     /// <summary>Also escapes the values of earlier answers. The variable of the host needs no value, since no host is used.</summary>
-    /// <exception cref="FormatException">Another variable has no value.</exception>
+    /// <exception cref="UsageException">Another variable has no value.</exception>
     public string ReplaceInUrl(string url)
     {
         if (Reference.Match(url) is { Index: 0, Groups: [var whole, { Value: var name }] }
@@ -56,7 +57,7 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
         string name = match.Groups[1].Value.Trim();
         if (depth > DepthMax || ++_replaced.Count > ReplacementsMax || _replaced.Length > LengthMax)
         {
-            throw new FormatException($"the variable '{name}' refers to itself, or grows too large");
+            throw new UsageException($"the variable '{name}' refers to itself, or grows too large");
         }
 
         string value = name is ['%', .. var raw] ? Uri.EscapeDataString(Evaluate(raw, isUrl: false, depth)) : Evaluate(name, isUrl, depth);
@@ -78,10 +79,10 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
 
         if (name.Split('.', 2) is not [var request, var part] || !_exchanges.TryGetValue(request, out Exchange? earlier))
         {
-            throw new FormatException($"'{name}' is neither a variable nor a part of an earlier request");
+            throw new UsageException($"'{name}' is neither a variable nor a part of an earlier request");
         }
 
-        string value = earlier.Find(part) ?? throw new FormatException($"'{request}' got {earlier.Status}, and has no {part}");
+        string value = earlier.Find(part) ?? throw new UsageException($"'{request}' got {earlier.Status}, and has no {part}");
         bool isLink = value is ['/', ..] || value.Contains("://", StringComparison.Ordinal);
         return isUrl && !isLink ? Uri.EscapeDataString(value) : value;
     }

@@ -16,6 +16,6 @@ internal interface IWebApplication
 
     /// <summary>Returns null if there is no such file.</summary>
     /// <param name="path">The path from the folder of the project.</param>
-    /// <exception cref="FormatException">The file cannot be read, or is too large.</exception>
+    /// <exception cref="UsageException">The file cannot be read, or is too large.</exception>
     byte[]? ReadFile(string path);
 }

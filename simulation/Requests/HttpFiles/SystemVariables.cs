@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.IO.Hashing;
 using System.Text.RegularExpressions;
+using SimGraph;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
@@ -14,18 +15,21 @@ internal sealed partial class SystemVariables(IWebApplication application)
     [GeneratedRegex("""'[^']*'|"[^"]*"|[^\s(),]+""")]
     private static partial Regex Word { get; }
 
-    /// <exception cref="FormatException">The variable is not supported, or has no value.</exception>
+    /// <exception cref="UsageException">The variable is not supported, or has no value.</exception>
     public string Evaluate(string expression)
     {
         string[] words = [.. Word.Matches(expression).Select(static word => word.Value.Trim('"', '\''))];
+        string? value;
         try
         {
-            return Evaluate(words[0], words[1..]) ?? throw new FormatException($"{{{{{expression}}}}} is not supported, or has no value");
+            value = Evaluate(words[0], words[1..]);
         }
-        catch (Exception exception) when (exception is OverflowException or ArgumentOutOfRangeException)
+        catch (Exception exception) when (exception is OverflowException or ArgumentOutOfRangeException or FormatException)
         {
-            throw new FormatException($"{{{{{expression}}}}} is out of range");
+            throw new UsageException($"{{{{{expression}}}}} has an invalid argument: {exception.Message}");
         }
+
+        return value ?? throw new UsageException($"{{{{{expression}}}}} is not supported, or has no value");
     }
 
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
@@ -65,7 +69,7 @@ internal sealed partial class SystemVariables(IWebApplication application)
         [var count, "m"] => application.Now.AddMinutes(NumberOf(count)),
         [var count, "s"] => application.Now.AddSeconds(NumberOf(count)),
         [var count, "ms"] => application.Now.AddMilliseconds(NumberOf(count)),
-        _ => throw new FormatException($"'{string.Join(' ', offset)}' is no offset of a time, such as '7 d'"),
+        _ => throw new UsageException($"'{string.Join(' ', offset)}' is no offset of a time, such as '7 d'"),
     };
 
     private string Between(long min, long max) =>

@@ -22,6 +22,7 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
         guide.AssertShows("findings", await _tool.RunAsync(2, [.. guide.FirstCommand("test"), "--jobs", "1"]));
 
         guide.ApplyEdit("BakeryDb.cs");
+        guide.ApplyEdit("Program.cs");
         guide.AssertShows("fixed", await _tool.RunAsync(0, guide.FirstCommand("repro")));
     }
 

@@ -48,7 +48,7 @@ public sealed class DesignTests
     {
         var handler = new SourceFrame("Docs.Rename", "Docs.cs", 7);
         ObservedCall update = Call("UPDATE docs") with { Handler = handler };
-        ObservedCall read = Call("SELECT * FROM t") with { Handler = isReadByHandler ? handler : null };
+        ObservedCall read = Call("SELECT * FROM t") with { Handler = isReadByHandler ? handler : new("Log.Invoke", "Log.cs", 7) };
         var request = new JudgedRequest($"200 {Renamed} +t") { Calls = isReadLast ? [update, read] : [read, update] };
 
         Assert.Equal(verdict, request.VerdictOf(Trial($"200 {Renamed} +t +t")));

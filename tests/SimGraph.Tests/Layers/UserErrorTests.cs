@@ -30,7 +30,7 @@ public sealed class UserErrorTests
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
             "ContainerEngine", "ImageArchive", "MessageLink", "PlainScalar", "PlanText", "ProgrammingErrors", "ReproCommand", "RunArtifact",
-            "ZoomRun",
+            "SystemVariables", "ZoomRun",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))
             || body.Instructions.Any(static one => one.OpCode == OpCodes.Isinst && IsFormatException(one.Operand))));

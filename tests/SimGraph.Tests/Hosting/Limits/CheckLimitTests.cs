@@ -13,7 +13,7 @@ public sealed partial class CheckLimitTests
     [
         "Hosting/Driver/Systems/Sweeps", "Hosting/Driver/Tests", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races",
         "Hosting/Guest/Runtime/Rewriting", "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Tests/Hosts", "Hosting/Guest/Tests/Requests",
-        "Hosting/Guest/Tests/Rows", "Hosting/Guest/Tests/Suites", "Requests",
+        "Hosting/Guest/Tests/Applications", "Hosting/Guest/Tests/Rows", "Hosting/Guest/Tests/Suites", "Requests",
     ];
 
     private static IEnumerable<(string Name, CheckLimit Limit)> All =>

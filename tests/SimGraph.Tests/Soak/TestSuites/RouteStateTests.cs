@@ -37,8 +37,8 @@ public sealed class RouteStateTests
 
         string[] list = [.. lines.SkipWhile(static line => line != "No test reaches (128 routes):").Skip(1)];
         Assert.All(lines, static line => Assert.InRange(line.Length, 1, 120));
-        Assert.Equal(routes[..40], list[..^1].SelectMany(static line => line.Trim(' ', ',').Split(", ")));
-        Assert.Equal("    and 88 more, which --junit lists", list[^1]);
+        Assert.Equal(routes[..40], list[..^2].SelectMany(static line => line.Trim(' ', ',').Split(", ")));
+        Assert.Equal(["    and 88 more, which --junit lists", "  Add --generate to try them with generated requests."], list[^2..]);
     }
 
     [Theory]

@@ -1,3 +1,4 @@
+using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
@@ -77,13 +78,13 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
             return new FileInfo(Path.Combine(run.Session.Process.Command.WorkingFolder!, path)) switch
             {
                 { Exists: false } => null,
-                { Length: > FileMebibytesMax << 20 } => throw new FormatException($"{path} is larger than {FileMebibytesMax} MiB"),
+                { Length: > FileMebibytesMax << 20 } => throw new UsageException($"{path} is larger than {FileMebibytesMax} MiB"),
                 var file => file.Length == 0 ? [] : File.ReadAllBytes(file.FullName),
             };
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new FormatException($"{path} cannot be read: {exception.Message}", exception);
+            throw new UsageException($"{path} cannot be read: {exception.Message}", exception);
         }
     }
 
