@@ -42,16 +42,24 @@ internal sealed class RouteSearch
     /// <param name="files">The paths of the user's files, which serve as beginnings.</param>
     public void Run(IEnumerable<string> files)
     {
-        foreach (RequestStep file in files.Select(static path => new RequestStep(path, Route: null)))
+        Attempt[] kept =
+        [
+            .. from file in files.Select(static path => new RequestStep(path, Route: null))
+               from exchange in _runner.Run(file)
+               where exchange.IsSuccess
+               select new Attempt(file, exchange),
+        ];
+        _reachedByFiles.UnionWith(kept.Select(static attempt => attempt.Exchange.Route));
+        ReachRoutes();
+
+        // A file cannot be repeated for the second user, so only the routes that need it begin with it.
+        if (kept is not [])
         {
-            foreach (Exchange exchange in _runner.Run(file).Where(static one => one.IsSuccess))
-            {
-                _catalog.Add(new Attempt(file, exchange));
-                _reachedByFiles.Add(exchange.Route);
-            }
+            Array.ForEach(kept, _catalog.Add);
+            _spent.Clear();
+            ReachRoutes();
         }
 
-        ReachRoutes();
         _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
         ReachRoutes();
         SearchedRoute[] writers = Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [] });

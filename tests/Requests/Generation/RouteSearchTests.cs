@@ -61,6 +61,16 @@ public sealed class RouteSearchTests
     }
 
     [Fact]
+    public void A_kept_file_does_not_change_the_sequence_of_a_route_that_is_reached_without_it()
+    {
+        const string Text = "# @name b\nPOST /boxes\n\nSmall\n###\nPOST /boxes/{{b.row.boxes.id}}/items";
+        _application.Files["own.http"] = Encoding.UTF8.GetBytes(Text);
+        static string ShippingIn(GeneratedRequests result) => result.Files.Single(static one => one.Name == "post-boxes-id-ship").Text;
+
+        Assert.Equal(ShippingIn(Search()), ShippingIn(Search("own.http")));
+    }
+
+    [Fact]
     public void A_second_search_writes_the_same_files() => Assert.Equal(Search().Files, Search().Files);
 
     [Theory]
