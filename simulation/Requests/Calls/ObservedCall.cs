@@ -52,6 +52,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The frame of <see cref="Stack"/> that the web framework has called for the route; null outside a route.</summary>
     public SourceFrame? Handler { get; init; }
 
+    /// <summary>Whether a middleware class makes the call in its own file. ASP.NET Core prescribes the name of its method.</summary>
+    internal bool IsOfMiddleware => Handler?.Method.Split('.') is [.., "Invoke" or "InvokeAsync"] && Source?.File == Handler.File;
+
     /// <summary>The user's outermost method, such as the loop of a background service.</summary>
     public string? Worker { get; init; }
 

@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A table may be just a log. For example, each sign-in inserts a row into a table of attempts, and a retry inserts a second one. A log
-/// accompanies the real effect, only grows, has no amounts, and is not used: no query of the request reads it, and no row refers to it.
+/// accompanies the real effect, only grows, has no amounts, and is not used: the handler does not read it, and no row refers to it.
 /// </summary>
 internal sealed class LogTable : DoubtAboutChanges
 {
@@ -105,17 +105,21 @@ internal sealed class LogTable : DoubtAboutChanges
         HashSet<string?> keys = [.. expected.Alone.Rows.Where(row => row.Table == table).Select(static row => row.Key)];
         bool isReferenced = expected.Once.Where(part => part.Subject != table).Parts.SelectMany(static part => part.Cells)
             .Any(cell => cell is { IsKey: false, Mask: not Mask.None } && keys.Contains(cell.New));
-        bool isReturned = keys.Where(expected.Answers.Issues).Any(key => expected.Alone.Rows.Count(row => row.Key == key) == 1);
+
+        // In empty tables, all new rows get the key 1. POST /orders then returns that of the order.
+        bool isNamedByRoute = expected.Plan.Route.Pattern?.Split('/') is [.., var noun] && TableNames.Matches(noun, table);
+        bool isReturned = isNamedByRoute
+            ? keys.Any(expected.Answers.Contains)
+            : keys.Where(expected.Answers.Issues).Any(key => expected.Alone.Rows.Count(row => row.Key == key) == 1);
         return !isReferenced && !isReturned && !changes.Has(row => HasAmount(row, expected));
     }
 
-    // After the handler, a middleware may read its log in order to skip a repeated entry. That has no influence on anything else.
+    // A middleware may read its log in order to skip a repeated entry. After all other effects, that has no influence on them.
     private static bool IsRead(string table, Expectation expected)
     {
-        ObservedCall[] calls = [.. expected.Alone.Calls];
-        string? handler = Array.FindLast(calls, MayHaveOtherEffect)?.Handler?.Method;
-        int end = handler is null ? calls.Length : Array.FindLastIndex(calls, call => call.Handler?.Method == handler) + 1;
-        return calls[..end].Any(call => !call.Writes && TableNames.IsRead(table, call));
+        IEnumerable<ObservedCall> beforeLogging = expected.Alone.Calls.Reverse()
+            .SkipWhile(call => call.IsOfMiddleware && !MayHaveOtherEffect(call));
+        return beforeLogging.Any(call => !call.Writes && TableNames.IsRead(table, call));
 
         bool MayHaveOtherEffect(ObservedCall call) => call is not { Owner: CallOwners.Request, Protocol.IsSql: true }
             || TableNames.WrittenBy(call).Any(name => !TableNames.Matches(name, table));

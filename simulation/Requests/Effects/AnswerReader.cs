@@ -54,6 +54,9 @@ internal sealed class AnswerReader
 
     public bool LacksData(AnswerContent answer) => Array.TrueForAll(_usual, usual => Except(usual, Read(answer)) is not []);
 
+    /// <summary>Whether an answer without a fault has this value.</summary>
+    public bool Contains(string? value) => Array.Exists(_usual[0], cell => cell.New == value);
+
     /// <summary>Whether an answer without a fault has this new value.</summary>
     public bool Issues(string? value) => Array.Exists(_usual[0], cell => IsIssued(cell) && cell.New == value);
 

@@ -22,7 +22,7 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
 
     public bool IsOfSecondUser { get; init; }
 
-    /// <summary>Tells the steps of one route apart, from 0 to 4.</summary>
+    /// <summary>Gives the steps of a route different values: 0 to 2 are its successes, 3 an alternative, and 4 a repetition.</summary>
     public int Variant { get; init; }
 
     /// <summary>Its name in a file.</summary>
@@ -48,6 +48,9 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
 
     /// <summary>Returns a second step of this kind, such as the one that opens a second account.</summary>
     public RequestStep Again() => Route is null ? this : this with { Name = $"{Name}_again", Variant = 4 };
+
+    /// <summary>Renames a changed step, so that a sequence can have it beside the original.</summary>
+    public RequestStep AsAlternative(int number) => this with { Name = $"{Name}_other{number}", Variant = Math.Max(Variant, 3) };
 
     /// <summary>Returns the step with which the other user competes for the same rows, for example buys the same product.</summary>
     /// <param name="ownsSources">Whether the rows to which it refers are the rival's own too, as a cart is. Only theirs are shared.</param>

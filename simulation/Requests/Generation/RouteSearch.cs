@@ -60,6 +60,7 @@ internal sealed class RouteSearch
             ReachRoutes();
         }
 
+        // Invented users, and then the rows of further branches, each give the remaining routes another chance.
         _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
         ReachRoutes();
         SearchedRoute[] writers = Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [] });
@@ -198,17 +199,14 @@ internal sealed class RouteSearch
         Attempt shortest = success;
         foreach (RequestStep precondition in success.Step.Preconditions)
         {
-            KeepIfReaching(shortest.Step with { Preconditions = [.. shortest.Step.Preconditions.Except([precondition])] });
+            RequestStep shorter = shortest.Step with { Preconditions = [.. shortest.Step.Preconditions.Except([precondition])] };
+            shortest = Try(shorter) is { Reaches: true } attempt ? attempt : shortest;
         }
 
-        if (shortest.Step.HasLogin && !route.Shape.NeedsLogin)
-        {
-            KeepIfReaching(shortest.Step.With([route.Login, route.Grant], InputValue.Omitted));
-        }
-
-        return shortest;
-
-        void KeepIfReaching(RequestStep step) => shortest = Try(step) is { Reaches: true } attempt ? attempt : shortest;
+        // A route that admits guests may treat a member differently.
+        bool mayAdmitGuest = shortest.Step.HasLogin && !route.Shape.NeedsLogin;
+        Attempt? asGuest = mayAdmitGuest ? Try(shortest.Step.With([route.Login, route.Grant], InputValue.Omitted)) : null;
+        return asGuest is { Reaches: true } && asGuest.Statements.SequenceEqual(shortest.Statements) ? asGuest : shortest;
     }
 
     private void FindBranches(SearchedRoute route)

@@ -133,7 +133,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     // The row that a request names may be of the wrong kind, for example because it was created with "archived": true.
     private IEnumerable<RequestStep> WithOtherSources(RequestStep step) =>
         from source in step.Sources()
-        from other in WithOtherChoices(source).Select((one, index) => one with { Name = $"{one.Name}_other{index + 1}", Variant = 3 })
+        from other in WithOtherChoices(source).Select(static (one, index) => one.AsAlternative(index + 1))
         select step.WithSource(source, other);
 
     private IEnumerable<RequestStep> WithOtherChoices(RequestStep step) =>

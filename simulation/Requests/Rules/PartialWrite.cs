@@ -58,9 +58,10 @@ internal sealed class PartialWrite : RequestRule
         return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Regular) { Site = SiteOf(evidence, fault) };
     }
 
-    // Many routes may end with the same separate step, such as an entry in an audit log. That is one finding.
+    // Many routes may end with the same separate step, such as an entry in an audit log. That is one finding. The line of a write says
+    // less than that of a query, because all writes may go through one SaveChanges.
     private string? SiteOf(Evidence evidence, FaultEvidence fault) =>
-        fault.Missing.Parts.ToArray() is [{ IsInsertion: true } row] && evidence.FaultedCall is { Source: { } source } call
+        fault.Missing.Parts.ToArray() is [{ IsInsertion: true } row] && evidence.FaultedCall is { Writes: false, Source: { } source } call
             ? $"{Name} {row.Subject} {call.Name} {source.File}:{source.Line}"
             : null;
 

@@ -48,10 +48,21 @@ public sealed class DesignTests
     {
         var handler = new SourceFrame("Docs.Rename", "Docs.cs", 7);
         ObservedCall update = Call("UPDATE docs") with { Handler = handler };
-        ObservedCall read = Call("SELECT * FROM t") with { Handler = isReadByHandler ? handler : new("Log.Invoke", "Log.cs", 7) };
+        SourceFrame reader = isReadByHandler ? new("Docs.Helper", "Docs.cs", 9) : new("Log.Invoke", "Log.cs", 7);
+        ObservedCall read = Call("SELECT * FROM t") with { Handler = reader, Stack = [reader] };
         var request = new JudgedRequest($"200 {Renamed} +t") { Calls = isReadLast ? [update, read] : [read, update] };
 
         Assert.Equal(verdict, request.VerdictOf(Trial($"200 {Renamed} +t +t")));
+    }
+
+    [Theory]
+    [InlineData("POST /t", true)]
+    [InlineData("POST /docs", false)]
+    public void Of_two_new_rows_with_the_returned_key_the_one_that_the_route_names_is_no_log(string route, bool isError)
+    {
+        const string Once = "200 ~{'id':1} +docs#1:sum=9.90 +t#1";
+
+        Assert.Equal(isError, new JudgedRequest(Once) { Route = route }.Judge.Judge(Trial($"{Once} +t#2"))!.IsError);
     }
 
     [Theory]

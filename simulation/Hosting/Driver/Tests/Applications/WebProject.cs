@@ -92,13 +92,14 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         {
             foreach (string[] files in Compose is [] ? Systems() : [Compose])
             {
+                bool isFoundAutomatically = files.Length > Compose.Length;
                 try
                 {
                     TestAssembly assembly = open(files, new ApplicationServices(_files.Folder, suite.UsesAllServices));
                     opened.Add(assembly);
                     started.Add((assembly, run(assembly.With(_files.WithSchema(suite, assembly.Plan.System)))));
                 }
-                catch (UsageException problem) when (started is not [] || files.Length > Compose.Length)
+                catch (UsageException problem) when (started is not [] || isFoundAutomatically)
                 {
                     progress($"That attempt is given up: {problem.Message}");
                 }
