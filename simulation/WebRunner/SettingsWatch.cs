@@ -13,7 +13,7 @@ internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigur
     private readonly ConcurrentDictionary<string, string?> _given = new(StringComparer.OrdinalIgnoreCase);
     private int _reads;
 
-    // The keys of the host begin with a small letter, and have no sections.
+    // The keys of the host begin with a lowercase letter, and have no sections.
     [GeneratedRegex("^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
         + "|AllowedHosts|ReadOnlyDataProtection|[a-z][^:]*$)")]
     private static partial Regex OfFramework { get; }

@@ -49,7 +49,7 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The innermost frame in another file, which tells the callers of a shared method apart.</summary>
     public SourceFrame? OuterSource => Stack.FirstOrDefault(frame => frame.File is not null && frame.File != Source!.File);
 
-    /// <summary>The frame of <see cref="Stack"/> that the web framework has called for the route; null outside a route.</summary>
+    /// <summary>The frame of <see cref="Stack"/> that the web framework has called, possibly a middleware; null outside a route.</summary>
     public SourceFrame? Handler { get; init; }
 
     /// <summary>Whether a middleware class makes the call in its own file. ASP.NET Core prescribes the name of its method.</summary>

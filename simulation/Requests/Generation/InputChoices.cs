@@ -33,7 +33,8 @@ internal sealed class InputChoices(StepCatalog catalog)
 
         // An entity that serves as a request has a member for the key that the database assigns.
         bool isOwnKey = isKey && InputNames.SubjectOf(input.Name) is [] && shape.Method == "POST" && !shape.Template.EndsWith('}');
-        bool isLeftOut = input.IsUnusual || isOwnKey || (input.IsOptional && refers && !isGood);
+        bool isUnresolvedReference = refers && !isGood;
+        bool isLeftOut = input.IsUnusual || isOwnKey || (input.IsOptional && isUnresolvedReference);
         int beforeOmission = input.IsOptional ? 1 : 4;
         return [.. all.Take(isLeftOut ? 0 : beforeOmission).Append(InputValue.Omitted).Union(all)];
     }

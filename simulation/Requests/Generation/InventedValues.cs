@@ -112,7 +112,7 @@ internal static partial class InventedValues
         bool repeatsNewPassword =
             InputNames.Has(input.Name, "confirm|repeat") && step.Route!.Inputs.Any(static one => InputNames.Has(one.Name, "new pass"));
 
-        // A user who is logged in has the own address already, and now names someone else.
+        // A logged-in user's address is already taken, so this request needs a different one.
         bool namesOther = step.HasLogin && InputNames.Has(input.Name, "mail|user ?name");
         IEnumerable<string> suggested = Suggested.Matches(refusal).Select(static word => word.Value)
             .Where(word => InputNames.Similarity(word, input.Name) < InputNames.SameEnding);

@@ -57,7 +57,7 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
         }
     }
 
-    /// <summary>Returns the last segment of a path that is no parameter.</summary>
+    /// <summary>Returns the last segment of a path that is not a parameter.</summary>
     public static string NounOf(string? path) => $"{path}".Split('/').LastOrDefault(static part => part is [not '{', ..], string.Empty);
 
     private static IEnumerable<KnownValue> InAnswer(Attempt attempt)

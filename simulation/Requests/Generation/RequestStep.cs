@@ -37,13 +37,13 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
     public RequestStep With(IEnumerable<RouteInput> inputs, InputValue value) =>
         inputs.Aggregate(this, (step, one) => step.With(one, value));
 
-    /// <summary>Returns the step that takes those values from the replacement that this one takes from the source.</summary>
+    /// <summary>Redirects all references to one source step to its replacement.</summary>
     public RequestStep WithSource(RequestStep source, RequestStep replacement) => Route!.Inputs.Where(input => this[input].Source == source)
         .Aggregate(this, (step, input) => step.With(input, this[input] with { Source = replacement }));
 
     public RequestStep After(params IEnumerable<RequestStep> steps) => this with { Preconditions = [.. Preconditions, .. steps] };
 
-    /// <summary>Returns the same step for the other user, who creates rows of their own for it.</summary>
+    /// <summary>Returns the same step for the other user, with separate rows.</summary>
     public RequestStep ForOtherUser() => Route is null ? this : this with { IsOfSecondUser = !IsOfSecondUser };
 
     /// <summary>Returns a second step of this kind, such as the one that opens a second account.</summary>

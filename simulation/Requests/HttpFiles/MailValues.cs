@@ -9,7 +9,7 @@ internal static partial class MailValues
     [GeneratedRegex("""[?&](\w+)=([^&"'\s<]+)""")]
     private static partial Regex Parameter { get; }
 
-    // A long random word, or a few digits that are no color and no year.
+    // A long random word, or a few digits that are neither a color nor a year.
     [GeneratedRegex(@"(?<![\w+/=.-])[\w+/=-]{24,}|(?<=/)[\w=-]{24,}|(?<!#)\b\d{5,8}\b")]
     private static partial Regex Code { get; }
 

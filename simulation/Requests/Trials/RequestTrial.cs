@@ -113,7 +113,10 @@ internal sealed record RequestTrial
     public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };
 
     /// <summary>Whether it may follow from the result of another trial, so that a new screening may not list it.</summary>
-    public bool IsDerived => SecondSwitch is not null || Hold == LongHold.Lease || (IsOrder && (IsOfPartner || !HasTwoLocalRequests));
+    public bool IsDerived => SecondSwitch is not null || Hold == LongHold.Lease || IsDerivedOrder;
+
+    // Only the orders that hold the test's request for a second request on the same host are always listed in advance.
+    private bool IsDerivedOrder => IsOrder && (IsOfPartner || !HasTwoLocalRequests);
 
     /// <summary>Whether a later request of the test is sent first.</summary>
     public bool IsSwap => this is { Kind: UndisturbedTrial, IsOfPartner: true };

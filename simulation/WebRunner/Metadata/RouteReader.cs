@@ -15,7 +15,7 @@ using SimGraph.TestRunner.Web;
 
 namespace SimGraph.WebRunner.Metadata;
 
-/// <summary>Describes the endpoints of controllers and minimal APIs: where their parameters come from, and who may call them.</summary>
+/// <summary>Reads the parameter sources and authorization requirements of controller and minimal API endpoints.</summary>
 internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
 {
     private readonly NamedConstants _constants = new(own);

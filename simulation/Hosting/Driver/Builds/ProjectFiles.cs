@@ -34,7 +34,7 @@ internal sealed partial class ProjectFiles(string folder, string assembly)
             .SelectMany(static below => Below(below.FullName)))
         .Order(StringComparer.Ordinal);
 
-    /// <summary>Returns the suite with the way in which its tables are created today.</summary>
+    /// <summary>Updates the suite's schema setup from the current project files.</summary>
     public HttpSuite WithSchema(HttpSuite suite, HostedSystem system)
     {
         // An assembly has the names of the methods that it calls in UTF-8, and its strings in UTF-16.

@@ -6,7 +6,7 @@ namespace Market;
 /// <summary>Routes that are wrong only with another actor or in another order.</summary>
 public static class Orders
 {
-    // Each copy stands back if it sees the other, so that neither wins. That takes two switches.
+    // Each copy backs off if it sees the other, so that neither wins. That takes two switches.
     public static void Bid(string table, bool isSound)
     {
         var key = Guid.NewGuid();
