@@ -25,7 +25,7 @@ internal sealed class Evidence
         Answer = expected.Answers.KindOf(trial.First.Status, trial.First.Answer);
 
         // These trials change the data on purpose, and have rules of their own.
-        bool hasOtherData = trial.Trial is { ChecksCache: true } or { Kind: UndisturbedTrial };
+        bool hasOtherData = trial.Trial is { EndsWithRead: true } or { Kind: UndisturbedTrial };
         if (hasOtherData || !expected.CanCompare(trial) || trial.Outcomes().Any(static outcome => outcome.IsFatal))
         {
             return;

@@ -28,7 +28,7 @@ internal sealed partial class RequestStory
         _trial = result.Trial;
 
         // Without a fault, the two requests in sequence are the story.
-        bool isSequence = _trial is { Kind: UndisturbedTrial, ChecksCache: false };
+        bool isSequence = _trial is { Kind: UndisturbedTrial, EndsWithRead: false };
         IReadOnlyList<ObservedCall> all = isSequence ? [.. result.Outcomes().SelectMany(static one => one.Calls)] : result.First.Calls;
         bool showsWorkers = isSequence
             || _trial is { IsBackground: true, Call: not [] } or { Hold: LongHold.Period } or { Kind: DelayTrial, UsesReplica: true };
@@ -203,6 +203,6 @@ internal sealed partial class RequestStory
         CallOwners.Background => "background",
         _ when _trial.HasWriter => call.Owner == CallOwners.Other ? "writer" : "reader",
         CallOwners.Other => "second",
-        _ => _trial is { Kind: OverlapTrial } or { IsSwap: true } or { PartnerReads: true } ? "first" : "api",
+        _ => _trial is { Kind: OverlapTrial } or { IsSwap: true } or { FurtherRequest: FurtherRequest.PartnerReads } ? "first" : "api",
     };
 }

@@ -72,7 +72,7 @@ internal static class CallOrders
         // A switch before the first call gives a sequence. It is needed if the actor has already cleared a cache in memory, and
         // if there is no other way to let the second actor begin.
         int index = first.LastSwitch(count, second.All);
-        if (index > 0 || (index == 0 && (order.ChecksCache || !EitherBegins(order))))
+        if (index > 0 || (index == 0 && (order.EndsWithRead || !EitherBegins(order))))
         {
             (string call, int occurrence) = first.PositionOf(index);
             yield return order with { Call = call, Occurrence = occurrence };

@@ -15,19 +15,21 @@ internal static class TrialList
     // Below this timeout, a long hold is hardly longer than the usual one.
     private const int ShortestTimeoutSeconds = 3;
 
-    /// <summary>Lists the trials that start no host. A fault in background work may end a worker, so those come last.</summary>
+    /// <summary>Lists the trials that need no <see cref="RequestTrial.IdleRestart"/> before them.</summary>
     public static List<RequestTrial> WithOneHost(TrialSelection selection)
     {
         IEnumerable<RequestTrial> withPartnerFirst =
-            from order in selection.Plan.References.Where(Expectation.IsPartnerFirst).DistinctBy(static one => one.Trial.Partner)
-            where selection.Plan.RoleOf(order.Trial.Partner) != PartnerRole.FreshCopy && !selection.Usual.LacksGuard
-            from trial in CallOrders.WithPartnerFirst(new(new OverlapTrial()) { Partner = order.Trial.Partner }, order.First, order.Second!)
+            from pair in selection.OverlappingPairs
+            where pair.PartnerFirst is not null
+            let order = pair.PartnerFirst!.Value
+            from trial in CallOrders.WithPartnerFirst(pair.AsActorsOf(new(new OverlapTrial())), order.Partner, order.Request)
             select trial;
         IEnumerable<RequestTrial> all = TrialKinds.All.Where(static kind => !kind.ReplacesHost).SelectMany(kind => kind.Select(selection))
             .Concat(withPartnerFirst).Concat(WorkerTrials.Select(selection));
         if (!selection.Plan.IsStart)
         {
-            return [.. InState(all, selection).OrderBy(static trial => trial.IsShared)];
+            // A fault in background work may end a worker, so those come last.
+            return [.. InState(all, selection).OrderBy(static trial => (trial.IsShared, !ShowsPlainCause(trial)))];
         }
 
         // Each distinct write has its turn before a read or a later round of a loop.
@@ -75,34 +77,6 @@ internal static class TrialList
             .Where(static trial => !trial.IsBackground),
     ];
 
-    /// <summary>Lists the trials of a cached query with a partner that changes its rows.</summary>
-    /// <param name="read">The execution of the query that has filled the cache.</param>
-    /// <param name="load">Its call whose result is cached.</param>
-    /// <param name="write">An execution of the partner.</param>
-    /// <param name="partner">The index of that partner.</param>
-    public static List<RequestTrial> OfCache(RequestOutcome read, ObservedCall load, RequestOutcome write, int partner)
-    {
-        var sequence = new RequestTrial(new UndisturbedTrial());
-        bool isSharedByHosts = read.Calls.Any(static call => call.Protocol.Role == ServerRole.Cache);
-        RequestTrial[] trials =
-        [
-            sequence,
-            .. isSharedByHosts ? [] : new[] { sequence with { UsesReplica = true } },
-            .. CallOrders.WithPartnerFirst(new(new OverlapTrial()) { ChecksCache = true }, write, read),
-
-            // The answer is held, because a query may store it without another call.
-            .. new TrialSelection(read).AtCalls(new OverlapTrial(), load.Equals).Select(static one => one with { Part = CallPart.Answer }),
-
-            // An exception after the commit skips the invalidation, or the invalidation itself fails.
-            .. FailuresOfWriter(MachineFaultKind.AnswerLost, inDatabase: true).TakeLast(1),
-            .. FailuresOfWriter(MachineFaultKind.RequestLost, inDatabase: false).Take(1),
-        ];
-        return [.. trials.Select(trial => trial with { Partner = partner, ChecksCache = true })];
-
-        List<RequestTrial> FailuresOfWriter(MachineFaultKind fault, bool inDatabase) => new TrialSelection(write)
-            .At(CallOwners.Other, new RequestTrial(fault).Kind, call => call.Writes && call.Protocol.IsSql == inDatabase);
-    }
-
     /// <summary>Lists the trials that only the result of another one can suggest.</summary>
     /// <param name="result">That result.</param>
     /// <param name="known">All trials so far.</param>
@@ -130,6 +104,11 @@ internal static class TrialList
         static CheckLimit LimitOf(RequestTrial order) =>
             order.UsesReplica || order.IsOfTwoStarts ? CheckLimits.OrdersOfHosts : CheckLimits.Orders;
     }
+
+    // The first trial that shows a cause becomes its finding. A wrong sequence or a wrong order within the writer is easier to repair
+    // than a race, and would also show in the other trials.
+    private static bool ShowsPlainCause(RequestTrial trial) =>
+        trial is { Kind: UndisturbedTrial } or { Kind: OverlapTrial, HasWriter: true, IsOfPartner: true };
 
     // Near a boundary, a failed call does what it does anywhere. After a lifetime, the request makes calls that have had no fault yet.
     private static IEnumerable<RequestTrial> InState(IEnumerable<RequestTrial> trials, TrialSelection selection) =>

@@ -43,11 +43,11 @@ internal static class TrialScope
     private static string? OrderOf(RequestTrial trial, RequestPlan plan) => trial switch
     {
         { IsSwap: true } => $"{TrialText.PartnerOf(trial, plan)} first",
-        { PartnerReads: true } => "another reader after the cache is filled",
+        { FurtherRequest: FurtherRequest.PartnerReads } => "another reader after the cache is filled",
         { Hold: LongHold.Period } => "a call held for a round of the workers",
         { Hold: LongHold.Lease } => "a call held almost until its timeout",
         { Kind: RepetitionTrial } => "a repetition after a lost answer",
-        { Kind: OverlapTrial, ChecksCache: true } => "a write during the read, and reads during the write",
+        { Kind: OverlapTrial, HasWriter: true } => "a write during the read, and reads during the write",
         _ => trial.IsOrder ? TriedScope.AllOrders.Text : null,
     };
 }

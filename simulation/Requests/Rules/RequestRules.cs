@@ -10,7 +10,7 @@ internal static class RequestRules
 {
     private static readonly RequestRule OfReplicas = new SingleInstance();
     private static readonly RequestRule OfCaches = new StaleRead(), OfCacheKeys = new IncompleteCacheKey();
-    private static readonly RequestRule OfFurtherRequests = new WorkerEnds();
+    private static readonly RequestRule OfWorkers = new WorkerEnds();
 
     private static readonly RequestRule[] OfUndisturbed = [new SkippedRows(), new ExpiredToken(), new TimeDependence(), new EarlyRequest()];
 
@@ -49,7 +49,7 @@ internal static class RequestRules
     ];
 
     public static IReadOnlyList<RequestRule> All { get; } =
-        [.. OfOneHost, .. OfUndisturbed, OfReplicas, OfCaches, OfCacheKeys, OfFurtherRequests];
+        [.. OfOneHost, .. OfUndisturbed, OfReplicas, OfCaches, OfCacheKeys, OfWorkers];
 
     /// <summary>The doubts of all rules, sorted by name.</summary>
     public static IReadOnlyList<Doubt> Doubts { get; } =
@@ -65,16 +65,17 @@ internal static class RequestRules
     /// <summary>Judges a trial as if one host had served all of its requests.</summary>
     public static Ruling? CheckAsOneHost(Evidence evidence)
     {
-        // The second request of such a trial changes the data on purpose, so only the answers can be judged.
-        if (evidence.Trial.Trial.ChecksCache)
+        // A further request is judged in place of its trial. Other trials show what the same actors do to the rows.
+        RequestRule? ofFurtherRequest = evidence.Trial.Trial.FurtherRequest switch
         {
-            return Apply(evidence.Trial.Trial.PartnerReads ? OfCacheKeys : OfCaches, evidence);
-        }
-
-        // The same trial without further requests is judged by all other rules.
-        if (evidence.Trial.Trial.FurtherRequest != FurtherRequest.None)
+            FurtherRequest.None => null,
+            FurtherRequest.RequestReads => OfCaches,
+            FurtherRequest.PartnerReads => OfCacheKeys,
+            _ => OfWorkers,
+        };
+        if (ofFurtherRequest is not null)
         {
-            return Apply(OfFurtherRequests, evidence);
+            return Apply(ofFurtherRequest, evidence);
         }
 
         // EF Core's InMemory provider keeps a part of a save that meets a conflict, which no real database does.

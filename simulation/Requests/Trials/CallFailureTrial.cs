@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Requests.Trials;
@@ -24,8 +25,29 @@ internal sealed class CallFailureTrial(CallFault fault) : TrialKind
         }
 
         // A worker repeats its calls in every round, so the first of each suffices.
-        return selection.AtCalls(this).Concat(selection.AtBackgroundCalls(this).Where(static trial => trial.Occurrence == 0));
+        return selection.AtCalls(this).Concat(selection.AtBackgroundCalls(this).Where(static trial => trial.Occurrence == 0))
+            .Concat(selection.Pairs.SelectMany(pair => AtCallsOfPartner(pair).Select(pair.AsActorsOf)));
     }
 
     public override string Condition(ObservedCall? call, string? partner) => fault.Condition(call?.Protocol);
+
+    // The search of the partner's own route fails each of its calls, and judges the rows. A further request can show more only if the
+    // partner has committed, and then misses its next step, such as the invalidation of a cache.
+    private IEnumerable<RequestTrial> AtCallsOfPartner(ActorPair pair)
+    {
+        if (pair is not { FurtherRequest: not FurtherRequest.None, PartnerFirst.Partner: var partner })
+        {
+            return [];
+        }
+
+        return fault.Kind switch
+        {
+            MachineFaultKind.AnswerLost => AtWrites(inDatabase: true).TakeLast(1),
+            MachineFaultKind.RequestLost => AtWrites(inDatabase: false).Take(1),
+            _ => [],
+        };
+
+        List<RequestTrial> AtWrites(bool inDatabase) =>
+            new TrialSelection(partner).At(CallOwners.Other, this, call => call.Writes && call.Protocol.IsSql == inDatabase);
+    }
 }

@@ -1,13 +1,19 @@
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>How one more request follows a trial, in order to show that the application still does its work.</summary>
+/// <summary>The request without faults that follows a trial. It shows what the trial has left in memory or in a cache.</summary>
 internal enum FurtherRequest
 {
     None,
 
-    /// <summary>It finds the rows as the trial has left them. So a job that a worker repeats forever still blocks its queue.</summary>
+    /// <summary>A copy that must do the usual work, with the rows of the trial. A job that fails forever still blocks its queue.</summary>
     InSequence,
 
-    /// <summary>The rows are restored first, because a second copy would be refused, or would have nothing to do.</summary>
+    /// <summary>The same with restored rows, because a second copy would be refused, or would have nothing to do.</summary>
     AfterRestore,
+
+    /// <summary>The request again, which must answer as a host with empty caches does.</summary>
+    RequestReads,
+
+    /// <summary>The same for the partner.</summary>
+    PartnerReads,
 }

@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>
 /// A second request runs between two calls of the first. For example, both read 100 free seats before either writes 99. The second
-/// request is a copy, or a request of another route that changes the same rows.
+/// request is a copy, or a request of another route that changes the rows which the first one uses.
 /// </summary>
 internal sealed class OverlapTrial : HeldCallTrial
 {
@@ -14,26 +14,8 @@ internal sealed class OverlapTrial : HeldCallTrial
 
     public override bool IsSharedByRoutes => false;
 
-    // The code between two calls may use shared memory, which no call shows. So the request is held at each call, even if that has
-    // nothing in common with those of the second request. All further orders are derived from these.
-    public override IEnumerable<RequestTrial> Select(TrialSelection selection)
-    {
-        // Without its unique indexes and transactions, a fake database would show conflicts that the real one prevents.
-        if (selection.Usual.LacksGuard)
-        {
-            return [];
-        }
-
-        List<RequestTrial> atCalls = selection.AtCalls(this, selection.IsAwaited);
-
-        // A single statement can read and write too, so the second request also runs between its execution and its commit.
-        atCalls.AddRange(selection.AtCalls(this, call => call.HasImplicitCommit && selection.IsAwaited(call))
-            .Select(static trial => trial with { Part = CallPart.Commit }));
-        return
-            from partner in selection.SecondRequests
-            from trial in atCalls
-            select trial with { Partner = partner };
-    }
+    public override IEnumerable<RequestTrial> Select(TrialSelection selection) =>
+        selection.OverlappingPairs.SelectMany(pair => FirstSwitches(selection, pair).Select(pair.AsActorsOf));
 
     public override void Disturb(IHeldCall held)
     {
@@ -62,5 +44,28 @@ internal sealed class OverlapTrial : HeldCallTrial
             { Part: CallPart.Answer } => $"the answer is delayed, and {second} begins",
             _ => $"a call of {held} is delayed, and {second} begins",
         };
+    }
+
+    // The code between two calls may use shared memory, which no call shows. So the request is held at each call, even if that has
+    // nothing in common with those of the second request. All further orders are derived from these.
+    private IEnumerable<RequestTrial> FirstSwitches(TrialSelection selection, ActorPair pair)
+    {
+        // A kept load can become stale only between its query and the call that stores it.
+        IEnumerable<ObservedCall> exposed = pair.KeptLoad is { } load
+            ? selection.Usual.Calls.Where(call => call.Step > load.Step && call.Protocol.Role == ServerRole.Cache)
+            : selection.Usual.Calls;
+        ObservedCall[] calls = [.. exposed.Where(selection.IsAwaited)];
+        return
+        [
+            // Storing it in memory needs no call.
+            .. At(CallPart.Answer, call => call == pair.KeptLoad),
+            .. At(CallPart.Request, call => calls.Contains(call)),
+
+            // A single statement can read and write too, so the second request also runs between its execution and its commit.
+            .. At(CallPart.Commit, call => call.HasImplicitCommit && calls.Contains(call)),
+        ];
+
+        IEnumerable<RequestTrial> At(CallPart part, Predicate<ObservedCall> matches) =>
+            selection.AtCalls(this, matches).Select(trial => trial with { Part = part });
     }
 }

@@ -12,7 +12,8 @@ namespace SimGraph.Hosting.Requests.Trials;
 //   order    who begins (IsOfPartner), the call at which it is held (Call), for how long (Hold), and the SecondSwitch
 //   fault    the Kind says what happens at that call: a failure, the end of the host, or just the turn of the second actor
 //
-// For example, a stale cache entry needs no class of its own: it is an overlap in which the partner is held, with ChecksCache.
+// A FurtherRequest may follow any such trial, and is then judged in its place. For example, a stale cache entry is an overlap with a
+// partner that writes, after which the request reads again.
 /// <summary>One execution of a request.</summary>
 [JsonConverter(typeof(RequestTrialJson))]
 internal sealed record RequestTrial
@@ -74,16 +75,11 @@ internal sealed record RequestTrial
     /// <summary>Whether a second host receives the second request. Without such a request, it starts while the call is held.</summary>
     public bool UsesReplica { get; init; }
 
-    /// <summary>Whether the request is sent again afterwards, with and without its cache.</summary>
-    public bool ChecksCache { get; init; }
+    /// <summary>Whether the answer of its further request is judged, and not the work of that request.</summary>
+    public bool EndsWithRead => FurtherRequest is FurtherRequest.RequestReads or FurtherRequest.PartnerReads;
 
-    /// <summary>
-    /// Whether the partner is a second reader of the cache. <see cref="ChecksCache"/> then repeats the partner instead of the request.
-    /// </summary>
-    public bool PartnerReads { get; init; }
-
-    /// <summary>Whether its actors are a reader of a cache and a writer of its rows.</summary>
-    public bool HasWriter => ChecksCache && !PartnerReads;
+    /// <summary>Whether its actors are a reader and a writer of the same rows.</summary>
+    public bool HasWriter => FurtherRequest == FurtherRequest.RequestReads;
 
     /// <summary>Which of the <see cref="CallOwners"/> makes the call.</summary>
     public int Owner => IsBackground ? CallOwners.Background : IsOfPartner ? CallOwners.Other : CallOwners.Request;
@@ -92,7 +88,7 @@ internal sealed record RequestTrial
     public int SecondOwner => Kind is DelayTrial ? CallOwners.Background : IsOfPartner ? CallOwners.Request : CallOwners.Other;
 
     /// <summary>Whether exactly two actors take turns between their calls, and nothing else happens.</summary>
-    public bool IsOrder => this is { Part: CallPart.Request, FurtherRequest: FurtherRequest.None } && Kind switch
+    public bool IsOrder => Part == CallPart.Request && (FurtherRequest == FurtherRequest.None || EndsWithRead) && Kind switch
     {
         OverlapTrial => Hold == LongHold.None,
         DelayTrial when UsesReplica => Hold == LongHold.None,
@@ -107,7 +103,7 @@ internal sealed record RequestTrial
     public bool IsOfTwoStarts => State?.Kind == StateKind.BeforeStart;
 
     /// <summary>Whether it may start a host. That is expensive, and not every test's factory allows it.</summary>
-    public bool StartsHost => Kind.ReplacesHost || UsesReplica || ChecksCache;
+    public bool StartsHost => Kind.ReplacesHost || UsesReplica || EndsWithRead;
 
     /// <summary>Whether it only reaches its state, and sends the request there.</summary>
     public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };

@@ -13,11 +13,12 @@ internal sealed record TrialSelection(RequestOutcome Usual)
     /// <summary>Receives the gap if a limit leaves trials out.</summary>
     public Action<CoverageGap> Report { get; init; } = static _ => { };
 
-    /// <summary>The <see cref="RequestPlan.Partners"/> that change the same rows, as indexes.</summary>
-    public IReadOnlyList<int> Partners { get; init; } = [];
+    /// <summary>The pairs of the request with those <see cref="RequestPlan.Partners"/> that can disturb it.</summary>
+    public IReadOnlyList<ActorPair> Pairs { get; init; } = [];
 
-    /// <summary>The second requests of overlaps, where null is a copy. Two copies without an effect cannot disturb each other.</summary>
-    public IEnumerable<int?> SecondRequests => Usual.HasEffect ? [null, .. Partners] : [.. Partners];
+    /// <summary>The pairs whose calls take turns, including that with a copy. Copies without an effect cannot disturb each other.</summary>
+    public IEnumerable<ActorPair> OverlappingPairs =>
+        Pairs.Prepend(new ActorPair(Partner: null) { Overlaps = Usual.HasEffect }).Where(pair => pair.Overlaps && CanBeJudged(pair));
 
     /// <summary>The results of the trials with one host. They are known only when those with a new host are selected.</summary>
     public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
@@ -93,4 +94,7 @@ internal sealed record TrialSelection(RequestOutcome Usual)
 
     /// <summary>Whether the request waits for this call before it answers.</summary>
     public bool IsAwaited(ObservedCall call) => !LaterWork.IsLater(call, Usual);
+
+    // Without its unique indexes and transactions, a fake database would show conflicts of rows that the real one prevents.
+    private bool CanBeJudged(ActorPair pair) => !Usual.LacksGuard || pair.FurtherRequest != FurtherRequest.None;
 }

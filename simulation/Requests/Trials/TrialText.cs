@@ -12,7 +12,7 @@ internal static class TrialText
     /// <summary>Returns its column in the table of routes and faults.</summary>
     public static string TitleOf(RequestTrial trial) => trial switch
     {
-        { ChecksCache: true } => "cached read",
+        { EndsWithRead: true } => "cached read",
         { UsesReplica: true } => Replica,
         { IsSwap: true } => "swap",
         { IsProbe: true } => "other state",
@@ -27,8 +27,8 @@ internal static class TrialText
         {
             { IsProbe: true } or { State.Kind: StateKind.BeforeStart } => ConditionOf(trial.State!),
             { IsSwap: true } => $"it arrives before {partner}",
-            { PartnerReads: true } => $"{partner} follows it",
-            { ChecksCache: true, UsesReplica: true } => $"{plain} on a second replica",
+            { FurtherRequest: FurtherRequest.PartnerReads } => $"{partner} follows it",
+            { EndsWithRead: true, UsesReplica: true } => $"{plain} on a second replica",
             { UsesReplica: true } => "a second replica runs",
             { IsOfPartner: true, Kind: CallFailureTrial } => $"a call of {partner} fails",
             { IsBackground: true, Kind: OverlapTrial } => $"{partner ?? "a second copy"} arrives during that work",
@@ -46,7 +46,8 @@ internal static class TrialText
     public static string? PartnerOf(RequestTrial trial, RequestPlan plan) => plan.Partners.ElementAtOrDefault(trial.Partner ?? -1) switch
     {
         null => null,
-        { Role: PartnerRole.FreshCopy } => trial.PartnerReads ? "a copy with another parameter" : "a copy that has another key",
+        { Role: PartnerRole.FreshCopy } =>
+            trial.FurtherRequest == FurtherRequest.PartnerReads ? "a copy with another parameter" : "a copy that has another key",
         { Role: PartnerRole.OtherUser } => "another user's request",
         var partner => partner.Route == plan.Route ? "another request of this route" : partner.Route.ToString(),
     };
@@ -59,7 +60,7 @@ internal static class TrialText
             return "the worker";
         }
 
-        if (trial.ChecksCache)
+        if (trial.EndsWithRead)
         {
             return owner == CallOwners.Request ? "the reader" : "the writer";
         }

@@ -130,7 +130,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
 
     private IEnumerable<SequenceStep> StepsOfNext(RequestOutcome next)
     {
-        var lane = new Lane(finding.Trial.ChecksCache ? "next request" : "retry", LaneRole.Host);
+        var lane = new Lane(finding.Trial.EndsWithRead ? "next request" : "retry", LaneRole.Host);
         ObservedCall[] calls = [.. next.Calls.Where(static call => call.Owner != CallOwners.Background)];
         var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];

@@ -137,7 +137,7 @@ internal sealed record JudgedRequest(string Once)
         Overlap(both) with { Trial = new(new OverlapTrial()) { UsesReplica = true } };
 
     public static TrialResult ReadAfterWrite(string first, string next) =>
-        Trial(first, next) with { Trial = new(new UndisturbedTrial()) { Partner = 0, ChecksCache = true } };
+        Trial(first, next) with { Trial = new(new UndisturbedTrial()) { Partner = 0, FurtherRequest = FurtherRequest.RequestReads } };
 
     /// <summary>Returns "sound", the rule of an error, or that of a warning with its doubts, such as <c>write-skew? toggle</c>.</summary>
     public string VerdictOf(TrialResult trial, string? testFailure = null) => Judge.Judge(trial, testFailure) switch

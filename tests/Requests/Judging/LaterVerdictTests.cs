@@ -95,7 +95,7 @@ public sealed class LaterVerdictTests
     {
         TrialResult read = Then(Trial("200 ~10", $"200 ~{next}"), $"200 ~{later}") with
         {
-            Trial = new(new UndisturbedTrial()) { Partner = 0, ChecksCache = true },
+            Trial = new(new UndisturbedTrial()) { Partner = 0, FurtherRequest = FurtherRequest.RequestReads },
             Controls = [new(ControlKind.NewCaches, Trial("200 ~12.0").First)],
         };
 

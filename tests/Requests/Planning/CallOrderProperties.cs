@@ -72,7 +72,7 @@ public sealed class CallOrderProperties
         ModelRequests usual = new ModelRequests(request, partner).Run(partnerBegins: false, CallsMax, CallsMax);
         ModelRequests opposite = new ModelRequests(request, partner).Run(partnerBegins: true, CallsMax, CallsMax);
         var reference = new TrialResult(new(Reference.PartnerFirst) { Partner = 0 }, opposite.Outcome) { Second = opposite.Outcome };
-        var selection = new TrialSelection(usual.Outcome) { Partners = [0], Plan = new() { References = [reference] } };
+        var selection = new TrialSelection(usual.Outcome) { Pairs = [new(0) { PartnerFirst = (reference.First, reference.Second!) }] };
         IEnumerable<RequestTrial> listed = TrialList.WithOneHost(selection).Where(static trial => trial.Partner is not null);
         return [usual.Result, opposite.Result, .. Derive(listed, () => new(request, partner))];
     }

@@ -170,7 +170,7 @@ public sealed class RuleTests
         RequestOutcome fresh = Trial("200 ~bob").First;
         return trial with
         {
-            Trial = trial.Trial with { PartnerReads = true },
+            Trial = trial.Trial with { FurtherRequest = FurtherRequest.PartnerReads },
             Controls =
             [
                 new(ControlKind.NewHost, fresh with { Calls = [Call(query, owner: CallOwners.Other)] }),

@@ -28,7 +28,7 @@ public sealed class TrialListTests
                 "Overlap UPDATE", "Overlap UPDATE with 2", "AnswerLost UPDATE", "Cancellation UPDATE", "Delay UPDATE",
                 "AnswerLost SELECT in background",
             ],
-            TrialList.WithOneHost(new(usual) { Partners = [2] }).Select(Describe));
+            TrialList.WithOneHost(new(usual) { Pairs = [new(2)] }).Select(Describe));
     }
 
     [Fact]
@@ -75,8 +75,9 @@ public sealed class TrialListTests
         };
         var selection = new TrialSelection(usual) { Plan = new() { Route = Route.Parse("PUT /jobs") } };
         var partner = new RequestOutcome(200) { Calls = [write with { Owner = CallOwners.Other }, post with { Owner = CallOwners.Other }] };
-        IEnumerable<RequestTrial> trials = TrialList.WithOneHost(selection).Concat(TrialList.WithNewHosts(selection))
-            .Concat(TrialList.OfCache(usual, write, partner, partner: 0));
+        var pair = new ActorPair(0) { FurtherRequest = FurtherRequest.RequestReads, KeptLoad = write, PartnerFirst = (partner, usual) };
+        IEnumerable<RequestTrial> trials =
+            [.. TrialList.WithOneHost(selection with { Pairs = [pair] }), .. TrialList.WithNewHosts(selection)];
         TrialKind[] tried = [.. trials.Select(static trial => trial.Kind).Distinct()];
         string guide = File.ReadAllText(RepositoryFiles.Find("docs", "guide", "integration-tests.md"));
 
@@ -86,6 +87,38 @@ public sealed class TrialListTests
             TrialKinds.All.Except(tried).Select(static kind => kind.Name));
         Assert.All(trials.Select(TrialText.TitleOf), title => Assert.True(
             guide.Contains($"\n| {title} |", StringComparison.Ordinal), $"Add '{title}' to the table of faults in the guide."));
+    }
+
+    [Fact]
+    public void A_reader_and_a_writer_get_their_sequence_their_orders_and_the_faults_after_the_commit()
+    {
+        MachineFaultKind[] faults = [MachineFaultKind.Hold, MachineFaultKind.AnswerLost, MachineFaultKind.RequestLost];
+        CallProtocol sql = CallProtocol.Sqlite, cache = new("Redis", ServerRole.Cache);
+        RequestOutcome read = Of(CallOwners.Request, ("GET price", cache), ("SELECT * FROM prices", sql), ("SET price", cache));
+        RequestOutcome write = Of(CallOwners.Other, ("UPDATE prices", sql), ("DEL price", cache));
+        var pair =
+            new ActorPair(0) { FurtherRequest = FurtherRequest.RequestReads, KeptLoad = read.Calls[1], PartnerFirst = (write, read) };
+
+        RequestTrial[] trials = [.. TrialList.WithOneHost(new(read) { Pairs = [pair] }).Where(pair.AreActorsOf)];
+
+        Assert.Equal(
+            [
+                "Undisturbed with 0", "Overlap DEL price of 0", "Overlap SELECT * FROM prices with 0", "Overlap SET price with 0",
+                "RequestLost DEL price of 0", "AnswerLost UPDATE prices of 0",
+            ],
+            trials.Select(Describe));
+        Assert.Equal(trials, JsonSerializer.Deserialize<RequestTrial[]>(JsonSerializer.Serialize(trials)));
+
+        RequestOutcome Of(int owner, params (string Text, CallProtocol Protocol)[] calls) => new(200)
+        {
+            Calls =
+            [
+                .. calls.Select((call, step) => new ObservedCall(call.Text, call.Text)
+                {
+                    Owner = owner, Protocol = call.Protocol, Step = step, Faults = faults, Writes = owner == CallOwners.Other,
+                }),
+            ],
+        };
     }
 
     [Fact]

@@ -47,7 +47,7 @@ internal sealed record FindingContext
         return new FindingContext
         {
             Routes = partner is null || partner.Route == plan.Route ? [plan.Route] : [plan.Route, partner.Route],
-            IsOverlap = trial is { Kind: OverlapTrial, ChecksCache: false },
+            IsOverlap = trial is { Kind: OverlapTrial, EndsWithRead: false },
             IsSimultaneous = run.IsSimultaneous,
             NeedsOtherTests =
                 run.Tests.Count > 1 || partner is { Origin.Tests: not [_] } or { Origin: null, Role: not PartnerRole.FreshCopy },

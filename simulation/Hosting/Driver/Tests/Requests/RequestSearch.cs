@@ -164,7 +164,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
     private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
-        .Any(static trial => trial is { Kind: OverlapTrial, Partner: null } or { ChecksCache: true });
+        .Any(static trial => trial is { Kind: OverlapTrial, Partner: null } or { EndsWithRead: true });
 
     private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
         [.. report.Trials.Select(static one => one.Trial).Concat(report.Remaining).Where(static one => one.IsShared)];

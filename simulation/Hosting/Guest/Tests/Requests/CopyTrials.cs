@@ -39,11 +39,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         }
 
         run.Trials.Add(Execute(trial));
-        if (trial.FurtherRequest != FurtherRequest.None)
-        {
-            run.Trials[^1] = new FurtherRequests(run, copies).Complete(run.Trials[^1]);
-        }
-        else if (run.Plan.Waits)
+        if (run.Plan.Waits && trial.FurtherRequest == FurtherRequest.None)
         {
             new Convergence(run, copies).Await();
         }
@@ -53,7 +49,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     public TrialResult Execute(RequestTrial trial)
     {
-        CacheCheck? cache = trial.ChecksCache ? new CacheCheck(run, copies, trial) : null;
+        var controls = new ControlHosts(run, copies);
         Prepare(trial);
         ArmedFault? fault = run.Arm(trial);
         TrialResult result = trial switch
@@ -63,9 +59,9 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             _ => ExecuteWith(fault, trial),
         };
         copies.Hosts.RemovePeers();
-        if (cache is not null)
+        if (trial is { FurtherRequest: not FurtherRequest.None, Kind: not Reference })
         {
-            return cache.Complete(result);
+            return new FurtherRequests(run, copies).Complete(result, controls);
         }
 
         if (copies.Hosts.HasFailed)
@@ -84,7 +80,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         if (trial is { UsesReplica: true, Kind: not DelayTrial })
         {
             // No control has shown that a new host keeps the database.
-            run.FrozenGaps ??= trial.ChecksCache ? [.. run.Rows.Gaps, .. run.Calls.Gaps] : null;
+            run.FrozenGaps ??= trial.EndsWithRead ? [.. run.Rows.Gaps, .. run.Calls.Gaps] : null;
             copies.Hosts.AddReplica();
         }
         else

@@ -75,7 +75,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
         RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(run.Plan.Partners[index], owner)) : null;
-        if (trial.PartnerReads && message is { Role: PartnerRole.OtherUser })
+        if (trial.FurtherRequest == FurtherRequest.PartnerReads && message is { Role: PartnerRole.OtherUser })
         {
             // Only the user differs, so that no parameter can explain another answer.
             message = message with { Url = Original!.Url };

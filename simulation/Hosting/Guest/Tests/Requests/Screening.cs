@@ -15,6 +15,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 {
     private readonly FurtherRequests _further = new(run, copies);
     private readonly RestoredTrials _restored = new(run, trials, copies);
+    private List<ActorPair> _pairs = [];
     private StateChoice? _states;
 
     private enum Stage
@@ -31,21 +32,21 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
     public void Execute()
     {
-        var references = new ReferenceRuns(run, _restored, copies);
+        var references = new ReferenceRuns(run, _restored);
         if ((run.Obstacle = references.AddOwn()) is not null)
         {
             return;
         }
 
-        List<int> partners = references.AddPartners();
-        List<RequestTrial> swaps = references.AddSuccessors();
-        var selection = new TrialSelection(WithoutSetUp(run.References[0].First))
+        RequestOutcome usual = WithoutSetUp(run.References[0].First);
+        _pairs = new PartnerSearch(run, _restored, copies, usual).FindPairs();
+        var selection = new TrialSelection(usual)
         {
             Plan = run.Plan with { References = [.. run.References] },
-            Partners = partners,
+            Pairs = _pairs,
             Report = run.Gaps.Add,
         };
-        Plan(() => [.. swaps, .. run.Plan.Derived.Where(static trial => !trial.UsesReplica), .. TrialList.WithOneHost(selection)]);
+        Plan(() => [.. run.Plan.Derived.Where(static trial => !trial.UsesReplica), .. TrialList.WithOneHost(selection)]);
         if (Caller.Unsimulated(() => TrialList.WithNewHosts(selection)) is not [])
         {
             run.Remaining.Add(RequestTrial.IdleRestart);
@@ -58,10 +59,6 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
         if (!run.Plan.OmitsTrials)
         {
-            var cached = new CachedLoads(run, _restored, copies, selection.Usual);
-            cached.FindTrials();
-            Plan(() => cached.Restorable);
-            LeaveToOwnRuns(() => cached.NeedOwnRuns);
             TryRemaining(selection);
         }
     }
@@ -82,13 +79,21 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
     {
         foreach (RequestTrial trial in NewAmong(list))
         {
-            run.Remaining.Insert(run.Remaining.FindLastIndex(earlier => StageOf(earlier) <= StageOf(trial)) + 1, trial);
+            if (NeedsOwnRun(trial))
+            {
+                // The search gives a run to each trial that is reported as not injected.
+                run.Trials.Add(new TrialResult(trial, run.References[0].First));
+            }
+            else
+            {
+                run.Remaining.Insert(run.Remaining.FindLastIndex(earlier => StageOf(earlier) <= StageOf(trial)) + 1, trial);
+            }
         }
     }
 
-    /// <summary>Reports trials as not injected, so that each gets a run of its own.</summary>
-    private void LeaveToOwnRuns(Func<IEnumerable<RequestTrial>> list) =>
-        run.Trials.AddRange(NewAmong(list).Select(trial => new TrialResult(trial, run.References[0].First)));
+    // Neither the date nor the memory of the host can be restored.
+    private bool NeedsOwnRun(RequestTrial trial) => trial.State?.Kind is StateKind.ClocksForward or StateKind.ClocksBack
+        || _pairs.Exists(pair => pair.NeedsOwnRuns && pair.AreActorsOf(trial));
 
     private void TryRemaining(TrialSelection selection)
     {
@@ -137,7 +142,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             return;
         }
 
-        int? fresh = selection.Partners.Cast<int?>().FirstOrDefault(index => run.Plan.RoleOf(index) == PartnerRole.FreshCopy);
+        int? fresh = _pairs.Find(pair => pair.Overlaps && run.Plan.RoleOf(pair.Partner) == PartnerRole.FreshCopy)?.Partner;
         StateChoice states = _states = Caller.Unsimulated(() =>
             new StateChoice(new(selection.Plan, partner: null), fresh is null ? null : new(selection.Plan, fresh), run.Gaps.Add));
         int processor = run.Session.Process.Processor;
@@ -145,7 +150,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             .Concat(states.AfterLifetimes(_restored.Lifetimes, CoreLibrary.DurationsOfTimers(processor))).Select(states.ProbeOf));
         if (usesLocalTime && !run.Plan.OmitsTrials)
         {
-            LeaveToOwnRuns(() => states.AcrossClockChanges(run.Settling).Select(states.ProbeOf));
+            Plan(() => states.AcrossClockChanges(run.Settling).Select(states.ProbeOf));
         }
     }
 

@@ -164,16 +164,8 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         }
 
         bool asksNewHost = Statuses.IsServerError(later.Status) && run.Plan.Trial is not null;
-        return new TrialResult(trial, later).With(ControlKind.NewHost, asksNewHost ? SendToNewHost(later) : null);
-    }
-
-    private RequestOutcome? SendToNewHost(RequestOutcome before)
-    {
-        var hosts = new ControlHosts(run, copies);
-        hosts.Start();
-        bool hasSameRows = hosts.AreValid && BackgroundWork.HaveSameChanges(before, before with { Rows = run.Rows.Changes() });
-        RequestOutcome? fresh = hasSameRows ? hosts.Send(trial) : null;
-        return hosts.AreValid ? fresh : null;
+        RequestOutcome? fresh = asksNewHost ? new ControlHosts(run, copies).SendToNewHost(trial, later) : null;
+        return new TrialResult(trial, later).With(ControlKind.NewHost, fresh);
     }
 
     // The two copies are as far apart as those of a reference.

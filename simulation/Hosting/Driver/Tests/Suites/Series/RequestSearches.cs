@@ -55,7 +55,7 @@ internal sealed class RequestSearches
         // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
         foreach (TrialRun run in Logs.SelectMany(static log => log.Confirmed))
         {
-            if (run.Plan.Trial is { Kind: OverlapTrial, ChecksCache: false, Partner: { } partner })
+            if (run.Plan.Trial is { Kind: OverlapTrial, EndsWithRead: false, Partner: { } partner })
             {
                 _schedule.Add(run.Plan.Partners[partner].Route);
             }

@@ -1,0 +1,33 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
+
+namespace SimGraph.Hosting.Requests.Trials;
+
+// Screening finds out how a second request meets the first: in rows, in a key that one creates, or in a load that the first keeps. It
+// only describes that here. Each kind of trial then adds its orders or faults to every pair.
+/// <summary>The request and a second request, as the two actors of trials.</summary>
+/// <param name="Partner">See <see cref="RequestTrial.Partner"/>.</param>
+internal sealed record ActorPair(int? Partner)
+{
+    /// <summary>The request that follows both, if only its answer can show that they have disturbed each other.</summary>
+    public FurtherRequest FurtherRequest { get; init; }
+
+    /// <summary>Whether their calls take turns. Otherwise they only run in sequence.</summary>
+    public bool Overlaps { get; init; } = true;
+
+    /// <summary>Whether the test sends the partner later, so that a sequence which begins with it is a trial.</summary>
+    public bool IsSwapped { get; init; }
+
+    /// <summary>The calls of both if the partner begins; null if it makes no difference which of them does.</summary>
+    public (RequestOutcome Partner, RequestOutcome Request)? PartnerFirst { get; init; }
+
+    /// <summary>The query whose result the request keeps, and whose rows the partner changes.</summary>
+    public ObservedCall? KeptLoad { get; init; }
+
+    /// <summary>Whether they meet in memory that screening cannot restore, so that each trial needs a run of its own.</summary>
+    public bool NeedsOwnRuns { get; init; }
+
+    public RequestTrial AsActorsOf(RequestTrial trial) => trial with { Partner = Partner, FurtherRequest = FurtherRequest };
+
+    public bool AreActorsOf(RequestTrial trial) => (trial.Partner, trial.FurtherRequest) == (Partner, FurtherRequest);
+}
