@@ -20,7 +20,7 @@ internal sealed class StaleRead : RequestRule
     public override string Predicate => "keeps a stale answer";
 
     public override string Repair =>
-        "Invalidate the entry after every write, and discard a load that began before that, for example by a version.";
+        "Invalidate the entry after every write. Discard a load that began before that: check a version and store in one atomic step.";
 
     public override bool IsOfDesign => true;
 

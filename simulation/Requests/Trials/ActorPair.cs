@@ -4,7 +4,7 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Trials;
 
 // Screening finds out how a second request meets the first: in rows, in a key that one creates, or in a load that the first keeps. It
-// only describes that here. Each kind of trial then adds its orders or faults to every pair.
+// only describes that here. UndisturbedTrial, OverlapTrial and CallFailureTrial then select the trials of each pair.
 /// <summary>The request and a second request, as the two actors of trials.</summary>
 /// <param name="Partner">See <see cref="RequestTrial.Partner"/>.</param>
 internal sealed record ActorPair(int? Partner)
@@ -18,7 +18,7 @@ internal sealed record ActorPair(int? Partner)
     /// <summary>Whether the test sends the partner later, so that a sequence which begins with it is a trial.</summary>
     public bool IsSwapped { get; init; }
 
-    /// <summary>The calls of both if the partner begins; null if it makes no difference which of them does.</summary>
+    /// <summary>An execution of each, from which the orders that begin with the partner are derived; null if those add nothing.</summary>
     public (RequestOutcome Partner, RequestOutcome Request)? PartnerFirst { get; init; }
 
     /// <summary>The query whose result the request keeps, and whose rows the partner changes.</summary>

@@ -43,7 +43,7 @@ internal sealed class CallFailureTrial(CallFault fault) : TrialKind
         return fault.Kind switch
         {
             MachineFaultKind.AnswerLost => AtWrites(inDatabase: true).TakeLast(1),
-            MachineFaultKind.RequestLost => AtWrites(inDatabase: false).Take(1),
+            MachineFaultKind.RequestLost => AtWrites(inDatabase: false),
             _ => [],
         };
 

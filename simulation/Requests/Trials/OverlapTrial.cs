@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
@@ -50,11 +51,13 @@ internal sealed class OverlapTrial : HeldCallTrial
     // nothing in common with those of the second request. All further orders are derived from these.
     private IEnumerable<RequestTrial> FirstSwitches(TrialSelection selection, ActorPair pair)
     {
-        // A kept load can become stale only between its query and the call that stores it.
-        IEnumerable<ObservedCall> exposed = pair.KeptLoad is { } load
-            ? selection.Usual.Calls.Where(call => call.Step > load.Step && call.Protocol.Role == ServerRole.Cache)
-            : selection.Usual.Calls;
-        ObservedCall[] calls = [.. exposed.Where(selection.IsAwaited)];
+        // A kept load can become stale only after its query.
+        ObservedCall[] calls =
+            [.. selection.Usual.CallsOf(CallOwners.Request).Where(call => selection.IsAwaited(call) && FollowsLoad(call))];
+
+        // A host shares its connection to a cache, so only a partner on another host can get between two of its commands.
+        ObservedCall[] laterCommands =
+            pair.KeptLoad is null ? [] : [.. calls.Where(static call => call.Protocol.Role == ServerRole.Cache).Skip(1)];
         return
         [
             // Storing it in memory needs no call.
@@ -63,7 +66,10 @@ internal sealed class OverlapTrial : HeldCallTrial
 
             // A single statement can read and write too, so the second request also runs between its execution and its commit.
             .. At(CallPart.Commit, call => call.HasImplicitCommit && calls.Contains(call)),
+            .. At(CallPart.Request, call => laterCommands.Contains(call)).Select(static trial => trial with { UsesReplica = true }),
         ];
+
+        bool FollowsLoad(ObservedCall call) => pair.KeptLoad is not { } load || call.Step > load.Step;
 
         IEnumerable<RequestTrial> At(CallPart part, Predicate<ObservedCall> matches) =>
             selection.AtCalls(this, matches).Select(trial => trial with { Part = part });

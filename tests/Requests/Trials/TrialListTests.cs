@@ -94,7 +94,8 @@ public sealed class TrialListTests
     {
         MachineFaultKind[] faults = [MachineFaultKind.Hold, MachineFaultKind.AnswerLost, MachineFaultKind.RequestLost];
         CallProtocol sql = CallProtocol.Sqlite, cache = new("Redis", ServerRole.Cache);
-        RequestOutcome read = Of(CallOwners.Request, ("GET price", cache), ("SELECT * FROM prices", sql), ("SET price", cache));
+        RequestOutcome read =
+            Of(CallOwners.Request, ("GET price", cache), ("SELECT * FROM prices", sql), ("GET version", cache), ("SET price", cache));
         RequestOutcome write = Of(CallOwners.Other, ("UPDATE prices", sql), ("DEL price", cache));
         var pair =
             new ActorPair(0) { FurtherRequest = FurtherRequest.RequestReads, KeptLoad = read.Calls[1], PartnerFirst = (write, read) };
@@ -103,7 +104,8 @@ public sealed class TrialListTests
 
         Assert.Equal(
             [
-                "Undisturbed with 0", "Overlap DEL price of 0", "Overlap SELECT * FROM prices with 0", "Overlap SET price with 0",
+                "Undisturbed with 0", "Overlap DEL price of 0", "Overlap SELECT * FROM prices with 0", "Overlap GET version with 0",
+                "Overlap SET price with 0", "Overlap SET price with 0 on a replica",
                 "RequestLost DEL price of 0", "AnswerLost UPDATE prices of 0",
             ],
             trials.Select(Describe));

@@ -42,7 +42,7 @@ internal sealed class PartnerSearch(RequestRun run, RestoredTrials trials, Reque
         pairs.AddRange(AmongCandidates(PairByKey));
         pairs.AddRange(AmongCandidates(PairAsReader));
 
-        // The writers come last, because a cache in memory keeps their data after the rows have been restored.
+        // The readers come first, because a cache in memory keeps a writer's data after the rows have been restored.
         ActorPair[] writers =
             [.. AmongCandidates(PairAsWriter).Where((_, index) => CheckLimits.CachePartners.Allows(index + 1, run.Gaps.Add))];
         run.HostGap = IsCachedQuery && writers is [] ? RequestGaps.CacheNotChecked : run.HostGap;
