@@ -11,7 +11,8 @@ const string Help = """
 
     Usage: dotnet run install.cs [-- OPTIONS]
 
-      --no-precompile  Do not compile simgraph to native code on Linux. Packing is faster, and simgraph starts more slowly.
+      --precompile     Also compile simgraph to native code on Linux. This takes longer; demo, run and soak then start faster.
+      --no-precompile  Do not. This is the default, except with --pack.
       --pack DIR       Only write the packages to DIR, and install nothing.
       --uninstall      Remove the tools, the template, the packages and their NuGet source.
       --help           Show this text.
@@ -50,9 +51,11 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
         return;
     }
 
-    bool precompile = !arguments.Contains("--no-precompile");
+    // A newcomer begins with `simgraph test`, which gains nothing from it. Packages for a feed are built once for many users.
+    string? choice = arguments.LastOrDefault(argument => argument is "--precompile" or "--no-precompile");
+    bool precompile = choice is null ? arguments.Contains("--pack") : choice == "--precompile";
     var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, stop);
-    switch (arguments.Where(argument => argument != "--no-precompile").ToArray())
+    switch (arguments.Where(argument => argument != choice).ToArray())
     {
         case []:
             await new Installation(stop).InstallAsync(packer);
@@ -61,7 +64,7 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
             Packages packages = await packer.PackAsync(Directory.CreateDirectory(folder).FullName);
             Console.WriteLine($"The packages of version {packages.Version} are in {Path.GetFullPath(folder)}.");
             break;
-        case ["--uninstall"] when precompile:
+        case ["--uninstall"] when choice is null:
             await new Installation(stop).UninstallAsync();
             break;
         default:
