@@ -25,6 +25,9 @@ internal sealed class SharedKernel(World world, Action healed)
 
     public SystemCallFaults Faults => field ??= new(healed, Causes);
 
+    /// <summary>Receives each real path that a program reads or looks for. That of a folder which it lists ends with a slash.</summary>
+    public Action<string>? UsingRealPath { get; init; }
+
     /// <summary>Returns the machines that have a name, including those that are off.</summary>
     public Func<string, IEnumerable<Machine>> MachinesNamed { get; set; } = static _ => [];
 

@@ -2,7 +2,9 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
@@ -13,6 +15,7 @@ namespace SimGraph.Soak.Commands;
 internal sealed class TestArguments
 {
     private const int RunTwicePercent = 1;
+    private const string ShortcutsVariable = "SIMGRAPH_SHORTCUTS";
 
     private readonly Argument<string[]> _paths = new("PATH")
     {
@@ -61,6 +64,11 @@ internal sealed class TestArguments
     {
         Description =
             "With --faults: also generate requests for the routes that no test reaches. A web project without tests always gets them.",
+    };
+
+    private readonly Option<bool> _noCache = new("--no-cache")
+    {
+        Description = "With --faults: try every route again, even if nothing that it uses has changed since an earlier command.",
     };
 
     private readonly Option<string?> _httpEnvironment = new("--http-env")
@@ -119,9 +127,8 @@ internal sealed class TestArguments
         command.Arguments.Add(_paths);
         Option[] all =
         [
-            _filters, _compose, _faults, _generate, _routes, _preemptions,
-            _time, _cpuTime, _seeds, _from, _jobs, _seed, _parallel, _break, _picture,
-            _trace,
+            _filters, _compose, _faults, _generate, _routes, _noCache, _preemptions, _time, _cpuTime, _seeds, _from, _jobs,
+            _seed, _parallel, _break, _picture, _trace,
         ];
         foreach (Option option in all.Concat(SetupOptions).Append(_list))
         {
@@ -148,6 +155,8 @@ internal sealed class TestArguments
         SettingsFile = parsed.GetValue(_settings),
         Settings = SettingsIn(parsed),
         Generates = parsed.GetValue(_generate),
+        ResultsFolder = parsed.GetValue(_faults) ? Path.Join(CacheFiles.FolderOfUser(), "results") : null,
+        ReusesResults = !parsed.GetValue(_noCache),
         HttpEnvironment = parsed.GetValue(_httpEnvironment),
     };
 
@@ -210,6 +219,7 @@ internal sealed class TestArguments
             InjectsFaults = parsed.GetValue(_faults),
             OnlyTrials = parsed.GetValue(_faults) && !hasLimit,
             Routes = routes,
+            Shortcuts = ShortcutsOf(Environment.GetEnvironmentVariable(ShortcutsVariable)),
             Preemptions = parsed.GetValue(_preemptions),
             RunTwicePercent = RunTwicePercent,
             FromSeed = parsed.GetValue(_from),
@@ -222,6 +232,14 @@ internal sealed class TestArguments
     public string DescribeNoTests(ParseResult parsed) => parsed.GetValue(_filters) is [_, ..] filters
         ? $"--filter: {TestFilter.DescribeNoMatch(filters)}"
         : $"there are no tests in {string.Join(", ", PathsOf(parsed).Select(Path.GetFullPath))}";
+
+    private static Shortcuts ShortcutsOf(string? value) => value switch
+    {
+        null or "" => Shortcuts.All,
+        _ when Enum.TryParse(value, ignoreCase: true, out Shortcuts listed) => listed,
+        _ => throw new UsageException(
+            $"{ShortcutsVariable} must list some of {string.Join(", ", Enum.GetNames<Shortcuts>())}, not '{value}'"),
+    };
 
     private static string[] SettingsIn(ParseResult parsed) =>
     [

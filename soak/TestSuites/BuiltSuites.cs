@@ -1,7 +1,9 @@
 using SimGraph.Hosting.Driver.Builds;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
@@ -39,9 +41,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                 $"Your code: {(own is [] ? "none" : TestText.Line(string.Join(", ", own)))}. Other assemblies count as packages.");
 
             // All runtimes are created before the search begins. An assembly that needs a later one finds it in the cache.
+            bool precompile = new PrecompilePolicy(CacheFiles.FolderOfUser()).CountCommand();
             PrivateRuntime[] runtimes = [.. built.Select(static suite => RuntimeProperties.MajorOf(suite.Assembly))
                 .Where(static major => major <= TargetFrameworks.MajorMax).DefaultIfEmpty().Distinct().Order()
-                .Select(major => PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, major: major))];
+                .Select(major =>
+                    PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, precompile: precompile, major: major))];
             return new BuiltSuites(built, runtimes[0], setup)
             {
                 Skipped = projects.Skipped,
@@ -172,9 +176,19 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         return report with { Findings = [.. report.Findings.Select(Completed)] };
     }
 
-    private TestAssembly Open(BuiltTests tests, string[] compose, ApplicationServices? application, CancellationToken cancellation) =>
-        new TestAssembly(tests.Assembly, runtime, setup.SettingsOf(tests), compose, application, cancellation) { Filters = setup.Filters }
-            .In(setup.Region).From(tests);
+    private TestAssembly Open(BuiltTests tests, string[] compose, ApplicationServices? application, CancellationToken cancellation)
+    {
+        var assembly = new TestAssembly(tests.Assembly, runtime, setup.SettingsOf(tests), compose, application, cancellation)
+        {
+            Filters = setup.Filters,
+        };
+        if (setup.ResultsFolder is { } folder)
+        {
+            assembly.KeepResults(folder, setup.ReusesResults);
+        }
+
+        return assembly.In(setup.Region).From(tests);
+    }
 
     private WebProject ProjectOf(BuiltTests tests, CancellationToken cancellation) =>
         new(tests, (compose, application) => Open(tests, compose, application, cancellation), Note)

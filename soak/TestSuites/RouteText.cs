@@ -22,6 +22,7 @@ internal static class RouteText
 
         ILookup<RouteState, Route> states = routes.ToLookup(static one => one.State, static one => one.Route);
         int tried = routes.Count(static route => route.Trials > 0);
+        Route[] unchanged = [.. routes.Where(static one => one.IsUnchanged).Select(static one => one.Route)];
         string? unselected = search.Unselected is [] ? null : $", {search.Unselected.Count} not selected";
         string? elsewhere = search.OfOtherShards is [] ? null : $", {search.OfOtherShards.Count} in other shards";
         List<string> lines =
@@ -30,6 +31,7 @@ internal static class RouteText
                 + $"{Quantity.Count(search.Trials, "trial")} in {Quantity.Count(search.Runs, "run")}.",
             $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
                 + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
+            .. unchanged is [] ? [] : Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged),
             .. Gaps(routes),
         ];
         if (search.SimultaneousRoutes is [_, ..] copied)

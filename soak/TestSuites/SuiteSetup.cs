@@ -25,6 +25,12 @@ internal sealed record SuiteSetup
     /// <summary>See <see cref="HttpSuite.Environment"/>.</summary>
     public string? HttpEnvironment { get; init; }
 
+    /// <summary>The folder for the results of trials; null if none are kept.</summary>
+    public string? ResultsFolder { get; init; }
+
+    /// <summary>Whether a trial is left out if that folder has its result, and nothing that it has used has changed.</summary>
+    public bool ReusesResults { get; init; }
+
     /// <summary>The time zone and the culture that the user has chosen.</summary>
     public RunCalendar Region { get; init; } = new();
 

@@ -51,6 +51,11 @@ export async function writeReport(folder) {
     return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults');
 }
 
+/** The finding of that report, with its threads. */
+export function writeReplay(folder) {
+    return picture(join(folder, 'Tickets'), 'replay.html', 2, 'repro', 'artifacts/post-shows-id-tickets-overlap.simgraph', '--no-build');
+}
+
 function picture(folder, page, exitCode, ...command) {
     return simgraph(folder, page, exitCode, ...command, '--picture', page);
 }

@@ -6,9 +6,9 @@ import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
-import { writeCluster, writeLostAnswer, writeReport, writeStaleRead } from './pages.js';
+import { writeCluster, writeLostAnswer, writeReplay, writeReport, writeStaleRead } from './pages.js';
 
-let folder, browser, cluster, lostAnswer, staleRead, report;
+let folder, browser, cluster, lostAnswer, staleRead, report, replay;
 
 before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'simgraph-viewer-'));
@@ -16,6 +16,7 @@ before(async () => {
         writeCluster(folder), (async () => [await writeLostAnswer(folder), await writeStaleRead(folder)])(),
     ]);
     report = await writeReport(folder);
+    replay = await writeReplay(folder);
     browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
 });
 
@@ -272,8 +273,7 @@ test('a file name that wraps does not split its line number', () => inPage(repor
     assert.equal(linesOfNumber, 1);
 }));
 
-test('the threads of a finding are one click deeper, and the way back works', () => inPage(report, async page => {
-    await page.click('#findings a >> text=lost update');
+test('the threads of a finding are one click deeper, and the way back works', () => inPage(replay, async page => {
     for (const leave of [() => page.click('text=Back to the finding'), () => page.goBack()]) {
         await page.click('text=Threads and events');
         await page.locator('#page').waitFor();

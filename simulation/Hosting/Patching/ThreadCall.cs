@@ -266,4 +266,7 @@ internal enum ThreadCall
 
     /// <summary>BCrypt is about to hash a password. An answer lowers its cost.</summary>
     ChooseHashCost = 172,
+
+    /// <summary>A method of the user begins. Its number takes the place of the milliseconds.</summary>
+    EnterMethod = 173,
 }

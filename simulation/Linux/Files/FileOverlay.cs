@@ -17,7 +17,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
     /// <summary>Reports a change of a place to the program's watchers, with the cookie that pairs the two halves of a rename.</summary>
     public Action<string, FileChanges, int>? Watcher { get; set; }
 
-    public LowerFiles Lower { get; set; } = new(program.Machine);
+    public LowerFiles Lower { get => field ??= new(program.Machine, program.Shared); set; }
 
     /// <summary>Whether calls that need only the caches of Linux take no time, as long as no fault can strike them.</summary>
     public bool UsesCaches { get; set; }

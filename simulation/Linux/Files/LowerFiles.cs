@@ -6,7 +6,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>The read-only layer below the simulated disk: the real files that a program may see, at their simulated places.</summary>
-internal class LowerFiles(Machine machine)
+internal class LowerFiles(Machine machine, SharedKernel kernel)
 {
     /// <summary>All times of a real file. The real ones differ in each clone.</summary>
     public static readonly DateTimeOffset Installed = new(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -42,12 +42,12 @@ internal class LowerFiles(Machine machine)
         }
 
         // A mount at a place such as / or /usr/bin adds to the real files.
-        if (Mounts.Find(place)?.RealPathOf(place) is { } mounted && RealFiles.StatusOf(mounted, followsLink: false) is not null)
+        if (Mounts.Find(place)?.RealPathOf(place) is { } mounted && RealFiles.StatusOf(Used(mounted), followsLink: false) is not null)
         {
             return mounted;
         }
 
-        return Private.Hides(place) ? null : MachineFiles.Decode($"/{place}");
+        return Private.Hides(place) ? null : Used(MachineFiles.Decode($"/{place}"));
     }
 
     public virtual bool Exists(string place) => RealPathOf(place) is { } path && RealFiles.StatusOf(path, followsLink: false) is not null;
@@ -67,8 +67,8 @@ internal class LowerFiles(Machine machine)
     /// <summary>The names in a folder, in ordinal order.</summary>
     public virtual IEnumerable<string> Names(string place)
     {
-        List<string> real = Private.Contains(place) ? [] : RealFiles.Names(MachineFiles.Decode($"/{place}"));
-        List<string> mounted = Mounts.Find(place) is { } mount ? RealFiles.Names(mount.RealPathOf(place)) : [];
+        List<string> real = Private.Contains(place) ? [] : RealFiles.Names(Used(MachineFiles.Decode($"/{place}/")));
+        List<string> mounted = Mounts.Find(place) is { } mount ? RealFiles.Names(Used($"{mount.RealPathOf(place)}/")) : [];
         IEnumerable<string> mounts = Mounts.All.Where(inner => inner.Place.Length > 0 && DiskPath.DirectoryOf(inner.Place) == place)
             .Select(static inner => DiskPath.NameOf(inner.Place));
         return real.Union(mounted).Union(mounts).Order(StringComparer.Ordinal)
@@ -93,6 +93,12 @@ internal class LowerFiles(Machine machine)
         }
 
         return volume;
+    }
+
+    private string Used(string path)
+    {
+        kernel.UsingRealPath?.Invoke(path);
+        return path;
     }
 
     // ASP.NET Core reads the mounts and the control group to decide whether it warns about the folder of its keys.

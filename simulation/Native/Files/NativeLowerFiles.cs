@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Native.Files;
 /// real file it learns only the type, the length, the content and <see cref="RealFiles.Status.Permissions"/>.
 /// An image replaces the real files.
 /// </summary>
-internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory) : LowerFiles(program.Machine)
+internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory) : LowerFiles(program.Machine, program.Shared)
 {
     // Above the numbers of the simulated disk.
     private const long FirstNumber = 1L << 40;

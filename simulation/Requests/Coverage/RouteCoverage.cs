@@ -11,6 +11,12 @@ internal sealed record RouteCoverage(Route Route)
     /// <summary>The number of trials whose fault was injected.</summary>
     public int Trials { get; init; }
 
+    /// <summary>Whether this command has executed one of its runs, instead of taking the result from an earlier one.</summary>
+    public bool HasNewRun { get; init; }
+
+    /// <summary>Whether all of its trials have the results of an earlier command, because nothing that they use has changed.</summary>
+    public bool IsUnchanged => Trials > 0 && !HasNewRun && !Gaps.Contains(RequestGaps.Unfinished);
+
     /// <summary>The distinct outcomes of those trials.</summary>
     public IReadOnlyList<TrialOutcome> Outcomes { get; init; } = [];
 
@@ -44,7 +50,8 @@ internal sealed record RouteCoverage(Route Route)
            select new RouteCoverage(route.Key)
            {
                IsReached = route.Any(static one => one.IsReached),
-               Trials = route.Sum(static one => one.Trials),
+               HasNewRun = route.Any(static one => one.HasNewRun),
+            Trials = route.Sum(static one => one.Trials),
                Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],

@@ -79,6 +79,9 @@ internal sealed record RequestPlan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasIdempotencyKey { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public Shortcuts Shortcuts { get; init; }
+
     /// <summary>The route of the target, which a verdict names.</summary>
     public Route Route { get; init; } = Route.None;
 

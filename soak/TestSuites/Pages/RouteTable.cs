@@ -12,6 +12,7 @@ namespace SimGraph.Soak.TestSuites.Pages;
 internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFinding Shown)[] findings)
 {
     private const string Passed = "passed";
+    private const string Unchanged = "Unchanged: these results are those of an earlier command.";
 
     private static readonly string Overlap = new OverlapTrial().Title;
 
@@ -59,7 +60,8 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         };
         return new PageRoute($"{route.Route}", state)
         {
-            Cells = cells, Scope = [.. route.DescribeScope()], Gaps = [.. route.Gaps.Select(RouteText.Describe)],
+            Cells = cells, Scope = [.. route.DescribeScope(), .. route.IsUnchanged ? [Unchanged] : Array.Empty<string>()], Gaps =
+                [.. route.Gaps.Select(RouteText.Describe)],
         };
     }
 

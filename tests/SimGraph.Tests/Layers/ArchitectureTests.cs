@@ -47,7 +47,7 @@ public sealed class ArchitectureTests
         ["SimGraph.Hosting"] =
         [
             "Caller", "NotedGaps", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",
-            "ThreadControl", "VolumeContent",
+            "ThreadControl", "UsedInputs", "VolumeContent",
         ],
     };
 

@@ -38,6 +38,9 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     /// <summary>The folder that contains the private runtime.</summary>
     public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
 
+    /// <summary>Names the frameworks on which the runs execute, and how they differ from those of the programs.</summary>
+    public string Identity => string.Join('\n', [runtime.Dotnet, .. Differences.Select(static one => one.Text)]);
+
     /// <summary>How the libraries of the programs differ from their own.</summary>
     public IReadOnlyList<ServerDifference> Differences { get; } =
     [
@@ -129,8 +132,10 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         // Most of a run is loading and compiling. So code pages are not remapped for each method, only very hot methods are compiled
         // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
         info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
-        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
         info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
+
+        // Each copy of a snapshot loses the code that it has optimized, and the next one would optimize the same methods.
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", request.Plan.Test is null ? "400" : "2000");
 
         // Configuration files rarely change in a run, and watching them would list every folder below the content root.
         info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";

@@ -1,7 +1,9 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Driver.Systems.Sweeps;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
@@ -69,6 +71,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
     public WarmPool? Warm { get; set; }
 
+    /// <summary>Answers the runs in warm processes whose inputs have not changed, if set.</summary>
+    public ResultCache? Results { get; set; }
+
     /// <summary>Whether shrinking starts warm processes of its own if <see cref="Warm"/> is null, as after a short campaign.</summary>
     public bool ShrinksWarm { get; set; }
 
@@ -92,6 +97,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         plans.Any(static plan => plan.IgnoredChecks.Contains(HostedChecks.MissedProbe)) ? long.MaxValue : base.RunsForProbes;
 
     bool IPlannedScenario.IsPlanRecorded => true;
+
+    private bool Precompiles => plans[0].Test is null || new PrecompilePolicy(CacheFiles.FolderOfUser()).Pays;
 
     BuildIdentity IScenario.Build => _presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None))), plans);
 
@@ -182,10 +189,6 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns,
         Func<int, PortSetup> setupOf)
     {
-        var printed = new LastLines(plan);
-        RunHistory? events = null;
-        ServiceCalls? calls = null;
-        var answers = new List<uint>();
         RunLauncher launcher = GetLauncher(request.Abort);
         HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
         standIns.Add(built.System.Services.SelectMany(service => _presets.DifferencesOf(service)));
@@ -202,39 +205,18 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
 
         wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
-        RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
-        result = RunGaps.Add(result, launcher.Gaps);
-        if (result.Violation is { } violation)
-        {
-            violation = violation.With(SectionKind.Output, print is null ? printed.Lines : []);
-            result = result with { Violation = violation with { Detail = FailureDetail.Of(violation, plan) } };
-        }
+        var observed = new ObservedRun(request, plan, print, standIns) { IsVariant = isVariant };
+        RunResult result =
+            pool is not null && Results is { } cache ? cache.Run(wanted, launcher.Identity, Start, Launch) : Launch(wanted, Start).Result;
+        (result, IReadOnlyList<ServiceCall>? calls) = observed.Complete(RunGaps.Add(result, launcher.Gaps), Protocols);
+        return new ScenarioOutcome(result, List(plan)) { Details = calls };
 
-        foreach (string line in events!.Lines)
-        {
-            request.HistoryListener?.Invoke(line);
-        }
+        PreparedContainer Start(ContainerRequest wish) => StartContainer(wish, standIns, setupOf, request.Abort);
 
-        IReadOnlyList<ServiceCall>? surveyed = calls?.ToList(result.Calls, plan, Protocols);
-        return new ScenarioOutcome(RunGaps.Add(result, calls?.Gaps ?? []), List(plan)) { Details = surveyed };
-
-        RunResult RunIn(RunProcess process, HostedRequest run)
+        (RunResult Result, bool MayBeKept) Launch(HostedRequest run, Func<ContainerRequest, PreparedContainer> start)
         {
-            printed.Clear();
-            ScenarioRequest caller =
-                isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
-            events = new RunHistory(plan.EffectiveHistoryModel(), Keep);
-            caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
-            calls = plan.ListsCalls ? new ServiceCalls() : null;
-            caller = calls is null ? caller : caller with { TraceListener = caller.TraceListener + calls.Observe };
-            return events.Judge(process.Run(run, caller, events.Add, wish => StartContainer(wish, standIns, setupOf, request.Abort)));
-        }
-
-        void Keep(string line)
-        {
-            (request.Variation is null ? print : null)?.Invoke(line);
-            printed.Add(line);
-            standIns.Observe(line);
+            RunResult RunIn(RunProcess process, HostedRequest sent) => observed.RunIn(process, sent, start);
+            return (pool?.Run(run, launcher, RunIn, request.Abort) ?? launcher.RunOnce(run, RunIn), !standIns.HasSeenError);
         }
     }
 
@@ -356,7 +338,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 CheckMachine(commands);
                 int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
                 PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
-                    : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, major: major);
+                    : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, precompile: Precompiles, major: major);
                 _images.UnpackRecorded(cancellation);
                 _containers = new ContainerServices(_images, _presets);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };

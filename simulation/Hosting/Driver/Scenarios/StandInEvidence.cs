@@ -15,6 +15,9 @@ internal sealed class StandInEvidence
     private string? _printed;
     private string? _printedLack;
 
+    /// <summary>Whether the output has shown such an error, so that the verdict may depend on that output.</summary>
+    public bool HasSeenError => _printed is not null;
+
     /// <summary>Adds the differences of a server that the run starts.</summary>
     public void Add(IEnumerable<ServerDifference> differences) => _differences.AddRange([.. differences.Except(_differences)]);
 

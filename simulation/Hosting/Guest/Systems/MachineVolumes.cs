@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Guest.Runtime.Threads;
 // The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
@@ -132,6 +133,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         {
             foreach ((string path, string real, RealFiles.Status status) in VolumeContent.Of(source))
             {
+                UsedInputs.Current?.AddPath(status.Type == NodeStatus.Folder ? $"{real}/" : real);
                 string place = PathOf($"/{target}{path}");
                 if (status.Type == NodeStatus.Folder)
                 {

@@ -7,6 +7,7 @@ internal static class CacheLimits
     public const long Rewritten = 1024 * MiB;
     public const long Compiled = 512 * MiB;
     public const long DataFolders = 1024 * MiB;
+    public const long Results = 256 * MiB;
     public const long Bundles = 512 * MiB;
     public const long Images = 8192 * MiB;
     public const long ImageArchives = 8192 * MiB;

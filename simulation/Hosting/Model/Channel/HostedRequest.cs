@@ -37,6 +37,9 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>Whether the run may continue from a snapshot with the same <see cref="Beginning"/>.</summary>
     public bool AllowsCopy { get; init; }
 
+    /// <summary>Whether the result of its tests has the <see cref="TestRunResult.Inputs"/>.</summary>
+    public bool ListsInputs { get; init; }
+
     /// <summary>The files to keep after the run, if any.</summary>
     public DiskExport? Export { get; init; }
 

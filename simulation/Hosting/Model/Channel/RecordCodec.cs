@@ -11,23 +11,25 @@ namespace SimGraph.Hosting.Model.Channel;
 /// </summary>
 internal static class RecordCodec
 {
-    public static string Encode(object record) => EncodeWith(record, replace: null);
+    public static string Encode(object record) => Convert.ToHexString(ToBytes(record));
 
     /// <summary>Returns a copy in which each text is replaced.</summary>
     public static T WithTexts<T>(T record, Func<string, string> replace)
-        where T : notnull => Decode<T>(EncodeWith(record, replace));
+        where T : notnull => ReadFrom<T>(new MemoryStream(ToBytes(record, replace)));
 
-    private static string EncodeWith(object record, Func<string, string>? replace)
+    public static byte[] ToBytes(object record, Func<string, string>? replace = null)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
         Write(writer, record.GetType(), record, replace);
-        return Convert.ToHexString(bytes.ToArray());
+        return bytes.ToArray();
     }
 
-    public static T Decode<T>(ReadOnlySpan<char> line)
+    public static T Decode<T>(ReadOnlySpan<char> line) => ReadFrom<T>(new MemoryStream(Convert.FromHexString(line)));
+
+    public static T ReadFrom<T>(Stream bytes)
     {
-        using var reader = new BinaryReader(new MemoryStream(Convert.FromHexString(line)));
+        using var reader = new BinaryReader(bytes);
         return (T)Read(reader, typeof(T))!;
     }
 

@@ -24,6 +24,8 @@ internal sealed class OwnMethods : IDisposable
             .ToLookup(static one => one.Base, static one => one.Type);
     }
 
+    public IReadOnlyList<ModuleDefinition> Modules => _modules;
+
     public static OwnMethods Beside(string program)
     {
         IEnumerable<string> names = File.Exists(program) ? OwnAssemblies.Of(program) : [];

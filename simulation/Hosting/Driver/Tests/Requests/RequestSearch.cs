@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Trials;
@@ -12,7 +13,7 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// <summary>
 /// The way from the requests of tests to findings:
 /// <list type="number">
-/// <item><see cref="Select"/> the distinct requests.</item>
+/// <item>Select the distinct requests, which <see cref="RequestTargets"/> does.</item>
 /// <item><see cref="Screen"/> all trials of a request in one run, which is cheap but restores only the rows in between.</item>
 /// <item><see cref="Confirm"/> each suspicious trial in a run of its own, which alone can be a finding.</item>
 /// <item>Explain the confirmed trials of all requests by the fewest causes, which the campaign does in <c>RequestCauses</c>.</item>
@@ -20,7 +21,7 @@ namespace SimGraph.Hosting.Driver.Tests.Requests;
 /// If screening finds a further state, such as the last item in stock, steps 2 and 3 are repeated from there.
 /// A search executes nothing itself. It yields one run at a time, and continues when that has its result.
 /// </summary>
-internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners, IReadOnlyList<string> acceptedTables)
+internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners, RequestPlan settings)
 {
     private const int ScreeningsMax = 16;
     private const int AttemptsPerCause = 3;
@@ -29,7 +30,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private readonly List<(string Cause, bool IsError)> _attempts = [];
     private readonly List<RequestPlan> _states = [];
     private TestMethod[] _tests = [target.Test];
+    private PartnerChoice? _latestPartners;
     private int _screenings;
+    private int _screenedStates;
+
+    // The plan that would continue the screening of the test's own state, if further partners can matter there.
+    private RequestPlan? _finished;
+
+    public RequestTarget Target => target;
 
     public TrialLog Log { get; } = new(target.Request.Route);
 
@@ -47,29 +55,44 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
     private bool OmitsTrials { get; init; }
 
-    public static IEnumerable<RequestSearch> Select(RequestTargets targets, IReadOnlyList<string> acceptedTables) =>
-        targets.Distinct().Select(target => new RequestSearch(target, targets.PartnersOf(target), acceptedTables));
+    /// <summary>Whether tests that have run after its beginning have shown partners that it has not tried.</summary>
+    public bool HasNewPartners => _finished is not null && NewPartners(_finished).Any();
+
+    /// <summary>Notes the partners after further tests have run. The next call of <see cref="Screen"/> tries the new ones.</summary>
+    public void Offer(PartnerChoice latest) => _latestPartners = latest;
 
     /// <summary>Returns a cheaper search of the same request, which is of use only until it knows the <see cref="Background"/>.</summary>
-    public RequestSearch WithoutTrials() => new(target, partners, acceptedTables) { OmitsTrials = true };
+    public RequestSearch WithoutTrials() => new(target, partners, settings) { OmitsTrials = true };
 
     /// <summary>Screens again after each trial that has damaged the process, and confirms the suspects in between.</summary>
     /// <param name="skipped">The trials that another search has.</param>
     /// <param name="survey">The survey of that search.</param>
     public IEnumerable<TrialRun> Screen(IReadOnlyList<RequestTrial> skipped, HostSurvey? survey = null)
     {
-        _states.Add(FirstPlan() with { Skipped = skipped, Survey = survey });
-        for (int state = 0; state < _states.Count; state++)
+        // Without a time limit, the runs must not depend on whether a search begins before the last tests have run.
+        partners = _finished is not null || DefersHosts ? _latestPartners ?? partners : partners;
+        _states.Add(_finished is null
+            ? FirstPlan() with { Skipped = skipped, Survey = survey }
+            : _finished with { Partners = [.. _finished.Partners, .. NewPartners(_finished)] });
+        _finished = null;
+        Log.Reopen();
+        while (_screenedStates < _states.Count)
         {
-            foreach (TrialRun run in ScreenState(_states[state]))
+            foreach (TrialRun run in ScreenState(_states[_screenedStates++]))
             {
                 yield return run;
+                Log.HasNewRun |= !run.Result.IsReused;
             }
         }
 
         Background ??= [];
         Log.IsFinished = true;
     }
+
+    // Another user can disturb any request, but a writer only one that changes rows or fills a cache.
+    private IEnumerable<RequestMessage> NewPartners(RequestPlan plan) => (_latestPartners?.Messages ?? [])
+        .Where(one => !plan.Partners.Any(known => (known.Route, known.Role) == (one.Route, one.Role)))
+        .Where(one => one.Role == PartnerRole.OtherUser || UsesPartners(plan.Skipped) || Log.Has(RequestGaps.CacheNotChecked));
 
     private IEnumerable<TrialRun> ScreenState(RequestPlan? plan)
     {
@@ -100,9 +123,9 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
             RequestReport report = screening.Result.Requests!;
             plan = report.FreshCopy is { } copy ? plan with { Partners = [.. plan.Partners, copy] } : plan;
-            Log.Add(UsesPartners(report) ? partners.Gaps : []);
+            Log.Add(UsesPartners(PlannedIn(report)) ? partners.Gaps : []);
             Survey ??= report.Survey;
-            Background ??= SharedTrialsOf(report);
+            Background ??= [.. PlannedIn(report).Where(static one => one.IsShared)];
             AddStates(plan, report);
             RequestTrial[] unscreened = [.. Unscreenable(screening, round)];
             foreach (TrialRun run in ConfirmAll(plan, report, unscreened))
@@ -110,7 +133,9 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
                 yield return run;
             }
 
-            plan = unscreened.Length < report.Remaining.Count ? NextPlan(plan, report, unscreened) : null;
+            RequestPlan next = NextPlan(plan, report, unscreened);
+            plan = unscreened.Length < report.Remaining.Count ? next : null;
+            _finished = plan is null && next.State is null ? next : _finished;
         }
     }
 
@@ -128,7 +153,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
     private IEnumerable<TrialRun> ConfirmAll(RequestPlan plan, RequestReport report, RequestTrial[] unscreened)
     {
-        HashSet<RequestTrial> known = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. report.Remaining];
+        HashSet<RequestTrial> known = [.. plan.Skipped, .. PlannedIn(report)];
         Queue<Suspect> suspects = new([.. Judge(plan, report), .. unscreened.Select(SuspectOf)]);
         int begun = 0;
         while (suspects.TryDequeue(out Suspect? suspect))
@@ -163,11 +188,11 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private int DepthOf(bool isPromising) => (2 * (_screenings - 1)) + (isPromising ? 0 : 1);
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
-    private static bool UsesPartners(RequestReport report) => report.Trials.Select(static one => one.Trial).Concat(report.Remaining)
-        .Any(static trial => trial is { Kind: OverlapTrial, Partner: null } or { EndsWithRead: true });
+    private static bool UsesPartners(IEnumerable<RequestTrial> trials) =>
+        trials.Any(static trial => trial is { Kind: OverlapTrial, Partner: null } or { EndsWithRead: true });
 
-    private static RequestTrial[] SharedTrialsOf(RequestReport report) =>
-        [.. report.Trials.Select(static one => one.Trial).Concat(report.Remaining).Where(static one => one.IsShared)];
+    private static IEnumerable<RequestTrial> PlannedIn(RequestReport report) =>
+        report.Trials.Select(static one => one.Trial).Concat(report.Remaining);
 
     private static RequestPlan NextPlan(RequestPlan plan, RequestReport report, RequestTrial[] unscreened) => plan with
     {
@@ -175,7 +200,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         Derived = [.. plan.Derived.Union(report.Remaining.Where(static trial => trial.IsDerived))],
         Settling = report.Settling,
         DefersHosts = false,
-        Earlier = plan.DefersHosts && report.Remaining[0] == RequestTrial.IdleRestart ? report.Trials : [],
+        Earlier = plan.DefersHosts && report.Remaining.ElementAtOrDefault(0) == RequestTrial.IdleRestart ? report.Trials : [],
     };
 
     private IEnumerable<TrialRun> Confirm(Suspect suspect)
@@ -251,14 +276,13 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         return report.Remaining.Take(wasUnderWay ? 1 : 0);
     }
 
-    private RequestPlan FirstPlan() => new()
+    private RequestPlan FirstPlan() => settings with
     {
         Target = target.Request.Number,
         IsDirect = target.Request.IsDirect,
         IsHandler = target.Request.IsHandler,
         SeesHandlers = !target.Request.IsHttp,
         Route = target.Request.Route,
-        AcceptedTables = acceptedTables,
         OmitsTrials = OmitsTrials,
         DefersHosts = DefersHosts,
         Partners = [.. partners.Messages],
@@ -321,6 +345,12 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             return false;
         }
 
+        if (suspect.Expected is null && settings.Shortcuts.HasFlag(Shortcuts.OneConfirmation) && IsStaleAlready(suspect.Plan.Trial!))
+        {
+            Log.OmitsKnownCause = true;
+            return false;
+        }
+
         if (suspect.Expected is not { } verdict)
         {
             return true;
@@ -340,6 +370,10 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
         return true;
     }
+
+    // All orders and faults of a reader and a writer have one rule and one entry, and so can only show one cause.
+    private bool IsStaleAlready(RequestTrial trial) => trial.HasWriter && Log.Confirmed.Exists(run =>
+        run.Finding?.Trial is { HasWriter: true } known && (known.Partner, known.UsesReplica) == (trial.Partner, trial.UsesReplica));
 
     /// <param name="Plan">The plan of its own run.</param>
     /// <param name="Expected">The verdict of screening; null if only the own run can give one.</param>

@@ -45,9 +45,11 @@ internal sealed class RequestTargets
         WithCalls.Where(one => one.Test == test).Select(static one => one.Request);
 
     /// <summary>Returns the writing requests first, and one request of every route before the second of any.</summary>
-    public IEnumerable<RequestTarget> Distinct() => _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
+    /// <param name="isChosen">Whether a request has a search already, so that it stands for those with the same calls.</param>
+    public IEnumerable<RequestTarget> Distinct(Func<RequestTarget, bool> isChosen) =>
+        _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
         .GroupBy(static one => one.Request.Route)
-        .SelectMany(static route => WithNewCalls(route).Index())
+        .SelectMany(route => WithNewCalls(route.OrderBy(one => (!isChosen(one), OrderOf(one)))).Index())
         .OrderBy(static one => (one.Item.Request.IsStart, !one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
 
@@ -110,7 +112,7 @@ internal sealed class RequestTargets
     {
         HashSet<(string, bool)> known = [];
         bool isFirst = true;
-        foreach (RequestTarget target in route.OrderBy(OrderOf))
+        foreach (RequestTarget target in route)
         {
             if (isFirst || !known.IsSupersetOf(target.Shape))
             {

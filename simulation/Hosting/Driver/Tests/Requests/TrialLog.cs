@@ -31,6 +31,12 @@ internal sealed class TrialLog(Route route)
 
     public bool IsFinished { get; set; }
 
+    /// <summary>See <see cref="RouteCoverage.HasNewRun"/>.</summary>
+    public bool HasNewRun { get; set; }
+
+    /// <summary>Whether trials were left out because they could only have shown a confirmed cause again.</summary>
+    public bool OmitsKnownCause { get; set; }
+
     /// <summary>The trials whose fault was injected.</summary>
     public IReadOnlyCollection<RequestTrial> Tried => _causes.Keys;
 
@@ -43,6 +49,7 @@ internal sealed class TrialLog(Route route)
     {
         IsReached = true,
         Trials = _causes.Count,
+        HasNewRun = HasNewRun,
         Outcomes =
             [.. _causes.Select(static one => new TrialOutcome(TrialText.TitleOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && !HasFaultedCall ? [RequestGaps.NoCalls] : _gaps,
@@ -53,8 +60,7 @@ internal sealed class TrialLog(Route route)
     private bool HasFaultedCall => Tried.Any(static trial => trial.Kind is not (SlowTaskTrial or UndisturbedTrial));
 
     // A missing partner, host or comparison leaves the orders of the other actors complete.
-    private bool LacksOrders => !IsFinished
-        || _gaps.Except([CheckLimits.Partners.Gap])
+    private bool LacksOrders => !IsFinished || OmitsKnownCause || _gaps.Except([CheckLimits.Partners.Gap])
             .Any(static gap => gap is { Kind: GapKind.NotTried or GapKind.Limited, ConcernsHosts: false });
 
     public int TrialsWith(string cause) => _causes.Values.Count(known => known == cause);
@@ -62,6 +68,18 @@ internal sealed class TrialLog(Route route)
     public bool IsConfirmed(RequestVerdict verdict) => Confirmed.Exists(known => known.Finding?.Verdict.Covers(verdict) == true);
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
+
+    public bool Has(CoverageGap gap) => _gaps.Contains(gap);
+
+    /// <summary>Continues with further partners, of which one may be the writer that a cache has lacked.</summary>
+    public void Reopen()
+    {
+        IsFinished = false;
+        if (!Tried.Any(static trial => trial.EndsWithRead))
+        {
+            _gaps.Remove(RequestGaps.CacheNotChecked);
+        }
+    }
 
     public void Count(RequestTrial trial, string? cause) => _causes[trial] = cause;
 

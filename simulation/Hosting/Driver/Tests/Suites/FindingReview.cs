@@ -93,7 +93,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
             findings[index] = findings[index] with { Repeats = repeats, Rank = repeats ? findings[index].Rank : FindingRank.Warning };
         }
 
-        DescribeRequests(findings, cancellation);
+        DescribeRaces(findings, cancellation);
         ParallelRunner.For(flaky.Length, options.Jobs, next => Explain(flaky[next]), cancellation);
         foreach (int index in Flaky(findings).Where(index => findings[index].Rank == FindingRank.Error).Take(options.Comparisons))
         {
@@ -149,19 +149,19 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
     private static IEnumerable<int> OfRequests(TestFinding[] findings) =>
         Enumerable.Range(0, findings.Length).Where(index => findings[index].IsOfRequest);
 
-    // The run of a request has one fault, and has confirmed its verdict. It lacks only the events for a page.
-    private void DescribeRequests(TestFinding[] findings, CancellationToken cancellation)
+    // The page of a trial needs only its calls. That of a race between requests also needs the events of their threads.
+    private void DescribeRaces(TestFinding[] findings, CancellationToken cancellation)
     {
         // Under a deadline, the flaky tests need the time more.
         int count = options.Deadline is null ? options.Descriptions : options.Comparisons;
-        bool IsShown(TestFinding finding) => !finding.IsMinor && options.Accepts?.Invoke(finding) != true;
+        bool IsShown(TestFinding finding) => finding is { Request: null, IsMinor: false } && options.Accepts?.Invoke(finding) != true;
         int[] first = [.. OfRequests(findings).Where(index => IsShown(findings[index])).OrderBy(index => findings[index].Rank).Take(count)];
         ParallelRunner.For(first.Length, options.Jobs, next => findings[first[next]] = Described(findings[first[next]]), cancellation);
 
         TestFinding Described(TestFinding finding)
         {
             TestRunResult described = assembly.Run(finding.Run with { IsDescribed = true }, cancellation);
-            return IsSame(finding.Result, described) ? finding with { Result = described with { Finding = finding.Request } } : finding;
+            return IsSame(finding.Result, described) ? finding with { Result = described } : finding;
         }
     }
 

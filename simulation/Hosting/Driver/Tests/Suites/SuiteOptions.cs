@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
@@ -56,6 +57,9 @@ internal sealed record SuiteOptions
     /// </summary>
     public Func<string, bool>? RouteShard { get; init; }
 
+    /// <summary>Whether other commands search the routes that <see cref="RouteShard"/> leaves out.</summary>
+    public bool IsShard { get; init; }
+
     /// <summary>The routes that other tests have searched already. Generated files may use them, but they get no trials.</summary>
     public IReadOnlyList<Route> Covered { get; init; } = [];
 
@@ -64,6 +68,8 @@ internal sealed record SuiteOptions
 
     /// <summary>The tables that the search does not compare.</summary>
     public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
+    public Shortcuts Shortcuts { get; init; } = Shortcuts.All;
 
     /// <summary>The share of the passing runs that are repeated to check determinism.</summary>
     public int RunTwicePercent { get; init; }
@@ -90,7 +96,7 @@ internal sealed record SuiteOptions
     /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
     public int Comparisons { get; init; }
 
-    /// <summary>How many findings of requests run again, to collect the events of their threads.</summary>
+    /// <summary>How many races between requests run again, to collect the events of their threads.</summary>
     public int Descriptions { get; init; }
 
     /// <summary>Receives each failure of a test with its recording as soon as it is found, before its rank is known.</summary>

@@ -2,9 +2,11 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
@@ -18,6 +20,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 {
     private readonly HostedScenario _scenario;
     private readonly RunSettings _settings;
+    private IReadOnlyList<TestMethod> _listed = [];
 
     /// <param name="path">The test assembly, in the folder of its build.</param>
     /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
@@ -108,6 +111,9 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         return this;
     }
 
+    /// <summary>Keeps the results of trials in a folder, and takes those of earlier commands from there if it may reuse them.</summary>
+    public void KeepResults(string folder, bool reuses) => _scenario.Results = new ResultCache(folder, new(ReadInputs)) { Reuses = reuses };
+
     public TestRunResult Run(TestRun run, CancellationToken cancellation) =>
         ResultOf(_scenario.Run(new ScenarioRequest { Seed = run.Seed, Abort = cancellation }, PlanOf(run)), cancellation);
 
@@ -123,7 +129,15 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     {
         cancellation.ThrowIfCancellationRequested();
         TestRunResult result = TestResults.Of(outcome.Result)!;
+        _listed = result.Found is [] ? _listed : result.Found;
         return result with { Found = TestFilter.Apply(_settings.Filters, TestFilter.Apply(Filters, result.Found)) };
+    }
+
+    private CurrentInputs ReadInputs()
+    {
+        using var own = OwnMethods.Beside(Path);
+        return new CurrentInputs(Path, own.Modules, _listed.Select(static test => test.Name).ToHashSet(),
+            Environment.GetEnvironmentVariables());
     }
 
     private HostedPlan PlanOf(TestRun run) => (HostedPlan)TestPlan.CaseOf(Plan, run).Plan;

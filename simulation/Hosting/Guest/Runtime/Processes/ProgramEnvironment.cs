@@ -82,7 +82,7 @@ internal static class ProgramEnvironment
         folders.Reveal($"{HomeOfRoot}/.nuget", $"{ProgramUser.Home}/.nuget", cache, AppContext.BaseDirectory, command.Program);
         folders.Reveal([.. command.Arguments, .. command.Defaults, .. command.Variables]);
         string own = command.Mounts.PlaceOf(Path.GetDirectoryName(command.Program)!);
-        process.Files.Lower = new LowerFiles(process.Machine)
+        process.Files.Lower = new LowerFiles(process.Machine, process.Shared)
         {
             Mounts = command.Mounts,
             Private = folders,

@@ -129,6 +129,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             if (KeepsFrames && !isPackage)
             {
                 new ServicePoints(module, Hook).Insert();
+                MethodPoints.Insert(module, Hook);
                 PreventInlining(module);
             }
 

@@ -45,7 +45,7 @@ internal static unsafe class MemoryCalls
     private static void Answer(object? subject, ref byte address, nint index, MemoryEvent kind, string? site)
     {
         // A static constructor precedes every use of its type, so its accesses race with none.
-        if (ThreadControl.Self is not { Actor: { } actor } self || Caller.Process?.Detector is not { } detector
+        if (ThreadControl.Self is not { Actor: { } actor } self || Caller.Process?.Detector is not { IsOff: false } detector
             || (kind >= MemoryEvent.Read && self.Initializers > 0))
         {
             return;

@@ -29,6 +29,12 @@ internal static class ThreadCalls
     /// <summary>The entry point that the private runtime's hook calls.</summary>
     public static int Answer(int call, object? subject, int milliseconds)
     {
+        if ((ThreadCall)call == ThreadCall.EnterMethod)
+        {
+            UsedInputs.Current?.AddMethod(milliseconds);
+            return Done;
+        }
+
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();
         if ((ThreadCall)call == ThreadCall.GetState)
         {

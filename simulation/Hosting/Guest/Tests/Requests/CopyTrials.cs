@@ -25,6 +25,8 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             return null;
         }
 
+        // Screening interrupts no thread, so it can show no race in memory.
+        run.Session.Process.Detector?.IsOff = run.Plan.Trial is null && run.Plan.Shortcuts.HasFlag(Shortcuts.FewerHooks);
         copies.Background.Prepare();
         if (run.Plan.State is { } state && !_states.Enter(state))
         {
@@ -39,7 +41,13 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         }
 
         run.Trials.Add(Execute(trial));
-        if (run.Plan.Waits && trial.FurtherRequest == FurtherRequest.None)
+
+        // The process may not survive the following hour, so the trial has its result before that.
+        if (trial is { FurtherRequest: not FurtherRequest.None, EndsWithRead: false })
+        {
+            run.Trials[^1] = new FurtherRequests(run, copies).AwaitWork(run.Trials[^1]);
+        }
+        else if (run.Plan.Waits)
         {
             new Convergence(run, copies).Await();
         }
@@ -49,6 +57,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     public TrialResult Execute(RequestTrial trial)
     {
+        // The controls must know the databases before any further host starts.
         var controls = new ControlHosts(run, copies);
         Prepare(trial);
         ArmedFault? fault = run.Arm(trial);
@@ -59,9 +68,11 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             _ => ExecuteWith(fault, trial),
         };
         copies.Hosts.RemovePeers();
-        if (trial is { FurtherRequest: not FurtherRequest.None, Kind: not Reference })
+
+        // A reference has the actors of its pair, but is not judged.
+        if (trial is { EndsWithRead: true, Kind: not Reference })
         {
-            return new FurtherRequests(run, copies).Complete(result, controls);
+            return new FurtherRequests(run, copies).ReadAgain(result, controls);
         }
 
         if (copies.Hosts.HasFailed)

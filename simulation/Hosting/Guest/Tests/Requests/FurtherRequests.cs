@@ -58,16 +58,31 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
         bool Works(RequestOutcome further) => Caller.Unsimulated(() => Work.FindLack(trial, further, way) is null);
     }
 
-    /// <summary>Adds the further requests to the result of a trial.</summary>
-    public TrialResult Complete(TrialResult trial, ControlHosts controls)
+    /// <summary>Completes a trial in its own run. A replay has no references there, so all requests are sent, whatever they do.</summary>
+    public TrialResult AwaitWork(TrialResult trial) =>
+        Caller.Unsimulated(() => UsualWork.MayHaveEnded(trial)) ? AwaitWork(trial, run.Calls.Count, static _ => false) : trial;
+
+    /// <summary>Adds a further read as the second outcome of a trial, with its references and its later repetitions.</summary>
+    public TrialResult ReadAgain(TrialResult result, ControlHosts controls)
     {
-        if (trial.Trial.EndsWithRead)
+        RequestTrial trial = result.Trial;
+        RequestOutcome next = copies.Retry(trial, SenderOf(trial.FurtherRequest));
+        result = result with { Second = next };
+        int usualQueries = KeptLoads.QueriesOf(result.First).Count(static call => call.Owner == CallOwners.Request);
+        bool isFromCache = KeptLoads.QueriesOf(next).Length < usualQueries && Statuses.IsSuccess(next.Status);
+        result = isFromCache ? controls.AddReferences(result, next) : result;
+
+        // Screening leaves the wait to the run that confirms it.
+        bool awaitsExpiry = run.Plan.Trial is { HasWriter: true, UsesReplica: false };
+        if (!awaitsExpiry || result.ControlsOf(ControlKind.NewCaches) is not [var fresh] || next.Answer == fresh.Answer)
         {
-            return ReadAgain(trial, controls);
+            return result;
         }
 
-        // A replay has no references here, so all requests are sent, whatever they do.
-        return Caller.Unsimulated(() => UsualWork.MayHaveEnded(trial)) ? AwaitWork(trial, run.Calls.Count, static _ => false) : trial;
+        List<RequestOutcome> later = run.Plan.ReadPeriod == TimeSpan.Zero
+            ? Repeat(trial, MinutesForEntries, run.Calls.Count, read => read.Answer == fresh.Answer)
+            : [KeepInUse(trial, next, run.Plan.ReadPeriod)];
+        return result with { Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null && !copies.HasHostStopped };
     }
 
     private static int SenderOf(FurtherRequest way) =>
@@ -93,28 +108,6 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
         return trial with { Further = further, HasWaited = hasLasted && trial.FrozenClock is null };
     }
 
-    private TrialResult ReadAgain(TrialResult result, ControlHosts controls)
-    {
-        RequestTrial trial = result.Trial;
-        RequestOutcome next = copies.Retry(trial, SenderOf(trial.FurtherRequest));
-        result = result with { Second = next };
-        int usualQueries = KeptLoads.QueriesOf(result.First).Count(static call => call.Owner == CallOwners.Request);
-        bool isFromCache = KeptLoads.QueriesOf(next).Length < usualQueries && Statuses.IsSuccess(next.Status);
-        result = isFromCache ? controls.AddReferences(result, next) : result;
-
-        // Screening leaves the wait to the run that confirms it.
-        bool awaitsExpiry = run.Plan.Trial is { HasWriter: true, UsesReplica: false };
-        if (!awaitsExpiry || result.ControlsOf(ControlKind.NewCaches) is not [var fresh])
-        {
-            return result;
-        }
-
-        List<RequestOutcome> later = run.Plan.ReadPeriod == TimeSpan.Zero
-            ? Repeat(trial, MinutesForEntries, run.Calls.Count, read => read.Answer == fresh.Answer)
-            : [KeepInUse(trial, next, run.Plan.ReadPeriod)];
-        return result with { Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null && !copies.HasHostStopped };
-    }
-
     private List<RequestOutcome> Repeat(RequestTrial trial, double[] pauseMinutes, int earlierCalls, Predicate<RequestOutcome> isEnough)
     {
         List<RequestOutcome> outcomes = [];
@@ -137,18 +130,18 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     {
         int readsOfDay = (int)Math.Ceiling(CacheEvidence.Permanence / period);
         int reads = readsOfDay is > ReadsBeyondExpiry and <= SteadyReads ? readsOfDay : ReadsBeyondExpiry;
-        var servers = new IdleServers(run);
-        bool hasLoaded = false;
-        for (int read = 0; read < reads && !hasLoaded; read++)
+        run.Servers.During(() =>
         {
-            servers.Pause();
-            copies.Background.Jump(period);
-            run.Calls.Begin();
-            hasLoaded = copies.SendCopy([], 0) != stale.Status
-                || KeptLoads.QueriesOf(stale with { Calls = run.Calls.Calls }).Length > KeptLoads.QueriesOf(stale).Length;
-        }
-
-        servers.End();
+            bool hasLoaded = false;
+            for (int read = 0; read < reads && !hasLoaded; read++)
+            {
+                run.Servers.Pause();
+                copies.Background.Jump(period);
+                run.Calls.Begin();
+                hasLoaded = copies.SendCopy([], 0) != stale.Status
+                    || KeptLoads.QueriesOf(stale with { Calls = run.Calls.Calls }).Length > KeptLoads.QueriesOf(stale).Length;
+            }
+        });
         return copies.Complete(trial, CallOwners.Request);
     }
 

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Hosts;
 using SimGraph.Hosting.Guest.Tests.Rows;
 using SimGraph.Hosting.Guest.Tests.Suites;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Calls;
@@ -83,6 +84,8 @@ internal sealed class RequestRun
     public List<CoverageGap> Gaps { get; } = [];
 
     public RequestErrors Errors { get; }
+
+    public IdleServers Servers => field ??= new(this);
 
     public World World => Session.Process.Machine.World;
 
@@ -167,7 +170,7 @@ internal sealed class RequestRun
         Session.Process.Observer!.Hangs.Restart();
         if (!until())
         {
-            Caller.Threads.Suspend(limit, until);
+            Servers.Wait(until, limit);
         }
 
         Session.Process.Observer.Hangs.Restart();

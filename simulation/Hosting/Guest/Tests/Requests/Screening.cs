@@ -39,6 +39,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
 
         RequestOutcome usual = WithoutSetUp(run.References[0].First);
+        bool hasOwnReferences = _restored is { Repeats: true, IsDamaged: false };
         _pairs = new PartnerSearch(run, _restored, copies, usual).FindPairs();
         var selection = new TrialSelection(usual)
         {
@@ -52,13 +53,14 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             run.Remaining.Add(RequestTrial.IdleRestart);
         }
 
-        if (run.Plan.State is null && _restored is { Repeats: true, IsDamaged: false })
+        if (run.Plan.State is null && hasOwnReferences)
         {
             PlanProbes(selection, references.UsesLocalTime);
         }
 
         if (!run.Plan.OmitsTrials)
         {
+            run.Calls.Origins.KnowsLoops = run.Plan.Shortcuts.HasFlag(Shortcuts.FewerHooks);
             TryRemaining(selection);
         }
     }
@@ -91,8 +93,9 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         }
     }
 
-    // Neither the date nor the memory of the host can be restored.
+    // Neither the date nor the memory of the host can be restored. No check has shown that a second host of a reader keeps the database.
     private bool NeedsOwnRun(RequestTrial trial) => trial.State?.Kind is StateKind.ClocksForward or StateKind.ClocksBack
+        || trial is { EndsWithRead: true, UsesReplica: true }
         || _pairs.Exists(pair => pair.NeedsOwnRuns && pair.AreActorsOf(trial));
 
     private void TryRemaining(TrialSelection selection)

@@ -17,7 +17,6 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private static readonly TimeSpan MeetingTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BackgroundTime = TimeSpan.FromMinutes(61);
-    private static readonly TimeSpan BackgroundSlice = TimeSpan.FromSeconds(10);
 
     private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode, run.Session.Process.Detector!.CreatedByTests);
     private readonly SharedLocations _shared = new(NotedGaps.Add);
@@ -141,11 +140,9 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
     private void MeetBackgroundWork(Func<bool> isOver, TimeSpan limit)
     {
         TimeSpan end = run.World.Now + limit;
-        var servers = new IdleServers(run);
         while ((_isHolding || !isOver()) && run.World.Now < end && run.Session.IsInTest)
         {
-            servers.Pause();
-            run.Wait(() => _isHolding || isOver(), BackgroundSlice);
+            run.Wait(() => _isHolding || isOver() || !run.Session.IsInTest, end - run.World.Now);
             if (_isHolding)
             {
                 int further = run.NewOwner();
@@ -155,7 +152,5 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
                 run.Wait(() => _isHolding, MeetingTime);
             }
         }
-
-        servers.End();
     }
 }

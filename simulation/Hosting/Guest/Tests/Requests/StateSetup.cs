@@ -96,14 +96,14 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
     private void LetPass(TimeSpan time)
     {
         int steps = run.Plan.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
-        var servers = new IdleServers(run);
-        for (int step = 1; step < steps; step++)
+        run.Servers.During(() =>
         {
-            servers.Pause();
-            copies.Background.Jump(time / steps);
-        }
-
-        servers.End();
+            for (int step = 1; step < steps; step++)
+            {
+                run.Servers.Pause();
+                copies.Background.Jump(time / steps);
+            }
+        });
         copies.Background.Skip(time / steps);
     }
 

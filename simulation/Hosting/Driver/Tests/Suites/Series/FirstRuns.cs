@@ -36,6 +36,9 @@ internal sealed class FirstRuns
         _waiting = new(_order);
     }
 
+    /// <summary>Whether every test has begun, except those that are set aside.</summary>
+    public bool IsEmpty => _waiting.Count == 0;
+
     public SoloSeries? Next()
     {
         if (!_waiting.TryPeek(out SoloSeries? test) || AwaitsMembers(test))

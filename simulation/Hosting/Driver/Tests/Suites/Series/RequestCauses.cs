@@ -12,7 +12,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 internal static class RequestCauses
 {
     /// <param name="assembly">See <see cref="TestFinding.Assembly"/>.</param>
-    /// <param name="logs">The searches to report, in the order of <see cref="RequestSearch.Select"/>, which decides among equals.</param>
+    /// <param name="logs">The searches to report. Their order decides among equals.</param>
     /// <param name="confirmed">The runs that may explain theirs, including those of other shards.</param>
     public static IEnumerable<TestFinding> Explain(string assembly, IEnumerable<TrialLog> logs, IEnumerable<TrialRun> confirmed)
     {

@@ -15,9 +15,13 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// <summary>The searches of all distinct requests of an assembly.</summary>
 internal sealed class RequestSearches
 {
+    // An early search must screen again for the partners that later tests show. Without a deadline, that pays only in a larger suite.
+    private const int SmallSuite = 32;
+
     private readonly RequestTargets _targets = new();
-    private readonly RequestSearch[] _ofAllShards;
-    private readonly RequestSearch[] _searches;
+    private readonly List<RequestSearch> _ofAllShards = [];
+    private readonly HashSet<SoloSeries> _admitted = [];
+    private readonly HashSet<Route> _compared = [];
     private readonly SuiteOptions _options;
     private readonly SoloSeries[] _tests;
     private readonly SimultaneousSeries _copies;
@@ -29,26 +33,46 @@ internal sealed class RequestSearches
     public RequestSearches(string path, SoloSeries[] tests, SuiteOptions options)
     {
         (_path, _tests, _options) = (path, tests, options);
-        Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
-        _ofAllShards = [.. RequestSearch.Select(_targets, options.AcceptedTables).Where(search => IsWanted(search.Log.Route))];
-        _searches = Array.FindAll(_ofAllShards, search => options.Owns(search.Log.Route));
-        _copies = new SimultaneousSeries(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
-        _history = ReadHistory();
-        _schedule = new RouteSchedule(_ofAllShards, _copies, _history, options);
+        _copies = new SimultaneousSeries(options.Shortcuts);
+        _history = options is { InjectsFaults: true, Memory: { } memory } ? memory.ReadRoutes(path) : new RouteHistory([]);
+        _schedule = new RouteSchedule(_copies, _history, options);
     }
 
     /// <summary>Whether no shard has a request to search.</summary>
     public bool IsEmpty => _ofAllShards is [];
 
-    private IEnumerable<TrialLog> Logs => _searches.Select(static search => search.Log);
+    // All shards need the same leader, and a command without a deadline must choose the same requests on every machine. So both begin
+    // with the first test of the list that has a request, whichever has ended first.
+    private bool HasFixedStart => _options.InjectsFaults && (_options.Deadline is null ? _tests.Length > SmallSuite : _options.IsShard);
+
+    private IEnumerable<TrialLog> Logs => _ofAllShards.Select(static search => search.Log).Where(log => _options.Owns(log.Route));
 
     private IEnumerable<TrialRun> Confirmed => _ofAllShards.SelectMany(static search => search.Log.Confirmed);
 
     public RunSeries? Next() => _schedule.Next();
 
+    /// <summary>Plans searches while tests still wait for their first run.</summary>
+    public void AdmitEarly()
+    {
+        AdmitFixedStart();
+        bool awaitsStart = HasFixedStart && IsEmpty;
+        if (_options is { InjectsFaults: true, Deadline: not null } && !awaitsStart && NewlyRun() is [_, ..] tests)
+        {
+            Admit(tests, awaitsTests: true);
+        }
+    }
+
+    /// <summary>Plans the remaining searches, after the first runs.</summary>
+    public void AdmitAll()
+    {
+        AdmitFixedStart();
+        Admit(NewlyRun(), awaitsTests: false);
+    }
+
     /// <summary>Call it after each run. Returns whether that has confirmed a failure.</summary>
     public bool Update()
     {
+        _schedule.ReopenForNewPartners();
         int before = _confirmed;
         _confirmed = Confirmed.Count() + _copies.FailedRuns;
 
@@ -77,7 +101,7 @@ internal sealed class RequestSearches
     /// <param name="failing">The findings that fail the command.</param>
     public void Remember(IEnumerable<TestFinding> failing)
     {
-        if (_history.Routes.Count == 0)
+        if (_options.Memory is null || _compared.Count == 0)
         {
             return;
         }
@@ -95,7 +119,7 @@ internal sealed class RequestSearches
             finding.Routes.ToList().ForEach(route => _history.Set(route, urgency));
         }
 
-        _options.Memory!.Write(_path, _history);
+        _options.Memory.Write(_path, _history);
     }
 
     /// <summary>Whether a test also needs a <see cref="FaultSeries"/>, which reaches the calls between the services of a system.</summary>
@@ -117,7 +141,7 @@ internal sealed class RequestSearches
     public IEnumerable<string> SendersOf(Route route) => SendersOfSearches(route).Concat(_copies.SendersOf(route));
 
     private IEnumerable<string> SendersOfSearches(Route route) =>
-        from target in _targets.Distinct()
+        from target in _ofAllShards.Select(static search => search.Target)
         where target.Request.Route == route
         from test in _targets.PartnersOf(target).Messages.Select(static sent => sent.Origin!.Tests[^1]).Prepend(target.Test.Name)
         select test;
@@ -144,22 +168,54 @@ internal sealed class RequestSearches
     private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
         .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
 
-    private RouteHistory ReadHistory()
+    private SoloSeries[] NewlyRun() => [.. _tests.Where(static test => test.Quiet is not null).Except(_admitted)];
+
+    private void AdmitFixedStart()
     {
-        if (_options.Memory is null || _targets.Successful is [])
+        foreach (SoloSeries test in _tests.TakeWhile(test => HasFixedStart && IsEmpty && test.Quiet is not null).Except(_admitted))
         {
-            return new RouteHistory([]);
+            Admit([test], awaitsTests: true);
+        }
+    }
+
+    private void Admit(SoloSeries[] tests, bool awaitsTests)
+    {
+        _admitted.UnionWith(tests);
+        Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
+        _ofAllShards.ForEach(search => search.Offer(_targets.PartnersOf(search.Target)));
+        HashSet<RequestTarget> chosen = new(_ofAllShards.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
+        var settings = new RequestPlan { AcceptedTables = _options.AcceptedTables, Shortcuts = _options.Shortcuts };
+        RequestSearch[] added =
+        [
+            .. from target in _targets.Distinct(chosen.Contains)
+               where !chosen.Contains(target) && IsWanted(target.Request.Route)
+               select new RequestSearch(target, _targets.PartnersOf(target), settings),
+        ];
+
+        // The leader stands for the workers of all routes, which the start of a host does not show.
+        added = awaitsTests && IsEmpty && added is [{ Target.Request.IsStart: true }, ..] ? [] : added;
+        _ofAllShards.AddRange(added);
+        if (!awaitsTests || _options.Deadline is not null)
+        {
+            _copies.Add(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
         }
 
-        RouteHistory history = _options.Memory.ReadRoutes(_path);
+        CompareCode();
+        _schedule.Add(added, awaitsTests);
+    }
+
+    private void CompareCode()
+    {
+        IGrouping<Route, RequestTarget>[] routes =
+            [.. _targets.Successful.GroupBy(static one => one.Request.Route).Where(route => _compared.Add(route.Key))];
+        if (_options.Memory is null || routes is [])
+        {
+            return;
+        }
+
         using var methods = OwnMethods.Beside(_path);
         var code = new RouteCode(methods);
-        foreach (IGrouping<Route, RequestTarget> route in _targets.Successful.GroupBy(static one => one.Request.Route))
-        {
-            history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)]));
-        }
-
-        return history;
+        Array.ForEach(routes, route => _history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)])));
     }
 
     private IEnumerable<Route> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();

@@ -7,7 +7,10 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 /// Decides which search has the next run. The order changes no run: a search depends only on its own results, and on the first screening
 /// of the leader, which has the background work that all share.
 /// </summary>
-internal sealed class RouteSchedule
+/// <param name="copies">The simultaneous copies of this shard.</param>
+/// <param name="history">Knows the urgent routes.</param>
+/// <param name="options">The shard and the limit.</param>
+internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory history, SuiteOptions options)
 {
     // A further request of a route ranks with a further screening.
     private const int DepthPerRequest = 2;
@@ -15,61 +18,71 @@ internal sealed class RouteSchedule
 
     private readonly Dictionary<RequestSearch, RequestSeries> _begun = [];
     private readonly List<(RequestSearch Search, int Depth)> _open = [];
-    private readonly RequestSearch[] _all;
-    private readonly RequestSearch? _leader;
-    private readonly SimultaneousSeries _copies;
-    private readonly RouteHistory _history;
-    private readonly bool _isTimed;
-    private readonly HashSet<Route> _routes = [];
+    private readonly List<RequestSeries> _series = [];
+    private readonly List<RequestSearch> _all = [];
+    private readonly HashSet<RequestSearch> _scheduled = [];
+    private readonly bool _isTimed = options is { OnlyTrials: false, Limit: not null };
+    private RequestSearch? _leader;
 
-    /// <param name="all">The searches of all shards.</param>
-    /// <param name="copies">The simultaneous copies of this shard.</param>
-    /// <param name="history">Knows the urgent routes.</param>
-    /// <param name="options">The shard and the limit.</param>
-    public RouteSchedule(RequestSearch[] all, SimultaneousSeries copies, RouteHistory history, SuiteOptions options)
+    /// <summary>Whether further tests may add searches or partners.</summary>
+    public bool AwaitsTests { get; private set; } = true;
+
+    public int Runs => _series.Sum(static search => search.Runs) + copies.Runs;
+
+    public TimeSpan Elapsed => new TimeSpan(_series.Sum(static search => search.Elapsed.Ticks)) + copies.Elapsed;
+
+    /// <param name="searches">The further searches of all shards.</param>
+    /// <param name="awaitsTests">See <see cref="AwaitsTests"/>.</param>
+    public void Add(RequestSearch[] searches, bool awaitsTests)
     {
-        (_all, _copies, _history) = (all, copies, history);
-        _isTimed = options is { OnlyTrials: false, Limit: not null };
-        foreach (Route route in all.Select(static search => search.Log.Route).Where(options.Owns))
+        AwaitsTests = awaitsTests;
+        _all.AddRange(searches);
+        foreach (Route route in searches.Select(static search => search.Log.Route).Where(options.Owns))
         {
             Add(route);
         }
 
-        if (_open is not [])
+        if (_leader is null && _open is not [])
         {
-            _leader = options.Owns(all[0].Log.Route) ? all[0] : all[0].WithoutTrials();
+            _leader = options.Owns(_all[0].Log.Route) ? _all[0] : _all[0].WithoutTrials();
         }
+
+        ReopenForNewPartners();
     }
-
-    public int Runs => _begun.Values.Sum(static search => search.Runs) + _copies.Runs;
-
-    public TimeSpan Elapsed => new TimeSpan(_begun.Values.Sum(static search => search.Elapsed.Ticks)) + _copies.Elapsed;
 
     /// <summary>Schedules the searches of a route, unless that has been done.</summary>
     public void Add(Route route)
     {
-        if (!_routes.Add(route))
+        foreach ((int index, RequestSearch search) in _all.Where(one => one.Log.Route == route).Index()
+            .Where(one => _scheduled.Add(one.Item)))
         {
-            return;
-        }
-
-        foreach ((int index, RequestSearch search) in _all.Where(one => one.Log.Route == route).Index())
-        {
-            search.DefersHosts = _isTimed && index == 0 && _all.Length > 1;
+            search.DefersHosts = _isTimed && index == 0 && (_all.Count > 1 || AwaitsTests);
             _open.Add((search, index * DepthPerRequest));
+        }
+    }
+
+    /// <summary>Schedules the finished searches again that have not tried all of their partners.</summary>
+    public void ReopenForNewPartners()
+    {
+        foreach (RequestSearch search in _all.Where(static one => one is { Log.IsFinished: true, HasNewPartners: true }))
+        {
+            _begun.Remove(search);
+            _open.RemoveAll(one => one.Search == search);
+            _open.Add((search, Depth: 0));
+            search.Log.IsFinished = false;
         }
     }
 
     public RunSeries? Next()
     {
-        RunSeries? copies = _copies.HasMore ? _copies : null;
+        RunSeries? waitingCopies = copies.HasMore ? copies : null;
         if (_leader is { Background: null })
         {
-            return CanRun(_leader) ? SeriesOf(_leader) : copies;
+            return CanRun(_leader) ? SeriesOf(_leader) : waitingCopies;
         }
 
         // The snapshot of a search also serves the copies. But their results count in order, so a time limit could discard them.
-        if (!_isTimed && copies is not null && _copies.Prefer(FinishedRoutes()))
+        if (!_isTimed && copies.HasMore && copies.Prefer(FinishedRoutes()))
         {
             return copies;
         }
@@ -78,11 +91,11 @@ internal sealed class RouteSchedule
         (RequestSearch Search, int Depth)[] ready = [.. _open.Where(one => CanRun(one.Search))];
         if (ready is [])
         {
-            return copies;
+            return waitingCopies;
         }
 
         (RequestSearch Search, int Depth) next = ready.MinBy(RankOf);
-        return copies is not null && RankOfCopies().CompareTo(RankOf(next)) < 0 ? copies : SeriesOf(next.Search);
+        return copies.HasMore && RankOfCopies().CompareTo(RankOf(next)) < 0 ? copies : SeriesOf(next.Search);
     }
 
     /// <summary>Estimates the time of the remaining runs from the searches that have ended; null until one has.</summary>
@@ -97,18 +110,18 @@ internal sealed class RouteSchedule
         // Short searches end first, so the time of the begun ones counts too.
         int open = _open.Count(static one => !one.Search.Log.IsFinished);
         double begun = (_begun.Count - ended) / 2.0;
-        TimeSpan perSearch = (Elapsed - _copies.Elapsed) / (ended + begun);
-        return (perSearch * Math.Max(0, open - begun)) + (Elapsed / Runs * _copies.WaitingRuns);
+        TimeSpan perSearch = (Elapsed - copies.Elapsed) / (ended + begun);
+        return (perSearch * Math.Max(0, open - begun)) + (Elapsed / Runs * copies.WaitingRuns);
     }
 
     // Without a limit, one route is finished after the other, which keeps few results in memory.
     private (int Depth, RouteUrgency Urgency) RankOf((RequestSearch Search, int Depth) open) =>
-        (_isTimed ? open.Depth + open.Search.Depth : 0, _history.UrgencyOf(open.Search.Log.Route));
+        (_isTimed ? open.Depth + open.Search.Depth : 0, history.UrgencyOf(open.Search.Log.Route));
 
     // The copies are one series, because the first route with a race confirms it.
     private (int Depth, RouteUrgency Urgency) RankOfCopies()
     {
-        if (_history.HasRaced)
+        if (history.HasRaced)
         {
             return (0, RouteUrgency.Raced);
         }
@@ -126,6 +139,7 @@ internal sealed class RouteSchedule
         {
             RequestSearch? leader = search == _leader || search == _all[0] ? null : _leader;
             _begun[search] = series = new RequestSeries(search.Screen(leader?.Background ?? [], leader?.Survey).GetEnumerator());
+            _series.Add(series);
         }
 
         return series;

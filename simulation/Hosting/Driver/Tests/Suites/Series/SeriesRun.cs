@@ -17,6 +17,8 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
 
     public SeriesShare? Share => share;
 
+    public bool IsTrial => series is RequestSeries or SimultaneousSeries;
+
     public long Number => _run.Number;
 
     public TestRun Tests => _run.Tests;

@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 // once without disturbances, which shows its cost, its requests and the static fields that it uses. The later stages are planned from that:
 // the trials of routes, then further seeds and combinations of tests, and last the variants of suspicious runs. Within a stage, each kind
 // of series has a share of the time, so that a few slow tests cannot use it all.
-/// <summary>Supplies the runs of series to a campaign, in stages. A stage is planned after all runs of the previous one.</summary>
+/// <summary>Supplies the runs of series to a campaign, in stages. Only the trials of routes overlap with the previous stage.</summary>
 internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, SuiteOptions options, TimeProvider clock, TimeSpan startUp)
     : ICaseSource
 {
@@ -28,6 +28,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private readonly RunTimeouts _timeouts = new(options, startUp);
     private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
+    private readonly FirstPassTurns _turns = new();
     private readonly SeriesShare _seeds = new(SoloShare, []);
     private readonly SeriesShare _margins = new(MarginShare, []);
     private readonly List<(RunSeries Origin, RunSeries Variant)> _variants = [];
@@ -69,7 +70,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     /// <summary>The series of several tests, and those with faults.</summary>
     public RunSeries[] Further { get; private set; } = [];
 
-    public RequestSearches Searches { get; private set; } = new(assembly.Path, [], options);
+    public RequestSearches Searches { get; } = new(assembly.Path, tests, options);
 
     /// <summary>One for each test that has had its first run, if the campaign has a bound on preemptions.</summary>
     public PreemptionSeries[] Bounded { get; private set; } = [];
@@ -110,6 +111,11 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     {
         // The campaign does not pass a run without a result to Observe.
         _running.FindAll(static run => run.HasStopped).ForEach(Withdraw);
+        if (_stage == Stage.Quiet && _first.IsEmpty && _running.TrueForAll(static run => run.IsTrial))
+        {
+            BeginStage(Stage.TryingRoutes);
+        }
+
         RunCase? next = NextOfStage();
         while (next is null && _running is [] && _stage != Stage.Suspects)
         {
@@ -153,7 +159,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             Admit(test);
         }
 
-        if (_stage == Stage.TryingRoutes && Searches.Update())
+        if (tried.IsTrial && Searches.Update())
         {
             Confirmed?.Invoke(Searches);
         }
@@ -167,7 +173,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             : result is { IsFailure: true, Verdict: not TestVerdict.ServerError })
         {
             _failing.Add(result.Test);
-            if (_stage != Stage.TryingRoutes && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
+            if (!tried.IsTrial && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
             {
                 Failed?.Invoke(tried.Tests, result);
             }
@@ -198,6 +204,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         {
             count();
         }
+
+        _turns.Count(run);
     }
 
     private void Withdraw(SeriesRun run)
@@ -267,7 +275,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private SeriesCase? NextOfStage() => _stage switch
     {
         _ when _time.IsOver => null,
-        Stage.Quiet => Start(_first.NextShared()) ?? Start(_first.Next()),
+        Stage.Quiet => Start(_turns.Next(_first, Searches, _running)),
         Stage.TryingRoutes => Start(Searches.Next()),
         Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
         Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
@@ -286,7 +294,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         bool areTrialsTimed = options is { InjectsFaults: true, OnlyTrials: false };
         if (stage == Stage.TryingRoutes)
         {
-            Searches = new RequestSearches(assembly.Path, tests, options);
+            Searches.AdmitAll();
             if (areTrialsTimed)
             {
                 _time.Begin(1);

@@ -13,30 +13,16 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 // add to the Dictionary of a singleton. For these, the copies run freely under the race detector. A suspected race is reported only if a
 // second run, which steers the two threads to its lines, shows it again.
 /// <summary>Gives each route a run with simultaneous copies of one request, and each new race a steered run that confirms it.</summary>
-internal sealed class SimultaneousSeries : RunSeries
+internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMax: 0)
 {
-    private readonly RequestTarget[] _targets;
-    private readonly List<TestRun> _runs;
+    private readonly List<RequestTarget> _targets = [];
+    private readonly List<TestRun> _runs = [];
     private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
     private readonly List<Route> _tried = [];
     private readonly Dictionary<string, List<Route>> _routesOfRaces = new(StringComparer.Ordinal);
     private readonly HashSet<int> _begun = [];
     private readonly List<RouteCoverage> _omissions = [];
     private int? _preferred;
-
-    public SimultaneousSeries(IEnumerable<RequestTarget> requests)
-        : base(0)
-    {
-        // The first request of a test meets the emptiest caches.
-        _targets =
-        [
-            .. requests.Where(static one => CanOverlap(one.Request))
-                .OrderBy(static one => (-one.Shape.Length, one.Request.Number))
-                .DistinctBy(static one => one.Request.Route),
-        ];
-        _runs = [.. _targets.Select(RunOf)];
-        RunsMax = _runs.Count;
-    }
 
     public IReadOnlyList<Route> TriedRoutes => _tried;
 
@@ -47,6 +33,21 @@ internal sealed class SimultaneousSeries : RunSeries
     public IEnumerable<Route> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
     protected override double Weight => 1;
+
+    /// <summary>Gives a run to each of their routes that has none.</summary>
+    public void Add(IEnumerable<RequestTarget> requests)
+    {
+        // The first request of a test meets the emptiest caches.
+        RequestTarget[] added =
+        [
+            .. requests.Where(static one => CanOverlap(one.Request))
+                .OrderBy(static one => (-one.Shape.Length, one.Request.Number))
+                .ExceptBy(_runs.Select(RouteOf), static one => one.Request.Route),
+        ];
+        _targets.AddRange(added);
+        _runs.AddRange(added.Select(RunOf));
+        RunsMax = _runs.Count;
+    }
 
     /// <summary>Returns the routes whose copies have not run to their end, or whose races were not confirmed, each with its gap.</summary>
     public IEnumerable<RouteCoverage> Omissions() =>
@@ -72,7 +73,7 @@ internal sealed class SimultaneousSeries : RunSeries
     {
         IEnumerable<int?> waiting =
             from route in routes
-            let number = Array.FindIndex(_targets, target => target.Request.Route == route)
+            let number = _runs.FindIndex(run => RouteOf(run) == route)
             where number >= 0 && !_begun.Contains(number)
             select (int?)number;
         _preferred = waiting.FirstOrDefault();
@@ -129,7 +130,7 @@ internal sealed class SimultaneousSeries : RunSeries
 
     private static Route RouteOf(TestRun run) => run.Requests!.Route;
 
-    private static TestRun RunOf(RequestTarget target) => new([target.Test], TestRun.QuietSeed)
+    private TestRun RunOf(RequestTarget target) => new([target.Test], TestRun.QuietSeed)
     {
         Requests = new RequestPlan
         {
@@ -138,6 +139,7 @@ internal sealed class SimultaneousSeries : RunSeries
             SeesHandlers = target.Request.IsHandler,
             Route = target.Request.Route,
             Trial = new RequestTrial(new SimultaneousTrial()),
+            Shortcuts = shortcuts,
         },
     };
 

@@ -1,7 +1,6 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Guest.Tests.Requests;
+namespace SimGraph.Hosting.Model.Programs;
 
 /// <summary>Finds the middleware that surrounds a handler with a transaction in production, but not when a test calls it.</summary>
 internal static class SkippedTransactions

@@ -1,0 +1,85 @@
+using System.Globalization;
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Model.Suites;
+
+namespace SimGraph.Hosting.Driver.Results;
+
+// The body of a method matters only to the runs that execute it. A declaration matters to all, because frameworks find controllers,
+// handlers and columns by reflection. Three kinds of methods count with their bodies instead, so that adding one changes no other run:
+// those that the compiler generates, private ones that their class calls, and tests.
+/// <summary>Hashes the user's assemblies, so that an edit changes only the hashes of what it may affect. Thread-safe.</summary>
+internal sealed class CodeHashes
+{
+    private readonly ILookup<int, Body> _bodies;
+
+    /// <param name="modules">The assemblies, with their symbols.</param>
+    /// <param name="tests">The <see cref="TestMethod.Name"/> of each test.</param>
+    public CodeHashes(IReadOnlyList<ModuleDefinition> modules, IReadOnlySet<string> tests)
+    {
+        TypeDefinition[] types = [.. modules.SelectMany(static module => module.GetTypes())];
+        MethodDefinition[] methods = [.. types.SelectMany(static type => type.Methods).Where(static method => method.HasBody)];
+        HashSet<MethodDefinition> called =
+            [.. methods.SelectMany(static one => one.Body.Instructions).Select(static one => one.Operand).OfType<MethodDefinition>()];
+        _bodies = methods.ToLookup(MethodNumber.Of, BodyOf);
+        Sources = [.. _bodies.SelectMany(static same => same).Select(static body => body.Source).OfType<string>().Distinct()];
+        Declarations = Hash(modules.SelectMany(DeclarationText.Of).Concat(types.Where(static type => !IsGenerated(type)).SelectMany(
+            type => DeclarationText.Of(type).Concat(type.Methods.Where(MayBeDiscovered).Select(DeclarationText.Of)))));
+
+        bool MayBeDiscovered(MethodDefinition method)
+        {
+            bool isPrivateStep = method is { IsPrivate: true, IsVirtual: false, IsSpecialName: false, HasBody: true }
+                && called.Contains(method) && !DeclarationText.HasOwnAttributes(method);
+            bool isTest = tests.Contains($"{method.DeclaringType.FullName.Replace('/', '+')}.{method.Name}");
+            return !isPrivateStep && !isTest && !method.Name.StartsWith('<');
+        }
+    }
+
+    /// <summary>The hash of all that reflection can find.</summary>
+    public string Declarations { get; }
+
+    /// <summary>The names of all source files, without their folders.</summary>
+    public IReadOnlyList<string> Sources { get; }
+
+    /// <summary>Hashes the methods that a run has executed, and the lines of those that its result may show.</summary>
+    public string Of(RunInputs inputs) => Hash(
+        from number in inputs.Methods
+        from body in _bodies[number]
+        select inputs.Sources.Contains(body.Source) ? body.Code + body.Lines : body.Code);
+
+    private static string Hash(IEnumerable<string> lines) => ContentCache.KeyOf([], lines);
+
+    // The name of a file-local type also begins with a bracket, but the user has declared it.
+    private static bool IsGenerated(TypeDefinition type) => type.DeclaringType is { } outer
+        ? type.Name.StartsWith('<') || IsGenerated(outer)
+        : type.Name is ['<', '>', ..] or "<PrivateImplementationDetails>";
+
+    private static Body BodyOf(MethodDefinition method)
+    {
+        MethodBody body = method.Body;
+        IEnumerable<string> handlers = body.ExceptionHandlers.Select(static one => $"{one.HandlerType} {one.CatchType} "
+            + $"{one.TryStart?.Offset} {one.TryEnd?.Offset} {one.FilterStart?.Offset} {one.HandlerStart?.Offset} {one.HandlerEnd?.Offset}");
+        IEnumerable<string> variables = body.Variables.Select(static one => MethodNumber.WithoutPositions(one.VariableType.FullName));
+        SequencePoint[] points = [.. method.DebugInformation.SequencePoints.Where(static point => !point.IsHidden)];
+        string? path = points.FirstOrDefault()?.Document.Url;
+        return new Body(
+            Hash([DeclarationText.Of(method), .. variables, .. handlers, .. body.Instructions.Select(TextOf)]),
+            Hash([$"{path}", .. points.Select(static point => $"{point.StartLine}")]),
+            path?.Split('/', '\\')[^1]);
+    }
+
+    // A framework reads the parameters and attributes of a delegate even if it then refuses to call it.
+    private static string TextOf(Instruction instruction) => $"{instruction.OpCode.Name} " + instruction.Operand switch
+    {
+        MethodDefinition target when instruction.OpCode == OpCodes.Ldftn => DeclarationText.Of(target),
+        MemberReference member => MethodNumber.WithoutPositions(member.FullName),
+        ParameterDefinition parameter => $"{parameter.Index}",
+        Instruction target => $"{target.Offset}",
+        Instruction[] targets => string.Join(' ', targets.Select(static target => target.Offset)),
+        var value => Convert.ToString(value, CultureInfo.InvariantCulture),
+    };
+
+    private sealed record Body(string Code, string Lines, string? Source);
+}

@@ -1,0 +1,19 @@
+namespace SimGraph.Hosting.Requests.Trials;
+
+/// <summary>The ways in which a search saves time. None may change a finding, which .ci/check-shortcuts checks.</summary>
+[Flags]
+internal enum Shortcuts
+{
+    None = 0,
+
+    /// <summary>A database or cache without work sleeps during short waits too, and not only during long ones.</summary>
+    IdleServers = 1,
+
+    /// <summary>Screening runs without the race detector, and walks stacks only for the clients that need it.</summary>
+    FewerHooks = 2,
+
+    /// <summary>A trial gets no run of its own if it could only show a cause that is already confirmed.</summary>
+    OneConfirmation = 4,
+
+    All = IdleServers | FewerHooks | OneConfirmation,
+}

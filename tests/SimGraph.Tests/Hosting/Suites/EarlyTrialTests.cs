@@ -1,0 +1,71 @@
+using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+/// <summary>Each of 40 tests takes ten seconds, and has a route of its own. All routes write the same table.</summary>
+public sealed class EarlyTrialTests
+{
+    private static readonly TestMethod[] Tests = [.. Enumerable.Range(10, 40).Select(static one => ScriptedSuite.Test($"Bank.{one}"))];
+
+    [Fact]
+    public void Under_a_limit_trials_follow_the_first_test_and_get_half_of_the_time()
+    {
+        ScriptedSuite suite = Suite(hasPartners: false);
+        TimeSpan limit = TimeSpan.FromSeconds(200);
+
+        SuiteReport report = suite.Explore(new() { InjectsFaults = true, Time = limit, Deadline = new(limit, suite) });
+
+        bool[] areTrials = [.. suite.Runs.Select(static run => run.Requests?.Target is not null)];
+        Assert.Equal([false, true, false, true], areTrials[..4]);
+        Assert.True(2 * areTrials.Count(static isTrial => isTrial) >= areTrials.Length - 1);
+        Assert.Equal([Route.Parse("POST /10")], Assert.Single(report.Findings).Routes);
+        Assert.Matches(@"Not reached in time \(\d+ tests\): Bank", RequestSearchTests.TextOf(report));
+    }
+
+    [Fact]
+    public void An_early_search_gets_the_partners_of_later_tests_whatever_the_jobs()
+    {
+        ScriptedSuite one = Suite(hasPartners: true), three = Suite(hasPartners: true);
+        var options = new SuiteOptions { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = ["/10"] };
+
+        one.Explore(options);
+        SuiteReport report = three.Explore(options with { Jobs = 3 });
+
+        Assert.NotNull(one.Runs.ElementAt(1).Requests!.Target);
+        Assert.Equal([0, CheckLimits.Partners.Max], PartnersOf(one));
+        Assert.Equal(PartnersOf(one), PartnersOf(three));
+        Assert.DoesNotContain(RequestGaps.Unfinished, Assert.Single(report.Search!.Coverage).Gaps);
+
+        static IEnumerable<int> PartnersOf(ScriptedSuite suite) =>
+            from run in suite.Runs where run.Requests is { Target: not null, Trial: null } select run.Requests!.Partners.Count;
+    }
+
+    private static ScriptedSuite Suite(bool hasPartners) =>
+        new(Tests, run => ResultOf(run, hasPartners)) { Milliseconds = static _ => 10_000 };
+
+    private static TestRunResult ResultOf(TestRun run, bool hasPartners)
+    {
+        TestRunResult result = new ScriptedRoutes("POST /10").ToSuite().Run(run, default);
+        if (result.Requests is not { } report || run.Requests!.Trial is not null)
+        {
+            return result;
+        }
+
+        if (run.Requests.Target is null)
+        {
+            string path = $"/{run.Tests[0].Method}";
+            RequestMessage? message = hasPartners ? new("POST", $"http://localhost{path}", [], string.Empty) : null;
+            return result with { Requests =
+                new() { Requests = [report.Requests[0] with { Route = Route.OfHttp("POST", path), Message = message }] } };
+        }
+
+        var overlap = new TrialResult(new(new OverlapTrial()), report.References[0].First) { IsInjected = true, IsVoid = true };
+        return result with { Requests = report with { Trials = [.. report.Trials, overlap] } };
+    }
+}
