@@ -31,6 +31,13 @@ runs:
     - id: cache
       uses: actions/cache/restore@v5
       with: { path: "${{ steps.prepare.outputs.folders }}", key: "${{ steps.prepare.outputs.key }}" }
+    # A cache never changes, so each job saves its results under a new key, and begins with the latest ones.
+    - id: results
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ steps.prepare.outputs.results }}
+        key: results-${{ steps.prepare.outputs.key }}-${{ inputs.artifact-name }}.${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: results-${{ steps.prepare.outputs.key }}-${{ inputs.artifact-name }}.
     - run: '"$GITHUB_ACTION_PATH/.ci/action" install "$PACKAGES"'
       shell: bash
       env: { PACKAGES: "${{ inputs.packages }}" }
@@ -43,6 +50,9 @@ runs:
     - uses: actions/cache/save@v5
       if: always() && steps.run.outputs.finished == 'true' && steps.cache.outputs.cache-hit != 'true'
       with: { path: "${{ steps.prepare.outputs.folders }}", key: "${{ steps.prepare.outputs.key }}" }
+    - uses: actions/cache/save@v5
+      if: always() && steps.run.outputs.finished == 'true' && contains(inputs.arguments, '--faults')
+      with: { path: "${{ steps.prepare.outputs.results }}", key: "${{ steps.results.outputs.cache-primary-key }}" }
     - uses: actions/upload-artifact@v6
       if: always() && steps.run.outputs.artifacts != ''
       with:
