@@ -92,6 +92,11 @@ part_applications() {
     step "Aspire" .ci/check-aspire
 }
 
+part_shortcuts() {
+    step "reused results" .ci/check-reuse
+    step "shortcuts" .ci/check-shortcuts --jobs 1
+}
+
 part_kernel() {
     step "install QEMU" install_packages qemu-system-x86 debian-archive-keyring
     step "Linux 5.10" .ci/check-kernel
