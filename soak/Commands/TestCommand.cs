@@ -129,7 +129,6 @@ internal static class TestCommand
         {
             Selects = Selects,
             RouteShard = options.InjectsFaults ? shard.Includes : null,
-            IsShard = shard.Count > 1,
             Found = recordings.Save,
             Confirmed = finding => view.Print(early.Announce(finding)),
             Accepts = finding => baseline.Baseline.Accepts(FindingText.Describe(finding)),

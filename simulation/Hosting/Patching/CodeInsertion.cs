@@ -42,9 +42,8 @@ internal static class CodeInsertion
         site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Int32));
         return
         [
-            il.Create(OpCodes.Ldc_I4, (int)call), .. subject, number == Timeout.Infinite
-                ? il.Create(OpCodes.Ldc_I4_M1)
-                : il.Create(OpCodes.Ldc_I4, number),
+            il.Create(OpCodes.Ldc_I4, (int)call), .. subject,
+            number == Timeout.Infinite ? il.Create(OpCodes.Ldc_I4_M1) : il.Create(OpCodes.Ldc_I4, number),
             il.Create(OpCodes.Ldsfld, hook.Pointer(HookType.Threading, module)), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Pop),
         ];
     }

@@ -51,7 +51,7 @@ internal sealed record RouteCoverage(Route Route)
            {
                IsReached = route.Any(static one => one.IsReached),
                HasNewRun = route.Any(static one => one.HasNewRun),
-            Trials = route.Sum(static one => one.Trials),
+               Trials = route.Sum(static one => one.Trials),
                Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],

@@ -55,6 +55,10 @@ internal sealed record RequestPlan
     [JsonIgnore]
     public bool OmitsTrials { get; init; }
 
+    /// <summary>Whether screening continues a finished one for further partners, and so has only trials with a partner.</summary>
+    [JsonIgnore]
+    public bool AddsPartners { get; init; }
+
     /// <summary>Whether screening leaves the trials with new hosts to the next run.</summary>
     [JsonIgnore]
     public bool DefersHosts { get; init; }
@@ -111,6 +115,7 @@ internal sealed record RequestPlan
         Trial = trial,
         Skipped = [],
         DefersHosts = false,
+        AddsPartners = false,
         Earlier = [],
         Derived = [],
         Partners = (trial.Partner ?? trial.State?.Partner) is null ? [] : Partners,

@@ -60,8 +60,9 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         };
         return new PageRoute($"{route.Route}", state)
         {
-            Cells = cells, Scope = [.. route.DescribeScope(), .. route.IsUnchanged ? [Unchanged] : Array.Empty<string>()], Gaps =
-                [.. route.Gaps.Select(RouteText.Describe)],
+            Cells = cells,
+            Scope = route.IsUnchanged ? [.. route.DescribeScope(), Unchanged] : [.. route.DescribeScope()],
+            Gaps = [.. route.Gaps.Select(RouteText.Describe)],
         };
     }
 

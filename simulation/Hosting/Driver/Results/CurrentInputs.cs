@@ -14,9 +14,13 @@ internal sealed class CurrentInputs
 {
     // These describe one terminal or one job of GitHub Actions, and so differ in each command.
     private static readonly string[] SessionVariables =
-        ["_", "PWD", "OLDPWD", "SHLVL", "HOSTNAME", "INVOCATION_ID", "JOURNAL_STREAM", "SYSTEMD_EXEC_PID"];
+    [
+        "_", "PWD", "OLDPWD", "SHLVL", "HOSTNAME", "WINDOWID", "GPG_TTY", "TMUX", "TMUX_PANE", "WT_SESSION", "WSL_INTEROP",
+        "INVOCATION_ID", "JOURNAL_STREAM", "SYSTEMD_EXEC_PID", "ImageVersion",
+    ];
 
-    private static readonly string[] SessionPrefixes = ["GITHUB_", "RUNNER_", "ACTIONS_", "SSH_", "XDG_SESSION_", "VSCODE_"];
+    private static readonly string[] SessionPrefixes =
+        ["GITHUB_", "RUNNER_", "ACTIONS_", "SSH_", "XDG_SESSION_", "VSCODE_", "GNOME_TERMINAL_"];
 
     private readonly ConcurrentDictionary<string, string> _files = new(StringComparer.Ordinal);
     private readonly Lazy<string> _middleware;
@@ -32,6 +36,13 @@ internal sealed class CurrentInputs
         foreach (string path in own.Select(static module => module.FileName))
         {
             _files[path] = _files[Path.ChangeExtension(path, ".pdb")] = "hashed by method";
+        }
+
+        // The manifests also have the versions of the user's projects. The runtime only takes the paths of the assemblies from them.
+        foreach (string manifest in Directory.GetFiles(Path.GetDirectoryName(assembly)!, "*.deps.json"))
+        {
+            _files[manifest] =
+                string.Concat(File.ReadLines(manifest).Where(static line => line.Contains(".dll\"", StringComparison.Ordinal)));
         }
 
         IEnumerable<string> settings = variables.Keys.Cast<string>().Where(static name => !IsOfSession(name))

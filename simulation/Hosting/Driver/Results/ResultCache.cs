@@ -20,7 +20,7 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
 {
     private readonly ContentCache _entries = new(folder, CacheLimits.Results);
 
-    // A command repeats a run only in order to check that it is deterministic.
+    // A command repeats a run only in order to check that it is deterministic, so it must not get its own result back.
     private readonly ConcurrentDictionary<string, bool> _executed = [];
 
     /// <summary>Executes a run, which starts its containers with the given function.</summary>
@@ -92,8 +92,8 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
         }
 
         byte[] entry = RecordCodec.ToBytes(new Entry(result with { Workload = null }, tests with { Inputs = null }, containers));
-        used = used with { Sources =
-            [.. inputs.Value.Code.Sources.Where(name => entry.AsSpan().IndexOf(Encoding.UTF8.GetBytes(name)) >= 0)] };
+        bool IsInResult(string source) => entry.AsSpan().IndexOf(Encoding.UTF8.GetBytes(source)) >= 0;
+        used = used with { Sources = [.. inputs.Value.Code.Sources.Where(IsInResult)] };
         _executed[before] = true;
         _entries.Add(
             NameOf(before),

@@ -16,6 +16,7 @@ app.MapPost("/lambda", Transfers.WithStep);
 app.MapPost("/setting", (Db db) => Transfers.Move(db, "settings", app.Configuration.GetValue<bool>("Atomic")));
 app.MapPost("/variable", (Db db) => Transfers.Move(db, "variables", Environment.GetEnvironmentVariable("LEDGER_ATOMIC") is not null));
 app.MapPost("/attribute", (Db db) => Transfers.Move(db, "attributes", typeof(Policy).IsDefined(typeof(SerializableAttribute))));
+app.MapPost("/parameter", (Db db, string mode) => Transfers.Move(db, "accounts", isAtomic: mode is not ['f', ..]));
 app.MapPost("/recovery", Members.Invite);
 app.MapPost("/schema", Members.Join);
 await app.RunAsync();

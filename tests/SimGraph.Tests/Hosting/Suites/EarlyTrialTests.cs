@@ -41,6 +41,7 @@ public sealed class EarlyTrialTests
         Assert.Equal([0, CheckLimits.Partners.Max], PartnersOf(one));
         Assert.Equal(PartnersOf(one), PartnersOf(three));
         Assert.DoesNotContain(RequestGaps.Unfinished, Assert.Single(report.Search!.Coverage).Gaps);
+        Assert.Contains(CheckLimits.Partners.Gap, report.Search.Coverage[0].Gaps);
 
         static IEnumerable<int> PartnersOf(ScriptedSuite suite) =>
             from run in suite.Runs where run.Requests is { Target: not null, Trial: null } select run.Requests!.Partners.Count;
@@ -65,7 +66,8 @@ public sealed class EarlyTrialTests
                 new() { Requests = [report.Requests[0] with { Route = Route.OfHttp("POST", path), Message = message }] } };
         }
 
-        var overlap = new TrialResult(new(new OverlapTrial()), report.References[0].First) { IsInjected = true, IsVoid = true };
-        return result with { Requests = report with { Trials = [.. report.Trials, overlap] } };
+        var overlap = new TrialResult(new(new OverlapTrial()), report.References[0].First with { OtherStatus = 409 }) { IsInjected = true };
+        TrialResult[] trials = [.. report.Trials, .. hasPartners && !run.Requests.AddsPartners ? new[] { overlap } : []];
+        return result with { Requests = report with { Trials = trials } };
     }
 }

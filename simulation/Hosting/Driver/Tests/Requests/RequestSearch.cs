@@ -29,13 +29,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
     private readonly List<(string Cause, bool IsError)> _attempts = [];
     private readonly List<RequestPlan> _states = [];
+
+    // For each state that has had all of its trials: the plan that would continue there.
+    private readonly List<RequestPlan> _continuations = [];
     private TestMethod[] _tests = [target.Test];
     private PartnerChoice? _latestPartners;
     private int _screenings;
     private int _screenedStates;
-
-    // The plan that would continue the screening of the test's own state, if further partners can matter there.
-    private RequestPlan? _finished;
+    private bool _hasLackedWriter;
 
     public RequestTarget Target => target;
 
@@ -56,10 +57,14 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     private bool OmitsTrials { get; init; }
 
     /// <summary>Whether tests that have run after its beginning have shown partners that it has not tried.</summary>
-    public bool HasNewPartners => _finished is not null && NewPartners(_finished).Any();
+    public bool HasNewPartners => _continuations.Exists(plan => NewPartners(plan).Any());
 
-    /// <summary>Notes the partners after further tests have run. The next call of <see cref="Screen"/> tries the new ones.</summary>
-    public void Offer(PartnerChoice latest) => _latestPartners = latest;
+    /// <summary>Notes the partners after the last test has run. The next call of <see cref="Screen"/> tries the new ones.</summary>
+    public void Offer(PartnerChoice latest)
+    {
+        _latestPartners = latest;
+        Log.Add(UsesPartners(Log.Tried) ? latest.Gaps : []);
+    }
 
     /// <summary>Returns a cheaper search of the same request, which is of use only until it knows the <see cref="Background"/>.</summary>
     public RequestSearch WithoutTrials() => new(target, partners, settings) { OmitsTrials = true };
@@ -69,13 +74,12 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     /// <param name="survey">The survey of that search.</param>
     public IEnumerable<TrialRun> Screen(IReadOnlyList<RequestTrial> skipped, HostSurvey? survey = null)
     {
-        // Without a time limit, the runs must not depend on whether a search begins before the last tests have run.
-        partners = _finished is not null || DefersHosts ? _latestPartners ?? partners : partners;
-        _states.Add(_finished is null
-            ? FirstPlan() with { Skipped = skipped, Survey = survey }
-            : _finished with { Partners = [.. _finished.Partners, .. NewPartners(_finished)] });
-        _finished = null;
-        Log.Reopen();
+        IEnumerable<RequestPlan> continued =
+            from plan in _continuations
+            where NewPartners(plan).Any()
+            select plan with { Partners = [.. plan.Partners, .. NewPartners(plan)], AddsPartners = true };
+        _states.AddRange(_states is [] ? [FirstPlan() with { Skipped = skipped, Survey = survey }] : continued);
+        _continuations.Clear();
         while (_screenedStates < _states.Count)
         {
             foreach (TrialRun run in ScreenState(_states[_screenedStates++]))
@@ -92,7 +96,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
     // Another user can disturb any request, but a writer only one that changes rows or fills a cache.
     private IEnumerable<RequestMessage> NewPartners(RequestPlan plan) => (_latestPartners?.Messages ?? [])
         .Where(one => !plan.Partners.Any(known => (known.Route, known.Role) == (one.Route, one.Role)))
-        .Where(one => one.Role == PartnerRole.OtherUser || UsesPartners(plan.Skipped) || Log.Has(RequestGaps.CacheNotChecked));
+        .Where(one => one.Role == PartnerRole.OtherUser || UsesPartners(plan.Skipped) || _hasLackedWriter);
 
     private IEnumerable<TrialRun> ScreenState(RequestPlan? plan)
     {
@@ -123,7 +127,8 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
             RequestReport report = screening.Result.Requests!;
             plan = report.FreshCopy is { } copy ? plan with { Partners = [.. plan.Partners, copy] } : plan;
-            Log.Add(UsesPartners(PlannedIn(report)) ? partners.Gaps : []);
+            Log.Add(UsesPartners(PlannedIn(report)) ? (_latestPartners ?? partners).Gaps : []);
+            _hasLackedWriter |= report.Gaps.Contains(RequestGaps.CacheNotChecked);
             Survey ??= report.Survey;
             Background ??= [.. PlannedIn(report).Where(static one => one.IsShared)];
             AddStates(plan, report);
@@ -135,7 +140,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
 
             RequestPlan next = NextPlan(plan, report, unscreened);
             plan = unscreened.Length < report.Remaining.Count ? next : null;
-            _finished = plan is null && next.State is null ? next : _finished;
+            _continuations.AddRange(plan is null ? [next with { Earlier = [] }] : []);
         }
     }
 
@@ -371,9 +376,10 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         return true;
     }
 
-    // All orders and faults of a reader and a writer have one rule and one entry, and so can only show one cause.
-    private bool IsStaleAlready(RequestTrial trial) => trial.HasWriter && Log.Confirmed.Exists(run =>
-        run.Finding?.Trial is { HasWriter: true } known && (known.Partner, known.UsesReplica) == (trial.Partner, trial.UsesReplica));
+    // All orders and faults of a reader and a writer have one rule and one entry, and so can only show one cause. But after
+    // a warning, another order may show that the entry never expires.
+    private bool IsStaleAlready(RequestTrial trial) => trial is { HasWriter: true, UsesReplica: false } && Log.Confirmed.Exists(run =>
+        run.Finding is { Trial.HasWriter: true, Verdict.IsError: true } known && known.Trial.Partner == trial.Partner);
 
     /// <param name="Plan">The plan of its own run.</param>
     /// <param name="Expected">The verdict of screening; null if only the own run can give one.</param>

@@ -49,7 +49,7 @@ internal sealed class RequestTargets
     public IEnumerable<RequestTarget> Distinct(Func<RequestTarget, bool> isChosen) =>
         _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
         .GroupBy(static one => one.Request.Route)
-        .SelectMany(route => WithNewCalls(route.OrderBy(one => (!isChosen(one), OrderOf(one)))).Index())
+        .SelectMany(route => WithNewCalls(route.OrderBy(one => (one.Request.Message is null, !isChosen(one), OrderOf(one)))).Index())
         .OrderBy(static one => (one.Item.Request.IsStart, !one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
 
@@ -105,8 +105,8 @@ internal sealed class RequestTargets
     }
 
     // An early request has cheaper runs. But of the generated files, the first has the second user, and so the longest beginning.
-    private static (bool, bool, int, int) OrderOf(RequestTarget one) =>
-        (one.Request.Message is null, one.IsPreparation, -one.Shape.Length, HttpSuite.IsGenerated(one.Test) ? 0 : one.Request.Number);
+    private static (bool, int, int) OrderOf(RequestTarget one) =>
+        (one.IsPreparation, -one.Shape.Length, HttpSuite.IsGenerated(one.Test) ? 0 : one.Request.Number);
 
     private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
     {

@@ -69,13 +69,11 @@ internal sealed class TrialLog(Route route)
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 
-    public bool Has(CoverageGap gap) => _gaps.Contains(gap);
-
     /// <summary>Continues with further partners, of which one may be the writer that a cache has lacked.</summary>
     public void Reopen()
     {
         IsFinished = false;
-        if (!Tried.Any(static trial => trial.EndsWithRead))
+        if (!Tried.Any(static trial => trial.HasWriter))
         {
             _gaps.Remove(RequestGaps.CacheNotChecked);
         }

@@ -57,9 +57,6 @@ internal sealed record SuiteOptions
     /// </summary>
     public Func<string, bool>? RouteShard { get; init; }
 
-    /// <summary>Whether other commands search the routes that <see cref="RouteShard"/> leaves out.</summary>
-    public bool IsShard { get; init; }
-
     /// <summary>The routes that other tests have searched already. Generated files may use them, but they get no trials.</summary>
     public IReadOnlyList<Route> Covered { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.HttpFiles;
@@ -75,7 +76,9 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         try
         {
             // A device or a pipe has no length, and might never end.
-            return new FileInfo(Path.Combine(run.Session.Process.Command.WorkingFolder!, path)) switch
+            string real = Path.Combine(run.Session.Process.Command.WorkingFolder!, path);
+        UsedInputs.Current?.AddPath(real);
+        return new FileInfo(real) switch
             {
                 { Exists: false } => null,
                 { Length: > FileMebibytesMax << 20 } => throw new UsageException($"{path} is larger than {FileMebibytesMax} MiB"),

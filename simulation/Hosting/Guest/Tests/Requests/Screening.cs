@@ -48,7 +48,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
             Report = run.Gaps.Add,
         };
         Plan(() => [.. run.Plan.Derived.Where(static trial => !trial.UsesReplica), .. TrialList.WithOneHost(selection)]);
-        if (Caller.Unsimulated(() => TrialList.WithNewHosts(selection)) is not [])
+        if (!run.Plan.AddsPartners && Caller.Unsimulated(() => TrialList.WithNewHosts(selection)) is not [])
         {
             run.Remaining.Add(RequestTrial.IdleRestart);
         }
@@ -75,7 +75,8 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
         _ => Stage.Requests,
     };
 
-    private RequestTrial[] NewAmong(Func<IEnumerable<RequestTrial>> list) => Caller.Unsimulated(() => list().Except(Known).ToArray());
+    private RequestTrial[] NewAmong(Func<IEnumerable<RequestTrial>> list) =>
+        Caller.Unsimulated(() => list().Except(Known).Where(trial => trial.Partner is not null || !run.Plan.AddsPartners).ToArray());
 
     private void Plan(Func<IEnumerable<RequestTrial>> list)
     {

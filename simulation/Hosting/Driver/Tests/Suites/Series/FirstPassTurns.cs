@@ -10,7 +10,7 @@ internal sealed class FirstPassTurns
     private TimeSpan _leadOfTrials;
     private bool _hasPassed;
 
-    public RunSeries? Next(FirstRuns tests, RequestSearches searches, IEnumerable<SeriesRun> running)
+    public RunSeries? Next(FirstRuns tests, RequestSearches searches, IReadOnlyList<SeriesRun> running)
     {
         TimeSpan lead = running.Aggregate(_leadOfTrials, static (sum, run) => sum + LeadOf(run));
         return lead <= TimeSpan.Zero ? NextTrial() ?? NextTests() : NextTests() ?? NextTrial();
@@ -19,7 +19,7 @@ internal sealed class FirstPassTurns
 
         RunSeries? NextTrial()
         {
-            searches.AdmitEarly();
+            searches.AdmitEarly(tests.OrderBefore(running));
             return searches.Next();
         }
     }

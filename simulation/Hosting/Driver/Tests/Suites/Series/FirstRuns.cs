@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Suites;
+
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
 /// <summary>The tests that wait for their quiet run.</summary>
@@ -38,6 +40,13 @@ internal sealed class FirstRuns
 
     /// <summary>Whether every test has begun, except those that are set aside.</summary>
     public bool IsEmpty => _waiting.Count == 0;
+
+    /// <summary>Returns the tests in the order of their first runs, up to the first whose result is still to come.</summary>
+    public IEnumerable<SoloSeries> OrderBefore(IEnumerable<SeriesRun> running)
+    {
+        HashSet<TestMethod> busy = [.. running.Where(static run => !run.IsTrial).SelectMany(static run => run.Tests.Tests)];
+        return _order.TakeWhile(test => !busy.Contains(test.Test));
+    }
 
     public SoloSeries? Next()
     {

@@ -41,32 +41,47 @@ internal sealed class RequestSearches
     /// <summary>Whether no shard has a request to search.</summary>
     public bool IsEmpty => _ofAllShards is [];
 
-    // All shards need the same leader, and a command without a deadline must choose the same requests on every machine. So both begin
-    // with the first test of the list that has a request, whichever has ended first.
-    private bool HasFixedStart => _options.InjectsFaults && (_options.Deadline is null ? _tests.Length > SmallSuite : _options.IsShard);
-
     private IEnumerable<TrialLog> Logs => _ofAllShards.Select(static search => search.Log).Where(log => _options.Owns(log.Route));
 
     private IEnumerable<TrialRun> Confirmed => _ofAllShards.SelectMany(static search => search.Log.Confirmed);
 
     public RunSeries? Next() => _schedule.Next();
 
-    /// <summary>Plans searches while tests still wait for their first run.</summary>
-    public void AdmitEarly()
+    /// <summary>
+    /// Plans searches while tests still wait for their first run. The tests count one by one and in a fixed order, so that the next
+    /// command asks for the same runs, and can reuse them.
+    /// </summary>
+    /// <param name="order">The order of the first runs, up to the first test that is still running.</param>
+    public void AdmitEarly(IEnumerable<SoloSeries> order)
     {
-        AdmitFixedStart();
-        bool awaitsStart = HasFixedStart && IsEmpty;
-        if (_options is { InjectsFaults: true, Deadline: not null } && !awaitsStart && NewlyRun() is [_, ..] tests)
+        bool hasDeadline = _options.Deadline is not null;
+        if (!_options.InjectsFaults || (!hasDeadline && _tests.Length <= SmallSuite))
         {
-            Admit(tests, awaitsTests: true);
+            return;
         }
+
+        // Without a deadline, the findings must not depend on earlier commands, as that order does. One test with a request then suffices.
+        IEnumerable<SoloSeries> ended = hasDeadline ? order.Where(HasRun) : _tests.TakeWhile(HasRun);
+        foreach (SoloSeries test in ended.Except(_admitted))
+        {
+            if (hasDeadline || IsEmpty)
+            {
+                Admit([test], isEarly: true);
+            }
+        }
+
+        CompareCode();
     }
 
-    /// <summary>Plans the remaining searches, after the first runs.</summary>
-    public void AdmitAll()
+    /// <summary>Plans the remaining searches after the first runs, and gives the early ones their further partners.</summary>
+    public void AdmitAll(IEnumerable<SoloSeries> order)
     {
-        AdmitFixedStart();
-        Admit(NewlyRun(), awaitsTests: false);
+        AdmitEarly(order);
+        RequestSearch[] early = [.. _ofAllShards];
+        Admit([.. _tests.Where(HasRun).Except(_admitted)], isEarly: false);
+        CompareCode();
+        Array.ForEach(early, search => search.Offer(_targets.PartnersOf(search.Target)));
+        _schedule.ReopenForNewPartners();
     }
 
     /// <summary>Call it after each run. Returns whether that has confirmed a failure.</summary>
@@ -150,7 +165,8 @@ internal sealed class RequestSearches
     {
         Coverage = RouteCoverage.Merge(
             _targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
-                .Concat(_copies.Omissions())),
+                .Concat(_copies.Omissions())
+                .Concat(_copies.ExecutedRoutes.Select(static route => new RouteCoverage(route) { HasNewRun = true }))),
         Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
         OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
         SimultaneousRoutes = _copies.TriedRoutes,
@@ -168,40 +184,30 @@ internal sealed class RequestSearches
     private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
         .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
 
-    private SoloSeries[] NewlyRun() => [.. _tests.Where(static test => test.Quiet is not null).Except(_admitted)];
+    private static bool HasRun(SoloSeries test) => test.Quiet is not null;
 
-    private void AdmitFixedStart()
-    {
-        foreach (SoloSeries test in _tests.TakeWhile(test => HasFixedStart && IsEmpty && test.Quiet is not null).Except(_admitted))
-        {
-            Admit([test], awaitsTests: true);
-        }
-    }
-
-    private void Admit(SoloSeries[] tests, bool awaitsTests)
+    private void Admit(SoloSeries[] tests, bool isEarly)
     {
         _admitted.UnionWith(tests);
         Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
-        _ofAllShards.ForEach(search => search.Offer(_targets.PartnersOf(search.Target)));
         HashSet<RequestTarget> chosen = new(_ofAllShards.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
         var settings = new RequestPlan { AcceptedTables = _options.AcceptedTables, Shortcuts = _options.Shortcuts };
         RequestSearch[] added =
         [
             .. from target in _targets.Distinct(chosen.Contains)
-               where !chosen.Contains(target) && IsWanted(target.Request.Route)
+               where !chosen.Contains(target) && IsWanted(target.Request.Route) && !(isEarly && target.IsPreparation)
                select new RequestSearch(target, _targets.PartnersOf(target), settings),
         ];
 
         // The leader stands for the workers of all routes, which the start of a host does not show.
-        added = awaitsTests && IsEmpty && added is [{ Target.Request.IsStart: true }, ..] ? [] : added;
+        added = isEarly && IsEmpty && added is [{ Target.Request.IsStart: true }, ..] ? [] : added;
         _ofAllShards.AddRange(added);
-        if (!awaitsTests || _options.Deadline is not null)
+        if (!isEarly || _options.Deadline is not null)
         {
             _copies.Add(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
         }
 
-        CompareCode();
-        _schedule.Add(added, awaitsTests);
+        _schedule.Admit(added);
     }
 
     private void CompareCode()

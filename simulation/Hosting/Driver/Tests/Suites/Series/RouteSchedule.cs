@@ -24,18 +24,13 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
     private readonly bool _isTimed = options is { OnlyTrials: false, Limit: not null };
     private RequestSearch? _leader;
 
-    /// <summary>Whether further tests may add searches or partners.</summary>
-    public bool AwaitsTests { get; private set; } = true;
-
     public int Runs => _series.Sum(static search => search.Runs) + copies.Runs;
 
     public TimeSpan Elapsed => new TimeSpan(_series.Sum(static search => search.Elapsed.Ticks)) + copies.Elapsed;
 
-    /// <param name="searches">The further searches of all shards.</param>
-    /// <param name="awaitsTests">See <see cref="AwaitsTests"/>.</param>
-    public void Add(RequestSearch[] searches, bool awaitsTests)
+    /// <summary>Takes further searches of all shards, and schedules those of this one.</summary>
+    public void Admit(RequestSearch[] searches)
     {
-        AwaitsTests = awaitsTests;
         _all.AddRange(searches);
         foreach (Route route in searches.Select(static search => search.Log.Route).Where(options.Owns))
         {
@@ -44,10 +39,10 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
 
         if (_leader is null && _open is not [])
         {
-            _leader = options.Owns(_all[0].Log.Route) ? _all[0] : _all[0].WithoutTrials();
+            // Under a deadline, the shards may reach different tests, so none can leave the workers to another.
+            RequestSearch first = options.Deadline is null ? _all[0] : _open[0].Search;
+            _leader = options.Owns(first.Log.Route) ? first : first.WithoutTrials();
         }
-
-        ReopenForNewPartners();
     }
 
     /// <summary>Schedules the searches of a route, unless that has been done.</summary>
@@ -56,7 +51,7 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
         foreach ((int index, RequestSearch search) in _all.Where(one => one.Log.Route == route).Index()
             .Where(one => _scheduled.Add(one.Item)))
         {
-            search.DefersHosts = _isTimed && index == 0 && (_all.Count > 1 || AwaitsTests);
+            search.DefersHosts = _isTimed && index == 0 && (_all.Count > 1 || options.Deadline is not null);
             _open.Add((search, index * DepthPerRequest));
         }
     }
@@ -69,7 +64,7 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
             _begun.Remove(search);
             _open.RemoveAll(one => one.Search == search);
             _open.Add((search, Depth: 0));
-            search.Log.IsFinished = false;
+            search.Log.Reopen();
         }
     }
 

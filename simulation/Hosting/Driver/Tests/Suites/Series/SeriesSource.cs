@@ -9,8 +9,8 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
 // The Explorer asks for one run at a time, and reports each result. This class decides which series gets that run. First, every test runs
 // once without disturbances, which shows its cost, its requests and the static fields that it uses. The later stages are planned from that:
-// the trials of routes, then further seeds and combinations of tests, and last the variants of suspicious runs. Within a stage, each kind
-// of series has a share of the time, so that a few slow tests cannot use it all.
+// the trials of routes, which may begin among those first runs, then further seeds and combinations of tests, and last the variants of
+// suspicious runs. Within a stage, each kind of series has a share of the time, so that a few slow tests cannot use it all.
 /// <summary>Supplies the runs of series to a campaign, in stages. Only the trials of routes overlap with the previous stage.</summary>
 internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, SuiteOptions options, TimeProvider clock, TimeSpan startUp)
     : ICaseSource
@@ -294,7 +294,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         bool areTrialsTimed = options is { InjectsFaults: true, OnlyTrials: false };
         if (stage == Stage.TryingRoutes)
         {
-            Searches.AdmitAll();
+            Searches.AdmitAll(_first.OrderBefore(_running));
             if (areTrialsTimed)
             {
                 _time.Begin(1);
