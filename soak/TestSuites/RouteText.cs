@@ -120,8 +120,9 @@ internal static class RouteText
     private static List<string> Listed(string label, IEnumerable<Route> routes)
     {
         const string Indent = "    ";
-        string[] names = [.. Sorted(routes).Select(TestText.Line)];
-        string heading = $"{label} ({Quantity.Count(names.Length, "route")}):";
+        (string Name, int Routes)[] groups = RouteGroups.Of(routes, RoutesMax);
+        string[] names = [.. groups.Select(static group => TestText.Line(group.Name))];
+        string heading = $"{label} ({Quantity.Count(groups.Sum(static group => group.Routes), "route")}):";
         string oneLine = $"{heading} {FindingText.List(names, RoutesMax)}";
         if (oneLine.Length <= ColumnsMax)
         {
@@ -145,7 +146,7 @@ internal static class RouteText
 
         if (names.Length > RoutesMax)
         {
-            lines.Add($"{Indent}and {names.Length - RoutesMax} more, which --junit lists");
+            lines.Add($"{Indent}and {groups.Skip(RoutesMax).Sum(static group => group.Routes)} more, which --junit lists");
         }
 
         return lines;

@@ -28,6 +28,20 @@ public sealed class RouteStateTests
     }
 
     [Fact]
+    public void A_long_list_of_routes_is_grouped_by_path_and_by_class()
+    {
+        IEnumerable<string> routes =
+            from prefix in (string[])["GET /api/orders/", "POST /api/orders/{id}/", "GET /api/users/", "Billing."]
+            from number in Enumerable.Range(0, 30)
+            select $"{prefix}a{number}";
+        var search = new RouteTotals { Coverage = [.. routes.Append("GET /up").Select(static one => new RouteCoverage(Route.Parse(one)))] };
+
+        List<string> lines = RouteText.Lines(ReportWith(GapKind.NotTried) with { Search = search });
+
+        Assert.Contains("No test reaches (121 routes): /api/orders* (60), /api/users* (30), GET /up, Billing.* (30)", lines);
+    }
+
+    [Fact]
     public void A_long_list_of_routes_is_wrapped_between_routes()
     {
         string[] routes = [.. Enumerable.Range(100, 128).Select(static number => $"GET /orders/{number}")];
