@@ -34,6 +34,9 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
 
     public int RemotePort { get; protected set; }
 
+    /// <summary>If it stands in for a Unix socket: the path that the program sees as the address of its peer.</summary>
+    public string? UnixPeer { get; init; }
+
     public bool IsConnected { get; protected set; }
 
     public bool IsClosed { get; protected set; }

@@ -50,13 +50,18 @@ internal static class SocketAddress
     /// <summary>Returns the address of a socket, or that of its peer.</summary>
     public static byte[] Of(HostedSocket socket, bool ofPeer)
     {
-        if (socket is not UnixSocket unix)
+        string? name = socket switch
+        {
+            UnixSocket unix => ofPeer ? unix.Peer!.Name : unix.Name,
+            { UnixPeer: { } path } => ofPeer ? path : string.Empty,
+            _ => null,
+        };
+        if (name is null)
         {
             return ofPeer ? Of(socket.IsV6, socket.RemoteAddress, socket.RemotePort)
                 : Of(socket.IsV6, socket.LocalAddress, socket.LocalPort);
         }
 
-        string name = ofPeer ? unix.Peer!.Name : unix.Name;
         return [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
     }
 

@@ -21,7 +21,7 @@ public sealed class ContainerEngineTests(PatchingFixture fixture) : IDisposable
 
         string report = await _tool.RunAsync(0, "test", Tests, "--filter", "OwnImageTests", "--seeds", "1", "--jobs", "1");
 
-        Assert.Matches(@"(?m)^1 test, .*: 0 errors, 0 warnings\.$", report);
+        Assert.Matches(@"(?m)^2 tests, .*: 0 errors, 0 warnings\.$", report);
     }
 
     [Fact, Slow]

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using DotNet.Testcontainers.Builders;
 using DotNet.Testcontainers.Configurations;
 using DotNet.Testcontainers.Containers;
@@ -22,5 +23,18 @@ public sealed class OwnImageTests
         Assert.Equal(("copied", 3), (result.Stdout, result.ExitCode));
         await container.StopAsync();
         Assert.Equal(TestcontainersStates.Exited, container.State);
+    }
+
+    // A client without an endpoint ignores DOCKER_HOST. No real engine has this folder.
+    [Fact]
+    public async Task ReachesTheEngineAtItsSocket()
+    {
+        const string Path = "/run/simulated/docker.sock";
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await socket.ConnectAsync(new UnixDomainSocketEndPoint(Path));
+        Assert.Equal(Path, socket.RemoteEndPoint!.ToString());
+        await socket.SendAsync("GET /info HTTP/1.1\r\nHost: docker\r\n\r\n"u8.ToArray());
+        using var reader = new StreamReader(new NetworkStream(socket));
+        Assert.Contains("SimGraph", await reader.ReadToEndAsync(), StringComparison.Ordinal);
     }
 }

@@ -21,7 +21,7 @@ public sealed class NotSimulatedTextTests
     }
 
     [Theory]
-    [InlineData("/var/run/docker.sock", "Docker.DotNet does not read it, so pass that address to DockerClientConfiguration")]
+    [InlineData("/var/run/docker.sock", "starts only if the tests refer to Docker.DotNet or Testcontainers")]
     [InlineData("/run/shop.sock", "Let it connect to a port of localhost instead")]
     public void A_missing_socket_gets_the_advice_for_its_client(string path, string advice)
     {

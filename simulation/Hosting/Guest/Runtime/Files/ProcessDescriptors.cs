@@ -56,6 +56,13 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
         return number;
     }
 
+    /// <summary>Gives a socket the number of another one, which has not been used yet.</summary>
+    public void Replace(nint number, HostedSocket socket)
+    {
+        _table.Remove((int)number);
+        _table.Put((int)number, socket);
+    }
+
     /// <summary>Describes each open descriptor for a report, with the stack that opened it.</summary>
     public IEnumerable<(nint Number, string What, string? Origin)> Describe() =>
         from number in _table.Numbers()

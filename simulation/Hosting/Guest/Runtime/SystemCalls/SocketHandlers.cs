@@ -80,7 +80,7 @@ internal static unsafe class SocketHandlers
     {
         TcpSocket tcp => Errno.SocketResult(ConnectTcp(tcp, new(address, length))),
         UdpSocket udp => Errno.SocketResult(udp.Connect(new(address, length))),
-        UnixSocket unix => Errno.SocketResult(UnixSocketHandlers.ConnectUnix(unix, SocketAddress.ReadUnix(new(address, length)))),
+        UnixSocket unix => Errno.SocketResult(UnixSocketHandlers.ConnectUnix(socket, unix, SocketAddress.ReadUnix(new(address, length)))),
         _ => CallerSockets.Missing(real),
     };
 
@@ -101,7 +101,7 @@ internal static unsafe class SocketHandlers
         return error;
     }
 
-    private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
+    internal static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
         Caller.Process!.Stops?.OnOutput("connects to a server");
         if (Caller.Process.Stops?.OnSocket(socket) == false)

@@ -64,7 +64,7 @@ internal static unsafe class UnixSocketHandlers
 
     private static string PathOfSocket(string name) => name is [] or ['\0', ..] ? name : Path.GetFullPath(name);
 
-    internal static int ConnectUnix(UnixSocket socket, string name)
+    internal static int ConnectUnix(nint descriptor, UnixSocket socket, string name)
     {
         RequireStream(socket);
         int error;
@@ -76,6 +76,11 @@ internal static unsafe class UnixSocketHandlers
         while (error == ErrorNumber.TryAgain
             && CallerSockets.WaitUntil(socket, () => !listener!.IsBacklogFull, socket.SendTimeout, "a peer to accept"));
 
+        if (error == ErrorNumber.NoSuchFile && Caller.Process!.Observer?.Outside.PortFor(name) is { } port)
+        {
+            return ConnectToPort(descriptor, socket, name, port);
+        }
+
         // The named pipes of .NET are Unix sockets, and their clients try until the server exists.
         if (error == ErrorNumber.NoSuchFile && !name.StartsWith(Path.GetTempPath(), StringComparison.Ordinal))
         {
@@ -84,6 +89,22 @@ internal static unsafe class UnixSocketHandlers
 
         return error == ErrorNumber.NoSuchFile && name is [not '\0', ..] && CallerPaths.Exists(MachineFiles.PathOf(name))
             ? ErrorNumber.ConnectionRefused : error;
+    }
+
+    // A Unix socket cannot reach another simulated machine, so a TCP socket takes its place.
+    private static int ConnectToPort(nint descriptor, UnixSocket socket, string name, int port)
+    {
+        var replacement = new TcpSocket(socket.Process, isV6: false)
+        {
+            UnixPeer = name,
+            IsNonBlocking = socket.IsNonBlocking,
+            ReceiveTimeout = socket.ReceiveTimeout,
+            SendTimeout = socket.SendTimeout,
+            Watch = socket.Watch,
+        };
+        socket.Close();
+        Caller.Process!.Descriptors.Replace(descriptor, replacement);
+        return SocketHandlers.ConnectTcp(replacement, SocketAddress.Of(isV6: false, MachineAddresses.Loopback, port));
     }
 
     internal static void RequireStream(HostedSocket socket)

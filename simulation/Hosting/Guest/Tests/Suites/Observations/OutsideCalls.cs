@@ -16,8 +16,8 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     public const string UseCompose = "Describe that server in a Compose file, and pass it with --compose";
 
     private const string UseStub = $"{UseCompose}, or replace its client with a stub";
-    private const string UseSimulatedEngine = "The variable DOCKER_HOST has the address of the simulated engine. Docker.DotNet does not "
-        + "read it, so pass that address to DockerClientConfiguration. Testcontainers reads it, unless you set an endpoint";
+    private const string UseSimulatedEngine = "The simulated engine starts only if the tests refer to Docker.DotNet or Testcontainers, "
+        + "so add one of these packages to their project";
 
     private const int PortsMax = 1000;
 
@@ -34,6 +34,12 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     public event Action<TcpSocket, ReadOnlySpan<byte>>? SendingLocally;
 
     public MissingResources Resources { get; } = new();
+
+    /// <summary>The port of <c>localhost</c> that leads to the simulated container engine; null if the run has none.</summary>
+    public int? EnginePort { get; set; }
+
+    /// <summary>Returns the port of <c>localhost</c> that stands in for a Unix socket which the tests have not created, or null.</summary>
+    public int? PortFor(string path) => IsOfEngine(path) ? EnginePort : null;
 
     /// <summary>Whether a port of <c>localhost</c> belongs neither to a service nor to the tests.</summary>
     public bool IsUnserved(int port) => !isPublished(port) && !_bound.Contains(port);
@@ -68,7 +74,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     public void OnMissingSocket(string path)
     {
-        string remedy = Path.GetFileName(path) == "docker.sock" ? UseSimulatedEngine : "Let it connect to a port of localhost instead";
+        string remedy = IsOfEngine(path) ? UseSimulatedEngine : "Let it connect to a port of localhost instead";
         _first ??= ("socket", $"it connects to the Unix socket {path}. {remedy}");
     }
 
@@ -156,6 +162,9 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
         return Mentions(result, "System.DllNotFoundException")
             ? ("library", "it loads a native library. Leave it out with --filter") : null;
     }
+
+    // The folder differs for a rootless engine, and for Docker Desktop.
+    private static bool IsOfEngine(string path) => Path.GetFileName(path) == "docker.sock";
 
     private static bool Mentions(TestRunResult result, string text) => result.Message.Contains(text, StringComparison.Ordinal);
 }
