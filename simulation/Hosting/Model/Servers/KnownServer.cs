@@ -36,6 +36,8 @@ internal sealed class KnownServer
         new() { Decoder = new AmqpProtocol() },
         new()
         {
+            Preset = new MariaDbPreset(),
+            Local = new LocalMySql(),
             Decoder = new MySqlProtocol(),
             CreateConversation = static () => new MySqlConversation(),
             CreateRows = static (server, login, gaps) => new MySqlRows(server, login, gaps),

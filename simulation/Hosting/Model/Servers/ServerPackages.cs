@@ -1,7 +1,7 @@
 namespace SimGraph.Hosting.Model.Servers;
 
 /// <summary>The packages that provide a server, as arguments of each package manager.</summary>
-internal sealed record ServerPackages(string Apt, string Dnf, string Conda)
+internal sealed record ServerPackages(string Apt, string Dnf, string? Conda)
 {
     /// <summary>Returns an instruction with a command for this system, and one that needs no privileges.</summary>
     /// <param name="image">An image that has a preset.</param>
@@ -12,7 +12,8 @@ internal sealed record ServerPackages(string Apt, string Dnf, string Conda)
         string environment = $"simgraph-{Path.GetFileName(wanted.Repository)}{wanted.FeatureVersion}";
         string conda = $"micromamba create -n {environment} --override-channels -c conda-forge {packages.Conda}";
         string? condition = wanted.Version is [] ? null : " if it offers that version";
-        return $"{packages.ForThisSystem()}{condition}, or without root `{conda}`";
+        string? withoutRoot = packages.Conda is null ? null : $", or without root `{conda}`";
+        return $"{packages.ForThisSystem()}{condition}{withoutRoot}";
     }
 
     /// <summary>Returns the conda package with the version of the image, if its tag has one.</summary>

@@ -60,7 +60,7 @@ internal sealed class LocalServers(HostedProcess tests, PublishedServers servers
     {
         ILocalServer kind = port.Kind;
         PreparedContainer prepared = servers.Prepare(
-            new ContainerRequest(preset.Repository, kind.Command, kind.Variables, WorkingFolder: null, []) { LocalPort = port.Number });
+            new ContainerRequest(preset.Images.First(), kind.Command, kind.Variables, WorkingFolder: null, []) { LocalPort = port.Number });
         string? problem = prepared.Service is { } service ? servers.Start(service, new PublishedPort(port.Number, kind.Port))
             : prepared.Problem;
         if (problem is not null)
