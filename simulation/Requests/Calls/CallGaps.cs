@@ -50,8 +50,8 @@ internal static class CallGaps
     public static CoverageGap EncryptedAnswers(string server) => new(
         GapKind.NotTried, $"Calls to {server} get no transient errors, because they use TLS.", "Turn TLS off in the tests.");
 
-    public static CoverageGap UnknownOwner(string server) => new(
+    public static CoverageGap UnknownOwner(string server, string? library) => new(
         GapKind.NotTried,
-        $"Some calls to {server} cannot be traced to their request, because a loop of the client library sends them.",
-        "Turn the multiplexing or batching of that client off in the tests.");
+        $"Some calls to {server} cannot be traced to their request, because a loop of {library} sends them.",
+        "If its connection string has Multiplexing=true, remove that in the tests. Otherwise check the route with `simgraph host`.");
 }

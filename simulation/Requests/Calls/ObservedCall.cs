@@ -58,6 +58,8 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The user's outermost method, such as the loop of a background service.</summary>
     public string? Worker { get; init; }
 
+    public CallAuthor Author { get; init; }
+
     /// <summary>The package that has called the user's outermost method, such as a message bus. Only the first execution has it.</summary>
     public string? Dispatcher { get; init; }
 

@@ -18,6 +18,9 @@ internal static partial class TableNames
     [GeneratedRegex(@"\b(?:(?<!(?:DO|FOR|KEY) )UPDATE(?: OR \w+)?|DELETE FROM)" + Table, Options)]
     private static partial Regex ModifiedTable { get; }
 
+    [GeneratedRegex(@"\b(?:INTO|COPY)" + Table, Options)]
+    private static partial Regex FilledTable { get; }
+
     [GeneratedRegex(Identifier + @"\s+IS\s+(?:NOT\s+)?NULL", Options)]
     private static partial Regex NullTest { get; }
 
@@ -40,6 +43,16 @@ internal static partial class TableNames
     /// <summary>Triggers, functions and scripts may write further tables.</summary>
     public static IEnumerable<string> WrittenBy(ObservedCall call) =>
         Find(Target, call).Concat(Accessed(call, static kind => kind != DataAccessKind.Read));
+
+    /// <summary>Returns the tables that statements write, with their schemas if they name any.</summary>
+    public static IEnumerable<string> FullNamesWrittenBy(ObservedCall call) => FindFullNames(Target, call);
+
+    /// <summary>Like <see cref="FullNamesWrittenBy"/>, but only for insertions.</summary>
+    public static IEnumerable<string> FullNamesFilledBy(ObservedCall call) => FindFullNames(FilledTable, call);
+
+    /// <summary>Unlike <see cref="Matches"/>, it tells <c>jobs.state</c> from the table <c>state</c> of the default schema.</summary>
+    public static bool IsFullNameOf(string name, string table) =>
+        Matches(name, table) && (table.Contains('.') || name.Split('.') is [_] or ["public" or "main", _]);
 
     /// <summary>Whether a call writes a known table or collection, and not just a key, which may be a lock or a cached value.</summary>
     public static bool WritesTable(ObservedCall call) => call.Protocol.Role != ServerRole.Cache && WrittenBy(call).Any();
@@ -75,6 +88,11 @@ internal static partial class TableNames
 
     private static IEnumerable<string> Accessed(ObservedCall call, Predicate<DataAccessKind> matches) =>
         call.Accesses.Where(access => matches(access.Kind)).Select(static access => access.Name).Distinct();
+
+    private static IEnumerable<string> FindFullNames(Regex clause, ObservedCall call) =>
+        from statement in call.Statements
+        from match in clause.Matches(statement)
+        select string.Join('.', match.Groups["name"].Captures.Select(static part => part.Value));
 
     private static IEnumerable<string> Find(Regex clause, ObservedCall call) =>
         call.Statements.SelectMany(statement => clause.Matches(statement)).Select(static match => match.Groups["name"].Value);

@@ -15,7 +15,8 @@ internal sealed class Expectation
 
     /// <param name="plan">A plan with at least one execution of the request alone.</param>
     /// <param name="partner">The index of the partner; null for a second copy.</param>
-    public Expectation(RequestPlan plan, int? partner)
+    /// <param name="filledInTrial">The <see cref="BookkeepingTables"/> that only a trial has shown.</param>
+    public Expectation(RequestPlan plan, int? partner, params string[] filledInTrial)
     {
         // The references of other partners play no part. Each reference begins with one request alone, and may add a second.
         // A successor has other keys in each execution, so only its own references show what is generated.
@@ -29,6 +30,7 @@ internal sealed class Expectation
         RequestOutcome[] alone = [.. firsts[false]], partnerAlone = [.. firsts[true]];
         IEnumerable<IEnumerable<RequestOutcome>> seconds = sequences.GroupBy(IsPartnerFirst, static one => one.Second!);
         _all = [.. references.SelectMany(static one => one.Outcomes())];
+        BookkeepingTables = [.. Bookkeeping.TablesFilledIn(_all), .. filledInTrial];
         (Plan, Alone) = (plan, alone[0]);
         Orders = [.. sequences.DistinctBy(IsPartnerFirst)];
         Repeats = Array.TrueForAll(alone, one => one.Status == Alone.Status);
@@ -37,13 +39,17 @@ internal sealed class Expectation
 
         // The reader learns what is generated from groups of executions that have sent the same requests.
         RequestOutcome[][] groups = [.. seconds.Concat(firsts).Select(static group => group.ToArray())];
-        Reader = new EffectReader(groups, IsAccepted, IsQuery ? null : Alone, IsQuery ? null : KeysOf(references, partnerAlone));
+        Reader = new EffectReader(groups, IsOmitted, IsQuery ? null : Alone, IsQuery ? null : KeysOf(references, partnerAlone));
         Once = Reader.Read(Alone);
 
-        bool IsAccepted(string table) => plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table));
+        bool IsOmitted(string table) => plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table))
+            || BookkeepingTables.Any(name => TableNames.IsFullNameOf(name, table));
     }
 
     public RequestPlan Plan { get; }
+
+    /// <summary>The tables that are not compared, because <see cref="Bookkeeping"/> inserts into them.</summary>
+    public string[] BookkeepingTables { get; }
 
     /// <summary>The first execution of the request alone.</summary>
     public RequestOutcome Alone { get; }

@@ -58,7 +58,7 @@ internal static class CheckLimits
     public static CheckLimit IdleCalls => new(
         300,
         "An idle host made 300 calls in less than a minute, so trials may not wait for its slower background work.",
-        "Let its workers poll less often in the tests.");
+        "Let its workers poll less often in the tests, or start fewer, as with Hangfire's QueuePollInterval and WorkerCount.");
 
     public static CheckLimit OpenConnections =>
         new(256, "Leaks of connections are not seen while 256 are open.", "Close the connections that the test opens.");

@@ -20,12 +20,13 @@ namespace SimGraph.Hosting.Requests.Judging;
 // verdict says what that run must add, namely the wait or the retry by which a doubt can be tried.
 /// <summary>Judges the trials of one request.</summary>
 /// <param name="plan">A plan with <see cref="RequestPlan.References"/>.</param>
-internal sealed class RequestJudge(RequestPlan plan)
+/// <param name="filledInTrial">The <see cref="Expectation.BookkeepingTables"/> that only the trial has shown.</param>
+internal sealed class RequestJudge(RequestPlan plan, params string[] filledInTrial)
 {
     private readonly Dictionary<int, Expectation> _pairs = [];
 
     /// <summary>What the request does alone, and with a second copy.</summary>
-    public Expectation Expected { get; } = new(plan, partner: null);
+    public Expectation Expected { get; } = new(plan, partner: null, filledInTrial);
 
     /// <summary>Returns the gravest verdict, or null if the trial shows nothing wrong.</summary>
     /// <param name="trial">The trial.</param>
@@ -37,6 +38,12 @@ internal sealed class RequestJudge(RequestPlan plan)
         if (!trial.IsInjected || trial.IsVoid || lacksReference)
         {
             return null;
+        }
+
+        // A scheduler fills further tables when it retries a job.
+        if (Bookkeeping.TablesFilledIn(trial.Outcomes()).Except(Expected.BookkeepingTables).ToArray() is [_, ..] further)
+        {
+            return new RequestJudge(plan, [.. filledInTrial, .. further]).Judge(trial, testFailure);
         }
 
         RequestJudge? judge = trial.Trial.Kind.QueuesSecondCopy ? OfBacklog() : this;
@@ -95,7 +102,7 @@ internal sealed class RequestJudge(RequestPlan plan)
                let second = usual.Second!
                select new TrialResult(new(Reference.Once), second with { Calls = Expected.Alone.Calls, Answer = usual.First.Answer }),
         ];
-        return both is [] ? null : new RequestJudge(plan with { References = both });
+        return both is [] ? null : new RequestJudge(plan with { References = both }, filledInTrial);
     }
 
     /// <summary>Removes the tables and calls that only a starting host changes, such as a list of nodes.</summary>
@@ -123,7 +130,7 @@ internal sealed class RequestJudge(RequestPlan plan)
 
         if (!_pairs.TryGetValue(index, out Expectation? expected))
         {
-            expected = _pairs[index] = new Expectation(plan, index);
+            expected = _pairs[index] = new Expectation(plan, index, filledInTrial);
         }
 
         return expected;

@@ -9,6 +9,8 @@ namespace SimGraph.Hosting.Requests.Planning;
 /// <summary>The calls of one actor in an execution: a request, a worker, or a host that starts.</summary>
 internal sealed class ActorCalls(RequestOutcome outcome, Func<ObservedCall, bool> isOfActor)
 {
+    private readonly SchedulerCalls _scheduler = new(outcome);
+
     public Footprint[] All { get; } = Footprint.Of(outcome, isOfActor);
 
     /// <summary>The index of its held call, or -1.</summary>
@@ -42,6 +44,7 @@ internal sealed class ActorCalls(RequestOutcome outcome, Func<ObservedCall, bool
 
         // The later rounds of a poll repeat the first one.
         int rounds = call.Owner == CallOwners.Background && outcome.Polls.Contains(call.Name) ? 1 : CheckLimits.LoopRounds.Max;
-        return call.Faults.Contains(MachineFaultKind.Hold) && PositionOf(index).Occurrence < rounds && !IsMigration(call);
+        return call.Faults.Contains(MachineFaultKind.Hold) && PositionOf(index).Occurrence < rounds && !IsMigration(call)
+            && _scheduler.AllowsSwitch(call);
     }
 }

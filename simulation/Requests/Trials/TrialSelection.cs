@@ -37,10 +37,16 @@ internal sealed record TrialSelection(RequestOutcome Usual)
     public IEnumerable<RequestTrial> AtStepsOfWorkers(TrialKind kind, Predicate<ObservedCall>? matches = null)
     {
         ObservedCall[] writes = LaterWrites;
+        var scheduler = new SchedulerCalls(Usual);
         return AtBackgroundCalls(kind, IsStep).Where(trial => trial.Occurrence == 0 || !IsPoll(trial.Call));
 
         bool IsStep(ObservedCall call)
         {
+            if (scheduler.IsReceipt(call))
+            {
+                return writes is not [];
+            }
+
             bool acts = Transactions.Changes(call) || call.Protocol.Role == ServerRole.Service;
             bool isSwitch = (kind is OverlapTrial or DelayTrial) && ReadsAfterWrite(call);
             return (acts || isSwitch) && writes.Any(write => write.Worker == call.Worker) && matches?.Invoke(call) != false;
@@ -57,6 +63,7 @@ internal sealed record TrialSelection(RequestOutcome Usual)
     {
         List<RequestTrial> trials = [];
         Dictionary<string, int> occurrences = [];
+        var scheduler = new SchedulerCalls(Usual);
         foreach (ObservedCall call in Usual.Calls.Where(call => call.Owner == owner))
         {
             int occurrence = occurrences.GetValueOrDefault(call.Name);
@@ -68,7 +75,7 @@ internal sealed record TrialSelection(RequestOutcome Usual)
                 continue;
             }
 
-            if (call.Faults.Contains(kind.Fault!.Value) && matches?.Invoke(call) != false)
+            if (scheduler.Allows(kind, call) && call.Faults.Contains(kind.Fault!.Value) && matches?.Invoke(call) != false)
             {
                 trials.Add(new(kind)
                 {

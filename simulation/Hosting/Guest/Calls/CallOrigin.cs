@@ -11,10 +11,13 @@ internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
     /// <summary>The method of <see cref="ObservedCall.Handler"/>.</summary>
     public string? Handler { get; init; }
 
+    public CallAuthor Author { get; init; }
+
     public ObservedCall AddTo(ObservedCall call) => call with
     {
         Owner = Owner,
         Stack = Frames.ToArray(),
+        Author = Author,
         Worker = Frames.LastOrDefault()?.Method,
         Handler = Frames.Find(frame => frame.Method == Handler),
     };

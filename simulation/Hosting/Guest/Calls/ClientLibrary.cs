@@ -13,6 +13,9 @@ internal sealed class ClientLibrary(Assembly assembly)
     /// <summary>The latest caller for which it has woken other work.</summary>
     public Handover? Latest { get; set; }
 
+    /// <summary>When the background work of another package has last sent a call through it.</summary>
+    public TimeSpan? UsedByPackageAt { get; set; }
+
     /// <summary>Whether other code than the framework has called the library.</summary>
     /// <param name="stack">The methods of a logical stack, innermost first.</param>
     public bool IsCalledIn(IEnumerable<MethodBase> stack) => stack

@@ -114,7 +114,9 @@ internal sealed class TrialLog(Route route)
         }
 
         Add(expected.Plan.IsDirect ? [RequestGaps.Direct] : []);
-        Add(expected.Reader.Unsteady.Select(RequestGaps.Varies));
+        string[] incidental = Array.FindAll(expected.Reader.Unsteady, name => LogSinks.Fill(name, expected));
+        _generated.UnionWith(incidental.Concat(expected.BookkeepingTables));
+        Add(expected.Reader.Unsteady.Except(incidental).Select(RequestGaps.Varies));
         Add(expected.Once.Parts.Where(HidesData).Select(static part => RequestGaps.Varies(part.Name)));
         Add(from pattern in expected.Reader.ComparedKeys.UncertainIn(expected.Alone)
             where !expected.Plan.AcceptedTables.Any(accepted => TableNames.Matches(accepted, pattern))

@@ -74,7 +74,7 @@ internal sealed class BackgroundWork(RequestRun run)
             Settle();
             AwaitSlowBuffer();
             RequestOutcome late = run.Observe(RequestOutcome.Returned, step: 0);
-            _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes)
+            _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes && !Bookkeeping.Includes(call))
                 || !HaveSameChanges(early, late);
         }
     }

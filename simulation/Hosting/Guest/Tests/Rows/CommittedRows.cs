@@ -99,7 +99,7 @@ internal sealed class CommittedRows
         }
 
         _hasCompared = true;
-        return Caller.Unsimulated(() => EnumColumns.AddNames(changes, _program));
+        return Caller.Unsimulated(() => EnumColumns.AddNames(_calls.PrivateTables.RemoveFrom(changes), _program));
     }
 
     /// <summary>Like <see cref="Changes"/>, for a caller that does not keep them until the end of the run.</summary>
