@@ -66,6 +66,7 @@ part_servers() {
     command -v mongod || step "install MongoDB" micromamba create -qy -p "$logs/conda" --override-channels -c conda-forge mongodb=8.3.7
     step "servers" env PATH="$PATH:$logs/conda/bin" .ci/check-databases mariadb mongodb nginx etcd zookeeper rabbitmq kafka-client
     step "documents under faults" env PATH="$PATH:$logs/conda/bin" .ci/check-nosql mongo
+    step "job schedulers, a log sink and MySQL under faults" .ci/check-jobs
 }
 
 part_conda() {
