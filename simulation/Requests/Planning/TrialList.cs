@@ -29,7 +29,11 @@ internal static class TrialList
         if (!selection.Plan.IsStart)
         {
             // A fault in background work may end a worker, so those come last.
-            return [.. InState(all, selection).OrderBy(static trial => (trial.IsShared, !ShowsPlainCause(trial)))];
+            return
+            [
+                .. InState(all, selection).Select(trial => WithSender(trial, selection.Usual))
+                    .OrderBy(static trial => (trial.IsShared, !ShowsPlainCause(trial))),
+            ];
         }
 
         // Each distinct write has its turn before a read or a later round of a loop.
@@ -121,6 +125,10 @@ internal static class TrialList
             _ => trial is { Kind: OverlapTrial, IsBackground: false, Hold: LongHold.None },
         }
         select trial with { State = selection.Plan.State };
+
+    private static RequestTrial WithSender(RequestTrial trial, RequestOutcome usual) => trial is { IsShared: true, Call: not [] }
+        ? trial with { Sender = string.Join(' ', HeldCallOf(trial, usual).Stack.Select(static frame => frame.Method).Distinct()) }
+        : trial;
 
     private static ObservedCall HeldCallOf(RequestTrial trial, RequestOutcome usual) =>
         usual.CallsOf(trial.Owner).Where(call => call.Name == trial.Call).ElementAt(trial.Occurrence);

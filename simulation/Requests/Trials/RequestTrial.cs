@@ -46,6 +46,12 @@ internal sealed record RequestTrial
     /// <summary>Whether the call belongs to the background work of the host, and not to the request.</summary>
     public bool IsBackground { get; init; }
 
+    /// <summary>
+    /// For a trial that <see cref="IsShared"/>: the user's methods that make the call. Two jobs may send the same statement, and handle
+    /// its failure differently, so the trial of one does not stand for the other. A replay does not need it.
+    /// </summary>
+    public string? Sender { get; init; }
+
     /// <summary>The second request, as an index into <see cref="RequestPlan.Partners"/>; null for a second copy.</summary>
     public int? Partner { get; init; }
 

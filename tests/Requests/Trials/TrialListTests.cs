@@ -32,6 +32,19 @@ public sealed class TrialListTests
     }
 
     [Fact]
+    public void Two_routes_share_the_trial_of_a_background_statement_only_if_the_same_code_sends_it()
+    {
+        Assert.Equal(SharedTrialOf("MailJob.Run"), SharedTrialOf("MailJob.Run"));
+        Assert.NotEqual(SharedTrialOf("MailJob.Run"), SharedTrialOf("InvoiceJob.Run"));
+
+        static RequestTrial SharedTrialOf(string job)
+        {
+            ObservedCall call = Update with { Owner = CallOwners.Background, Stack = [new(job, null, 0), new("Worker.Loop", null, 0)] };
+            return Assert.Single(TrialList.WithOneHost(new(new(200) { Calls = [call] })), static trial => trial.IsShared);
+        }
+    }
+
+    [Fact]
     public void A_request_without_an_effect_is_not_overlapped() => Assert.Equal(
         ["AnswerLost UPDATE", "Cancellation UPDATE", "Delay UPDATE"],
         TrialList.WithOneHost(new(new(200) { Calls = [Update] })).Select(Describe));
