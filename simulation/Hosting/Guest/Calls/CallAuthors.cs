@@ -6,6 +6,13 @@ namespace SimGraph.Hosting.Guest.Calls;
 /// <summary>Reads the <see cref="CallAuthor"/> from a stack.</summary>
 internal static class CallAuthors
 {
+    // What each logging library calls in order to write an entry.
+    private static readonly string[] LoggingContracts =
+    [
+        "Microsoft.Extensions.Logging.ILogger", "Microsoft.Extensions.Logging.ILoggerProvider", "Serilog.Core.ILogEventSink",
+        "Serilog.Core.IBatchedLogEventSink", "NLog.Targets.Target", "log4net.Appender.IAppender",
+    ];
+
     /// <param name="stack">The methods that make or await a call.</param>
     /// <param name="isOwn">Whether a type is the user's.</param>
     public static CallAuthor Of(IEnumerable<MethodBase> stack, Func<Type?, bool> isOwn)
@@ -30,6 +37,6 @@ internal static class CallAuthors
         || method.DeclaringType?.Name.StartsWith("<SaveChanges", StringComparison.Ordinal) == true;
 
     private static bool IsLogger(Type? type) => type is not null
-        && (Array.Exists(type.GetInterfaces(), static one => one.Namespace == "Microsoft.Extensions.Logging")
-            || IsLogger(type.DeclaringType));
+        && (type.GetInterfaces().Append(type).Any(static one => LoggingContracts.Contains(one.FullName))
+            || IsLogger(type.BaseType) || IsLogger(type.DeclaringType));
 }
