@@ -21,6 +21,20 @@ public sealed class NotSimulatedTextTests
     }
 
     [Theory]
+    [InlineData(4317, false)]
+    [InlineData(9200, true)]
+    public void A_missing_server_explains_a_failure_unless_it_only_collects_telemetry(int port, bool explains)
+    {
+        const uint Localhost = 0x7F000001;
+        var outside = new OutsideCalls(isPublished: static _ => false);
+
+        outside.OnConnect((Localhost, port), error: 0);
+        TestRunResult result = outside.Judge(new TestRunResult { Verdict = TestVerdict.Failed });
+
+        Assert.Equal(explains ? TestVerdict.NotSimulated : TestVerdict.Failed, result.Verdict);
+    }
+
+    [Theory]
     [InlineData("/var/run/docker.sock", "starts only if the tests refer to Docker.DotNet or Testcontainers")]
     [InlineData("/run/shop.sock", "Let it connect to a port of localhost instead")]
     public void A_missing_socket_gets_the_advice_for_its_client(string path, string advice)

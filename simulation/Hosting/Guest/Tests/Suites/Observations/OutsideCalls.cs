@@ -21,6 +21,9 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     private const int PortsMax = 1000;
 
+    // The registered ports of the OpenTelemetry protocol. An exporter drops its data if nothing listens, so that explains no failure.
+    private static readonly int[] TelemetryPorts = [4317, 4318];
+
     private readonly List<int> _connected = [];
     private readonly HashSet<int> _bound = [];
     private (string Kind, string Reason)? _first;
@@ -148,7 +151,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
             return ("resource", missing);
         }
 
-        if (_connected.FindIndex(port => !_bound.Contains(port)) is >= 0 and var index)
+        if (_connected.FindIndex(port => !_bound.Contains(port) && !TelemetryPorts.Contains(port)) is >= 0 and var index)
         {
             return ("port", $"it connects to localhost:{_connected[index]}, on which it starts no server. {UseCompose}");
         }
