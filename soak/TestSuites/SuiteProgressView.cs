@@ -119,8 +119,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
     {
         { IsExplaining: true } => "shrinking and confirming the findings",
         { Search: { } search } => Describe(search),
-        _ when progress.Runs <= progress.Tests =>
-            $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
+        { Reached: { } reached } => $"first run of {Quantity.Count(reached)} of {Quantity.Count(progress.Tests)} tests",
         _ => $"{Quantity.Count(progress.Runs, "run")}, "
             + $"findings in {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests, "test")}",
     };

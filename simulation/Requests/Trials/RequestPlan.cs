@@ -59,6 +59,10 @@ internal sealed record RequestPlan
     [JsonIgnore]
     public bool AddsPartners { get; init; }
 
+    /// <summary>The steps of its trials after which screening leaves the others to the next run; null for no limit.</summary>
+    [JsonIgnore]
+    public long? StepBudget { get; init; }
+
     /// <summary>Whether screening leaves the trials with new hosts to the next run.</summary>
     [JsonIgnore]
     public bool DefersHosts { get; init; }
@@ -114,6 +118,7 @@ internal sealed record RequestPlan
     {
         Trial = trial,
         Skipped = [],
+        StepBudget = null,
         DefersHosts = false,
         AddsPartners = false,
         Earlier = [],

@@ -23,9 +23,22 @@ public sealed class EarlyTrialTests
 
         bool[] areTrials = [.. suite.Runs.Select(static run => run.Requests?.Target is not null)];
         Assert.Equal([false, true, false, true], areTrials[..4]);
+        Assert.InRange(suite.LatestOfFirstPass!.Reached!.Value, 2, areTrials.Count(static isTrial => !isTrial));
         Assert.True(2 * areTrials.Count(static isTrial => isTrial) >= areTrials.Length - 1);
         Assert.Equal([Route.Parse("POST /10")], Assert.Single(report.Findings).Routes);
         Assert.Matches(@"Not reached in time \(\d+ tests\): Bank", RequestSearchTests.TextOf(report));
+    }
+
+    [Fact]
+    public void Under_a_limit_each_screening_of_a_request_may_take_twice_the_steps_of_the_last()
+    {
+        ScriptedSuite suite = Suite(hasPartners: false);
+        TimeSpan limit = TimeSpan.FromHours(1);
+
+        suite.Explore(new() { InjectsFaults = true, Time = limit, Deadline = new(limit, suite), Routes = ["/10"] });
+
+        long[] budgets = [.. suite.Runs.Select(static run => run.Requests?.StepBudget).OfType<long>().Distinct()];
+        Assert.Equal([budgets[0], 2 * budgets[0]], budgets);
     }
 
     [Fact]

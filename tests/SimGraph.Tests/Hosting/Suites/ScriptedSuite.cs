@@ -27,6 +27,8 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
 
     public List<string> NamedAsSlow { get; } = [];
 
+    public SuiteProgress? LatestOfFirstPass { get; private set; }
+
     public HostedPlan Plan { get; } = new();
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -70,6 +72,7 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
     private void OnProgress(SuiteProgress progress)
     {
         NamedAsSlow.AddRange(progress.Slow);
+        LatestOfFirstPass = progress.Reached is null ? LatestOfFirstPass : progress;
         if (_spinning is { CanBeCanceled: true, IsCancellationRequested: false })
         {
             Interlocked.Add(ref _ticks, 2 * TimeSpan.TicksPerSecond);

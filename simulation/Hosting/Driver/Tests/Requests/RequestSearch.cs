@@ -204,6 +204,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
         Skipped = [.. plan.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
         Derived = [.. plan.Derived.Union(report.Remaining.Where(static trial => trial.IsDerived))],
         Settling = report.Settling,
+        StepBudget = plan.StepBudget * 2,
         DefersHosts = false,
         Earlier = plan.DefersHosts && report.Remaining.ElementAtOrDefault(0) == RequestTrial.IdleRestart ? report.Trials : [],
     };

@@ -101,7 +101,8 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
     private void TryRemaining(TrialSelection selection)
     {
-        while (!_restored.IsDamaged && run.Remaining is [var next, ..])
+        long lastStep = (run.World.Scheduler.Steps + run.Plan.StepBudget) ?? long.MaxValue;
+        while (!_restored.IsDamaged && run.World.Scheduler.Steps <= lastStep && run.Remaining is [var next, ..])
         {
             if (next == RequestTrial.IdleRestart)
             {

@@ -18,6 +18,10 @@ internal sealed class RequestSearches
     // An early search must screen again for the partners that later tests show. Without a deadline, that pays only in a larger suite.
     private const int SmallSuite = 32;
 
+    // A run that the deadline stops has no result, and the other routes wait for the first screening. So an expensive request is screened
+    // in parts of growing size. They are measured in steps, because a run must not depend on the speed of the machine.
+    private const long FirstStepBudget = 60_000;
+
     private readonly RequestTargets _targets = new();
     private readonly List<RequestSearch> _ofAllShards = [];
     private readonly HashSet<SoloSeries> _admitted = [];
@@ -191,7 +195,12 @@ internal sealed class RequestSearches
         _admitted.UnionWith(tests);
         Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
         HashSet<RequestTarget> chosen = new(_ofAllShards.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
-        var settings = new RequestPlan { AcceptedTables = _options.AcceptedTables, Shortcuts = _options.Shortcuts };
+        var settings = new RequestPlan
+        {
+            AcceptedTables = _options.AcceptedTables,
+            Shortcuts = _options.Shortcuts,
+            StepBudget = _options.Deadline is null ? null : FirstStepBudget,
+        };
         RequestSearch[] added =
         [
             .. from target in _targets.Distinct(chosen.Contains)

@@ -86,6 +86,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
     public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
     {
+        Reached = _stage == Stage.Quiet ? tests.Count(static test => test.Quiet is not null) : null,
         Search = _stage == Stage.TryingRoutes ? Searches.Progress().Within(_time.TimeLeft) : null,
         Obstacle = _obstacle,
         Slow =
