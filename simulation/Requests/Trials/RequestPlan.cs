@@ -99,10 +99,6 @@ internal sealed record RequestPlan
     /// <summary>Whether the target is the start of the host, and no request.</summary>
     internal bool IsStart => State?.Kind == StateKind.BeforeStart;
 
-    /// <summary>Whether its run does much more than its test does.</summary>
-    internal bool IsLong =>
-        Waits || (Target is not null && Trial is null or { StartsHost: true } or { State: not null } or { Hold: not LongHold.None });
-
     /// <summary>Whether the target returns or throws, so that its status only stands for that.</summary>
     internal bool HasNoStatus => IsHandler || IsStart;
 

@@ -9,6 +9,20 @@ namespace SimGraph.Tests.Hosting.Suites;
 public sealed class TestPlanTests
 {
     [Fact]
+    public void The_first_run_of_a_test_under_faults_has_the_time_of_a_screening()
+    {
+        HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll")], TestPlan.MachineName));
+        var plain = new TestRun([ScriptedSuite.Test("Cart.Adds")], TestRun.QuietSeed);
+
+        TimeSpan first = TimeoutOf(plain with { Requests = new() });
+
+        Assert.Equal(TimeoutOf(plain with { Requests = new() { Target = 0 } }), first);
+        Assert.True(first > TimeoutOf(plain));
+
+        TimeSpan TimeoutOf(TestRun run) => ((HostedPlan)TestPlan.CaseOf(listing, run).Plan).RunTimeout;
+    }
+
+    [Fact]
     public void A_recorded_plan_has_every_field_that_the_process_of_its_run_receives()
     {
         HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll") with { Ports = [new(80, 81)] }], TestPlan.MachineName));

@@ -38,7 +38,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
 
     /// <summary>Says why the whole run must be ended; null while it may continue.</summary>
     public string? Overrun => (IsShort ? Total / ShortFactor > limit : Total > TotalMin && Total / TotalFactor > limit)
-        ? $"still makes progress, but has not ended after {Seconds(Total)} of CPU time"
+        ? $"still makes progress, but has not ended after {Seconds(IsShort ? limit * ShortFactor : Total)} of CPU time"
         : null;
 
     /// <summary>Whether a thread only waits for a processor. It may allocate, so it is asked only before a verdict.</summary>
