@@ -21,7 +21,7 @@ internal static class OptionGroups
 
     private static readonly (string Title, string Names)[] Topics =
     [
-        ("What to run", "--scenario --assembly --machine --shipped --list-tests"),
+        ("What to run", "--scenario --assembly --machine --shipped --list-tests --no-cache"),
         ("Faults and environment", "--profile --unreliable --start --time-zone --culture --http-env --allow"),
         ("Checks", "--fail-on --baseline --update-baseline --races --leaks --allow-leak --ignore --duration --twice"),
         ("Histories", "--history"),

@@ -71,7 +71,7 @@ public sealed class RouteStateTests
 
     private static SuiteReport ReportWith(GapKind kind)
     {
-        var whole = new RouteCoverage(Route.Parse("POST /a")) { IsReached = true, Trials = 1, Generated = ["orders.id"] };
+        var whole = new RouteCoverage(Route.Parse("POST /a")) { IsReached = true, HasNewRun = true, Trials = 1, Generated = ["orders.id"] };
         RouteCoverage part = whole with { Route = Route.Parse("POST /b"), Gaps = [new(kind, "Why.", "How.")] };
         RouteCoverage[] routes = [whole, part, part with { Route = Route.Parse("POST /c") }, new(Route.Parse("POST /d"))];
         var search = new RouteTotals { Trials = 3, Coverage = routes };
