@@ -75,7 +75,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Equal(["abc", "acb bac bca cab cba"], NewOrdersByBound(assembly, "Three_tasks_take_one_step", 1));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_thread_is_also_preempted_where_it_uses_shared_state_indirectly()
     {
         using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);

@@ -31,7 +31,7 @@ public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("--fail-on incomplete forbids", again, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Host_names_the_gap_of_a_library_that_its_program_uses()
     {
         const string Gap = "because Microsoft.Data.Sqlite 10.0.11 lacks SqliteConnectionFactory";

@@ -44,5 +44,12 @@ public sealed class PatchingFixture : IDisposable
         return new HostedScenario(plan) { Runtime = Runtime, Print = print, Warm = _pools.GetOrAdd(settings, _ => WarmPool.Unchecked()) };
     }
 
-    private static PrivateRuntime Create() => PrivateRuntime.Ensure(static _ => { }, CancellationToken.None, Cache);
+    private static PrivateRuntime Create()
+    {
+        PrivateRuntime runtime = PrivateRuntime.Ensure(static _ => { }, CancellationToken.None, Cache);
+
+        // Otherwise each of the tests that wait for the runtime would precompile the simulator at the same time.
+        _ = PrecompiledSimulator.Ensure(runtime, CancellationToken.None);
+        return runtime;
+    }
 }

@@ -13,7 +13,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_recording_without_the_content_of_requests_repeats_its_finding_until_it_is_repaired()
     {
         WriteProject("""Sql($"update accounts set balance = {Sql("select balance from accounts")} - 1")""");
