@@ -12,6 +12,6 @@ internal enum CallAuthor
     /// <summary>A package makes it without any code of the user, as with the polls of a job scheduler.</summary>
     Package,
 
-    /// <summary>A logger or a log sink of the user makes it.</summary>
+    /// <summary>A logger or a log sink makes it.</summary>
     Logger,
 }

@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Requests.Comparison;
 internal static class LogSinks
 {
     /// <summary>Whether background work only appends to a table, beside the real effect, and nothing uses its rows.</summary>
-    public static bool Fill(string table, Expectation expected)
+    public static bool IsLog(string table, Expectation expected)
     {
         bool mayBePurpose = !expected.IsQuery && expected.Once.IsEmpty;
         return !mayBePurpose && expected.Includes(outcome => outcome.Calls.Any(Appends))
@@ -18,6 +18,6 @@ internal static class LogSinks
 
         bool Uses(ObservedCall call) => TableNames.IsRead(table, call) || (TableNames.IsWritten(table, call) && !Appends(call));
 
-        bool IsData(RowChange row) => row.Table == table && row is { Kind: not RowChangeKind.Inserted } or { IsReferenced: true };
+        bool IsData(RowChange row) => row.Table == table && (row.Kind != RowChangeKind.Inserted || row.IsReferenced);
     }
 }

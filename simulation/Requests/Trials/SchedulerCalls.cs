@@ -79,8 +79,9 @@ internal sealed class SchedulerCalls
 
     private void AddBackground(RequestOutcome outcome)
     {
+        // The latest call of the user's work that still lacks its receipt, or the COMMIT by which the package has ended that work.
         ObservedCall? work = null;
-        foreach (ObservedCall call in outcome.CallsOf(CallOwners.Background))
+        foreach (ObservedCall call in outcome.CallsOf(CallOwners.Background).Where(static call => call.Author != CallAuthor.Logger))
         {
             bool isPoll = outcome.Polls.Contains(call.Name);
             if (!IsOfPackage(call))

@@ -47,6 +47,7 @@ public sealed class BookkeepingTests
         tables.Note(OfPackage("UPDATE jobs.job"));
         tables.Note(Call("INSERT INTO jobs.job"));
         tables.Note(OfWorker("COPY public.journal") with { Author = CallAuthor.Logger });
+        tables.Note(Call("INSERT INTO journal") with { Author = CallAuthor.Logger });
 
         Assert.Equal(
             ["server", "jobs.job"],
@@ -80,7 +81,7 @@ public sealed class BookkeepingTests
             Calls = [Call(statement), OfWorker("INSERT INTO journal")],
         };
 
-        Assert.Equal(isLog, LogSinks.Fill("journal", request.Judge.Expected));
+        Assert.Equal(isLog, LogSinks.IsLog("journal", request.Judge.Expected));
     }
 
     private static ObservedCall AtLine(int line, string statement) => Call(statement) with { Stack = [new("Post", "Api.cs", line)] };

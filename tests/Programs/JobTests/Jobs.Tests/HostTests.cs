@@ -13,6 +13,12 @@ public sealed class HostTests
     public Task Quartz() => PostAsync("quartz");
 
     [Fact]
+    public Task Restock() => PostAsync("restock");
+
+    [Fact]
+    public Task Serilog() => PostAsync("serilog");
+
+    [Fact]
     public Task Sink() => PostAsync("sink");
 
     [Fact]

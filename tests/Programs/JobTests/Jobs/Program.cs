@@ -21,6 +21,9 @@ switch (mode)
         builder.Services.AddQuartz(jobs => jobs.UsePersistentStore(storage => storage.UsePostgres(Server).ProvisionSchema()));
         builder.Services.AddQuartzHostedService(service => service.WaitForJobsToComplete = true);
         break;
+    case "restock":
+        builder.Services.AddQuartz(_ => { }).AddQuartzHostedService(_ => { });
+        break;
     case "sink":
         builder.Services.AddSingleton<Sink>().AddHostedService(services => services.GetRequiredService<Sink>())
             .AddSingleton<ILoggerProvider>(services => services.GetRequiredService<Sink>());
@@ -43,6 +46,21 @@ app.MapPost("/quartz", async ([FromServices] ISchedulerFactory schedulers) =>
 {
     IScheduler scheduler = await schedulers.GetScheduler();
     await scheduler.ScheduleJob(JobBuilder.Create<CountJob>().RequestRecovery().Build(), TriggerBuilder.Create().StartNow().Build());
+});
+
+// The same bug, in a job whose statements look like those of a package.
+app.MapPost("/restock", async ([FromServices] ISchedulerFactory schedulers) =>
+{
+    IScheduler scheduler = await schedulers.GetScheduler();
+    await scheduler.ScheduleJob(JobBuilder.Create<RestockJob>().Build(), TriggerBuilder.Create().StartNow().Build());
+});
+
+// Sound: the entry of the log is no part of the effect.
+app.MapPost("/serilog", async (DbDataSource source) =>
+{
+    using Serilog.Core.Logger log = new Serilog.LoggerConfiguration().WriteTo.Sink(new DirectSink(source)).CreateLogger();
+    log.Information("selling");
+    await store.RunAsync("UPDATE stock SET n = n - 1 WHERE id = 1");
 });
 
 // Sound, although each failure adds rows to the journal.

@@ -114,7 +114,7 @@ internal sealed class TrialLog(Route route)
         }
 
         Add(expected.Plan.IsDirect ? [RequestGaps.Direct] : []);
-        string[] incidental = Array.FindAll(expected.Reader.Unsteady, name => LogSinks.Fill(name, expected));
+        string[] incidental = Array.FindAll(expected.Reader.Unsteady, name => LogSinks.IsLog(name, expected));
         _generated.UnionWith(incidental.Concat(expected.BookkeepingTables));
         Add(expected.Reader.Unsteady.Except(incidental).Select(RequestGaps.Varies));
         Add(expected.Once.Parts.Where(HidesData).Select(static part => RequestGaps.Varies(part.Name)));

@@ -101,7 +101,7 @@ internal sealed class Screening(RequestRun run, CopyTrials trials, RequestCopies
 
     private void TryRemaining(TrialSelection selection)
     {
-        long lastStep = (run.World.Scheduler.Steps + run.Plan.StepBudget) ?? long.MaxValue;
+        long lastStep = run.Plan.StepBudget is { } budget ? run.World.Scheduler.Steps + budget : long.MaxValue;
         while (!_restored.IsDamaged && run.World.Scheduler.Steps <= lastStep && run.Remaining is [var next, ..])
         {
             if (next == RequestTrial.IdleRestart)
