@@ -10,7 +10,9 @@ internal static class MethodPoints
 {
     public static void Insert(ModuleDefinition module, HookType hook)
     {
-        foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        // The runtime supplies the code of an [UnsafeAccessor] method, so its body is empty.
+        IEnumerable<MethodDefinition> methods = module.GetTypes().SelectMany(static type => type.Methods);
+        foreach (MethodDefinition method in methods.Where(static one => one is { HasBody: true, Body.Instructions.Count: > 0 }))
         {
             ILProcessor il = method.Body.GetILProcessor();
             CodeInsertion.InsertFirst(method, _ =>
