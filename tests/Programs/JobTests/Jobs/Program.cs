@@ -48,7 +48,7 @@ app.MapPost("/quartz", async ([FromServices] ISchedulerFactory schedulers) =>
     await scheduler.ScheduleJob(JobBuilder.Create<CountJob>().RequestRecovery().Build(), TriggerBuilder.Create().StartNow().Build());
 });
 
-// The same bug, in a job whose statements look like those of a package.
+// The same bug, in a job whose statements look like those of a package. Its scheduler also keeps the job only in memory.
 app.MapPost("/restock", async ([FromServices] ISchedulerFactory schedulers) =>
 {
     IScheduler scheduler = await schedulers.GetScheduler();

@@ -132,7 +132,7 @@ internal sealed class RequestRun
             ThreadCall.SaveContext => run.SharedContexts.OnSave(subject!),
             ThreadCall.BeginHost or ThreadCall.EndHost => starts.OnCall(call, subject),
             ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
-            ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.Resources.OnOpening(subject!),
+            ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.OnOpening(subject!),
             ThreadCall.ChooseHashCost => !hasTestCode,
             ThreadCall.CallFake => run._fakes.Note(subject!),
             ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => run.Calls.Memory.OnCall(call, subject),
@@ -217,6 +217,12 @@ internal sealed class RequestRun
 
         bool IsQuery(int owner) =>
             owner == CallOwners.Other && _partner is { } index ? Plan.Partners[index].Method is "GET" or "HEAD" : Plan.IsQuery;
+    }
+
+    private bool OnOpening(object connection)
+    {
+        Calls.Origins.OnOpening();
+        return Resources.OnOpening(connection);
     }
 
     // Only the references need it.
