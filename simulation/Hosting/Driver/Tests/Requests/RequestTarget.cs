@@ -46,8 +46,9 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
         && (Predecessors is [] || Tables.Count == 0
             || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
 
-    private static string OutlineOf(ObservedCall call) =>
-        string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
+    // The same writes without a transaction can be left half done, so they need a search of their own.
+    private static string OutlineOf(ObservedCall call) => (call is { Writes: true, IsInTransaction: true } ? "in a transaction: " : null)
+        + string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
 
     // A rate limit or a session would give all routes a key in common, and so hide which of them share a table.
     private static IEnumerable<ObservedCall> WithoutAssistingKeys(IReadOnlyList<ObservedCall> calls) =>
