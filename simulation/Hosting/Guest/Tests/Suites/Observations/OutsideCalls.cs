@@ -21,7 +21,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
 
     private const int PortsMax = 1000;
 
-    // The registered ports of the OpenTelemetry protocol. An exporter drops its data if nothing listens, so that explains no failure.
+    // The default ports of the OpenTelemetry protocol. An exporter drops its data if nothing listens, so that explains no failure.
     private static readonly int[] TelemetryPorts = [4317, 4318];
 
     private readonly List<int> _connected = [];
