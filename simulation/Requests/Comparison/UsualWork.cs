@@ -69,7 +69,7 @@ internal sealed class UsualWork(Expectation expected)
             return FurtherRequest.None;
         }
 
-        return trial.Trial.Kind is not OverlapTrial && IsRepeatedBySecond() ? FurtherRequest.InSequence : FurtherRequest.AfterRestore;
+        return trial.Trial.Kind is not OverlapTrial && IsRepeatedBySecond(trial) ? FurtherRequest.InSequence : FurtherRequest.AfterRestore;
     }
 
     /// <summary>Returns the sentence that says what a further request lacks; null if the application has done its work.</summary>
@@ -110,15 +110,17 @@ internal sealed class UsualWork(Expectation expected)
         return isOfWorker && References.All(usual => Repeats(usual.First, call)) ? call : FindPoll(trial);
     }
 
-    private bool IsRepeatedBySecond()
+    private bool IsRepeatedBySecond(TrialResult trial)
     {
         if (RowsOfSecond.IsEmpty && !expected.Once.Rows.IsEmpty)
         {
             return false;
         }
 
+        // A poll continues with or without a request.
+        ObservedCall[] work = FindRoutineCall(trial) is { } call && FindPoll(trial) is null ? [call, .. Writes] : Writes;
         RequestOutcome[] seconds = [.. References.Select(static one => one.Second).OfType<RequestOutcome>()];
-        return seconds is not [] && seconds.All(second => !IsRefused(second) && Writes.All(write => Repeats(second, write)));
+        return seconds is not [] && seconds.All(second => !IsRefused(second) && work.All(one => Repeats(second, one)));
     }
 
     private bool HasEffect(TrialResult trial, RequestOutcome further, FurtherRequest way)

@@ -51,6 +51,9 @@ internal sealed record JudgedRequest(string Once)
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 
+    /// <summary>The calls of the second request of the sequence, if they differ.</summary>
+    public IReadOnlyList<ObservedCall>? CallsOfSecond { get; init; }
+
     /// <summary>The exceptions after the answer of the first execution.</summary>
     public IReadOnlyList<RequestError> LateErrors { get; init; } = [];
 
@@ -73,7 +76,7 @@ internal sealed record JudgedRequest(string Once)
             var once = new TrialResult(new(Reference.Once), alone with { LateErrors = LateErrors, Polls = Polls });
             var twice = new TrialResult(new(Reference.Sequence), Outcome(Again ?? Once) with { Calls = Calls })
             {
-                Second = Twice is null ? null : Outcome(Twice) with { Calls = Calls },
+                Second = Twice is null ? null : Outcome(Twice) with { Calls = CallsOfSecond ?? Calls },
             };
             RequestMessage partner = new("POST", "http://localhost/cancel", [], string.Empty) { Route = Cancel, Role = Role };
             TrialResult[] again = TwiceAgain is null ? [] : [twice with { Second = Outcome(TwiceAgain) }];

@@ -111,6 +111,18 @@ public sealed class LateWorkVerdictTests
     }
 
     [Fact]
+    public void A_call_that_the_second_request_of_a_sequence_never_causes_is_expected_only_after_a_restore()
+    {
+        ObservedCall fill = OfWorker("SET price");
+        JudgedRequest request = new("202") { Twice = "202", Calls = [fill] };
+
+        Assert.Equal(FurtherRequest.InSequence, ChoiceOf(request));
+        Assert.Equal(FurtherRequest.AfterRestore, ChoiceOf(request with { CallsOfSecond = [] }));
+
+        FurtherRequest ChoiceOf(JudgedRequest one) => new UsualWork(one.Judge.Expected).ChooseRequestAfter(At(Trial("202"), fill));
+    }
+
+    [Fact]
     public void A_recording_keeps_the_further_request()
     {
         RequestTrial trial = Further(Lost, "202").Trial;
