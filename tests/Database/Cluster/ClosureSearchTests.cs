@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Cluster;
 
 public sealed class ClosureSearchTests
 {
-    [Fact]
+    [Fact, Slow]
     public void Three_terms_and_two_entries_raise_no_alarm()
     {
         ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 3, Entries: 2), int.MaxValue));

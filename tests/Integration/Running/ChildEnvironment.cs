@@ -17,5 +17,9 @@ public sealed class ChildEnvironment
         Environment.SetEnvironmentVariable("DOTNET_TC_QuickJit", "1");
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
         Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "400");
+
+        // An idle thread that spins takes the processor from the other tests.
+        Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
     }
 }

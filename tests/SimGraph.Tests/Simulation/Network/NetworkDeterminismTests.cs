@@ -179,7 +179,6 @@ public sealed class NetworkDeterminismTests
     private static async Task CallOnAsync(IPlatform platform, IConnection connection, CancellationToken stop)
     {
         byte next = 0;
-        byte expected = 0;
         var message = new byte[300];
         var buffer = new byte[1000];
         while (true)
@@ -199,10 +198,7 @@ public sealed class NetworkDeterminismTests
                     return;
                 }
 
-                for (int i = 0; i < read; i++)
-                {
-                    Assert.Equal(expected++, buffer[i]);
-                }
+                Assert.True(message.AsSpan(filled).StartsWith(buffer.AsSpan(0, read)), "the echo differs from the message");
 
                 filled += read;
             }
