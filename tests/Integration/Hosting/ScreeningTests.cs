@@ -26,6 +26,11 @@ public sealed class ScreeningTests(PatchingFixture fixture)
         Assert.Equal([("Overlap", 0, "lost-update"), ("Cancellation", null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
+        // The smallest budget allows one trial, and leaves the others to the next run.
+        RequestReport part = assembly.Run(run with { Requests = Plan with { Target = 0, StepBudget = 1 } }, cancellation).Requests!;
+        Assert.Equal(fee.Trials[0].Trial, Assert.Single(part.Trials).Trial);
+        Assert.Equal(fee.Trials[1].Trial, part.Remaining[0]);
+
         // A host with a further timer or an earlier request gets a survey of its own.
         Assert.Null(SurveyAfter(fee.Survey!));
         Assert.NotNull(SurveyAfter(fee.Survey! with { Waits = [] }));
