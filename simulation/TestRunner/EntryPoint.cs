@@ -33,12 +33,10 @@ internal static class EntryPoint
     /// <param name="assembly">The test assembly.</param>
     /// <param name="tests">The class, method and key of each test; none to list the tests.</param>
     /// <param name="isParallel">Whether the tests run at the same time.</param>
-    /// <param name="selectMethod">See <see cref="Session.SelectMethod"/>.</param>
     /// <param name="report">Receives the notifications of the <see cref="Session"/>.</param>
-    public static void Run(
-        Assembly assembly, string[][] tests, bool isParallel, Func<string>? selectMethod, Action<string, string?[]> report)
+    public static void Run(Assembly assembly, string[][] tests, bool isParallel, Action<string, string?[]> report)
     {
-        var session = new Session(report) { SelectMethod = selectMethod };
+        var session = new Session(report);
         if (FrameworkOf(assembly) is not { } framework)
         {
             session.Refuse($"{assembly.GetName().Name} uses none of xunit, NUnit, MSTest and TUnit");

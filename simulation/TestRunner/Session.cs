@@ -5,12 +5,6 @@ namespace SimGraph.TestRunner;
 /// <summary>Notifies the simulator's <c>TestSession</c>, which lives in another load context. Any thread may call it.</summary>
 internal sealed class Session(Action<string, string?[]> report)
 {
-    /// <summary>
-    /// If it is set, the run has one test. An engine may then start with its whole class, and call this after the fixtures for the name
-    /// of the method. In a copy of a snapshot, that can be another method of the class.
-    /// </summary>
-    public Func<string>? SelectMethod { get; init; }
-
     public void Found(TestMethod test) =>
         report(nameof(Found), [test.Class, test.Method, test.Key, test.ParallelGroup, test.IsOrdered ? "ordered" : null, test.Traits]);
 

@@ -137,7 +137,6 @@ internal static class TestCommand
 
             // A number of seeds promises the same findings whatever ran before.
             Memory = options.Seeds is null ? SuiteMemory.OfUser() : null,
-            AddsGroupedSeeds = options.Seeds is null,
         };
         SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted));
         hasMatch |= report.HasGenerated && setup.Filters is [];

@@ -11,7 +11,7 @@ internal static class HarmlessCalls
     private static readonly FrozenSet<string> Names = FrozenSet.ToFrozenSet(
     [
         // Memory.
-        "AlignedAlloc", "AlignedFree", "AlignedRealloc", "Calloc", "Free", "Malloc", "Realloc",
+        "AlignedAlloc", "AlignedFree", "AlignedRealloc", "Calloc", "Free", "Malloc", "Realloc", "MAdvise",
 
         // Error codes and strings.
         "ConvertErrorPalToPlatform", "ConvertErrorPlatformToPal", "GetErrNo", "SetErrNo", "StrErrorR", "SNPrintF_1I", "SNPrintF_1S",

@@ -16,7 +16,7 @@ internal sealed unsafe partial class SharedMemory
     public long Length { get; private set; }
 
     /// <summary>The real path through which another process opens the memory.</summary>
-    public string Path => $"/proc/{ProcessId()}/fd/{_descriptor}";
+    public string Path => $"/proc/{Environment.ProcessId}/fd/{_descriptor}";
 
     /// <summary>The real inode number, by which the mappings of a process name the memory.</summary>
     public long RealNumber => RealFiles.StatusOf(Path, followsLink: true)?.Inode ?? -1;
@@ -72,10 +72,6 @@ internal sealed unsafe partial class SharedMemory
 
     [LibraryImport("libc", EntryPoint = "memfd_create", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Create(string name, uint flags);
-
-    // The runtime caches the id, which is different in the copy of a snapshot.
-    [LibraryImport("libc", EntryPoint = "getpid")]
-    private static partial int ProcessId();
 
     [LibraryImport("libc", EntryPoint = "ftruncate")]
     private static partial int Truncate(int descriptor, long length);

@@ -16,14 +16,12 @@ internal static class MemoryMaps
 
     private static Mapping Parse(string line)
     {
-        const int Access = 1, Offset = 2, Inode = 4, Name = 5;
+        const int Access = 1, Inode = 4, Name = 5;
         string[] fields = line.Split(' ', StringSplitOptions.RemoveEmptyEntries), range = fields[0].Split('-');
         return new Mapping(Convert.ToInt64(range[0], 16), Convert.ToInt64(range[1], 16), fields.ElementAtOrDefault(Name) ?? string.Empty)
         {
-            IsWritable = fields[Access][1] == 'w',
             IsExecutable = fields[Access][2] == 'x',
             IsShared = fields[Access].EndsWith('s'),
-            Offset = Convert.ToInt64(fields[Offset], 16),
             Inode = (long)ulong.Parse(fields[Inode], CultureInfo.InvariantCulture),
         };
     }
@@ -33,13 +31,9 @@ internal static class MemoryMaps
     /// <param name="Name">The real name.</param>
     internal sealed record Mapping(long Start, long End, string Name)
     {
-        public bool IsWritable { get; init; }
-
         public bool IsExecutable { get; init; }
 
         public bool IsShared { get; init; }
-
-        public long Offset { get; init; }
 
         public long Inode { get; init; }
 

@@ -36,44 +36,6 @@ internal static unsafe partial class RealKernel
     public static long Call(string name, long a = 0, long b = 0, long c = 0, long d = 0, long e = 0) =>
         Call(CallNames.NumberOf(name), a, b, c, d, e);
 
-    /// <exception cref="TracingException">The call fails.</exception>
-    public static long Require(string name, long a, long b = 0, long c = 0, long d = 0, long e = 0) =>
-        Require(Call(name, a, b, c, d, e), name);
-
-    /// <summary>Returns the beginning of a file in /proc; nothing if its process has ended.</summary>
-    public static string ReadText(string path)
-    {
-        const int Open = 2, BytesMax = 8192;
-        byte* text = stackalloc byte[BytesMax];
-        long file = Call(Open, path);
-        long length = Call("read", file, (long)text, BytesMax);
-        _ = Call(Close, file);
-        return Encoding.UTF8.GetString(text, (int)Math.Max(0, length));
-    }
-
-    /// <summary>Kills and reaps a process with one thread, unless it is no longer a child of this process.</summary>
-    public static void EndChild(int process)
-    {
-        const int AllKinds = 0x4000_0000, WithoutWaiting = 1, Interrupted = -4;
-        if (process > 0 && Call(Wait, process, 0, AllKinds | WithoutWaiting) == 0 && Call(Kill, process, Signals.Kill) == 0)
-        {
-            while (Call(Wait, process, 0, AllKinds) == Interrupted)
-            {
-            }
-        }
-    }
-
-    /// <summary>Gives a thread the affinity of the caller. If the kernel refuses, switches between the two are only slower.</summary>
-    public static void ShareProcessorWith(int thread)
-    {
-        const int MaskBytes = 128;
-        byte* mask = stackalloc byte[MaskBytes];
-        if (Call("sched_getaffinity", 0, MaskBytes, (long)mask) is > 0 and var length)
-        {
-            _ = Call("sched_setaffinity", thread, length, (long)mask);
-        }
-    }
-
     /// <summary>The CPU time of a process, or null if it has ended.</summary>
     public static TimeSpan? CpuTimeOf(int process)
     {

@@ -183,6 +183,10 @@ internal sealed unsafe partial class Tracee(Tracer tracer, int id, int processId
         return result;
     }
 
+    /// <summary>Like <see cref="Call"/>, for a call that must succeed.</summary>
+    public long Require(string call, params ReadOnlySpan<long> arguments) =>
+        RealKernel.Require(Call(CallNames.NumberOf(call), arguments), call);
+
     /// <summary>Returns the errno with which another filter refuses a traced call, or 0. The call is not executed.</summary>
     public int FindRefusal(long number)
     {

@@ -21,7 +21,6 @@ internal sealed unsafe class Tracer : IDisposable
     private SynchronizationContext? _context;
     private ExceptionDispatchInfo? _failure;
     private bool _isDisposed;
-    private int _owners = 1;
 
     /// <param name="scheduler">The scheduler of the run. Only a tracer with its own thread needs it.</param>
     /// <param name="hasOwnThread">False if the scheduler never leaves the current thread, which then traces without any switch.</param>
@@ -50,7 +49,7 @@ internal sealed unsafe class Tracer : IDisposable
             return;
         }
 
-        ObjectDisposedException.ThrowIf(_owners == 0, this);
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
         bool wasLent = _scheduler!.IsLent;
         (_work, _context, _scheduler.IsLent) = (work, SynchronizationContext.Current, true);
         Pass(Asked);
@@ -66,21 +65,11 @@ internal sealed unsafe class Tracer : IDisposable
         return result;
     }
 
-    /// <summary>Keeps the thread until <see cref="Release"/>, also after <see cref="Dispose"/>.</summary>
-    public Tracer Retain()
-    {
-        _owners++;
-        return this;
-    }
-
-    public void Release() => Run(() => { _owners--; });
-
     public void Dispose()
     {
         if (!_isDisposed)
         {
-            _isDisposed = true;
-            Release();
+            Run(() => { _isDisposed = true; });
             Spins.Dispose();
             Pages.Dispose();
         }
@@ -101,7 +90,7 @@ internal sealed unsafe class Tracer : IDisposable
 
     private void Serve()
     {
-        while (_owners > 0)
+        while (!_isDisposed)
         {
             Wait(Asked);
             SynchronizationContext.SetSynchronizationContext(_context);

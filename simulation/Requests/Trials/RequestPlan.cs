@@ -125,9 +125,6 @@ internal sealed record RequestPlan
         References = [.. screening.References.Where(one => one.Trial.Partner is null || one.Trial.Partner == trial.Partner)],
     };
 
-    /// <summary>Returns the parts that a run may read before its target arrives.</summary>
-    public RequestPlan Beginning() => new() { Target = Target, IsDirect = IsDirect, IsHandler = IsHandler, SeesHandlers = SeesHandlers };
-
     /// <summary>Returns null for a second copy.</summary>
     public PartnerRole? RoleOf(int? partner) => Partners.ElementAtOrDefault(partner ?? -1)?.Role;
 }

@@ -5,8 +5,7 @@ using Xunit.Abstractions;
 namespace SimGraph.TestRunner.XunitV2;
 
 /// <summary>Shows a discoverer only the methods of a run. Discovering their whole classes would cost more than running them.</summary>
-internal sealed class SelectedAssembly(IReflectionAssemblyInfo inner, IReadOnlyList<TestMethod> tests, Func<string>? selectMethod)
-    : IReflectionAssemblyInfo
+internal sealed class SelectedAssembly(IReflectionAssemblyInfo inner, IReadOnlyList<TestMethod> tests) : IReflectionAssemblyInfo
 {
     public Assembly Assembly => inner.Assembly;
 
@@ -20,5 +19,5 @@ internal sealed class SelectedAssembly(IReflectionAssemblyInfo inner, IReadOnlyL
     public IEnumerable<ITypeInfo> GetTypes(bool includePrivateTypes) => inner.GetTypes(includePrivateTypes);
 
     public ITypeInfo? GetType(string typeName) => inner.GetType(typeName) is IReflectionTypeInfo type
-        ? new SelectedType(type, [.. tests.Where(test => test.Class == typeName).Select(static test => test.Method)], selectMethod) : null;
+        ? new SelectedType(type, [.. tests.Where(test => test.Class == typeName).Select(static test => test.Method)]) : null;
 }

@@ -2,11 +2,9 @@ using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;
 
-/// <summary>A test class with only some methods or, if its method is selected late, with all and a <see cref="LateOrder"/>.</summary>
-internal sealed class SelectedType(IReflectionTypeInfo inner, HashSet<string> methods, Func<string>? selectMethod) : IReflectionTypeInfo
+/// <summary>A test class with only some of its methods.</summary>
+internal sealed class SelectedType(IReflectionTypeInfo inner, HashSet<string> methods) : IReflectionTypeInfo
 {
-    public Func<string>? SelectMethod => selectMethod;
-
     public Type Type => inner.Type;
 
     public IAssemblyInfo Assembly => inner.Assembly;
@@ -28,15 +26,14 @@ internal sealed class SelectedType(IReflectionTypeInfo inner, HashSet<string> me
     public string Name => inner.Name;
 
     public IEnumerable<IAttributeInfo> GetCustomAttributes(string assemblyQualifiedAttributeTypeName) =>
-        selectMethod is not null && LateOrder.AttributeFor(assemblyQualifiedAttributeTypeName) is { } orderer ? [orderer]
-            : inner.GetCustomAttributes(assemblyQualifiedAttributeTypeName);
+        inner.GetCustomAttributes(assemblyQualifiedAttributeTypeName);
 
     public IEnumerable<ITypeInfo> GetGenericArguments() => inner.GetGenericArguments();
 
     public IMethodInfo GetMethod(string methodName, bool includePrivateMethod) => inner.GetMethod(methodName, includePrivateMethod);
 
     public IEnumerable<IMethodInfo> GetMethods(bool includePrivateMethods) =>
-        inner.GetMethods(includePrivateMethods).Where(method => selectMethod is not null || methods.Contains(method.Name));
+        inner.GetMethods(includePrivateMethods).Where(method => methods.Contains(method.Name));
 
     public override string? ToString() => inner.ToString();
 }

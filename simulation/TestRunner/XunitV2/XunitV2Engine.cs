@@ -16,7 +16,6 @@ internal sealed class XunitV2Engine : ITestEngine
     private readonly ITestFramework _framework;
     private readonly MessageSink _sink;
     private readonly EngineOptions _options = new();
-    private readonly Func<string>? _selectMethod;
 
     public XunitV2Engine(Assembly assembly, Session session)
     {
@@ -24,10 +23,6 @@ internal sealed class XunitV2Engine : ITestEngine
         _sink = new MessageSink(session);
         _info = Create<IReflectionAssemblyInfo>("ReflectionAssemblyInfo", assembly);
         _framework = Create<ITestFramework>("TestFrameworkProxy", _info, new NoSourceInformation(), _sink);
-
-        // A custom framework may ignore orderers.
-        bool isCustom = assembly.CustomAttributes.Any(static one => one.AttributeType.GetInterface("ITestFrameworkAttribute") is not null);
-        _selectMethod = isCustom ? null : session.SelectMethod;
         _options.SetValue<bool?>("xunit.discovery.PreEnumerateTheories", false);
         _options.SetValue<bool?>("xunit.discovery.SynchronousMessageReporting", true);
         _options.SetValue<bool?>("xunit.execution.SynchronousMessageReporting", true);
@@ -80,7 +75,7 @@ internal sealed class XunitV2Engine : ITestEngine
 
     private List<ITestCase> Discover(IReadOnlyList<TestMethod> tests)
     {
-        ITestFrameworkDiscoverer discoverer = _framework.GetDiscoverer(new SelectedAssembly(_info, tests, _selectMethod));
+        ITestFrameworkDiscoverer discoverer = _framework.GetDiscoverer(new SelectedAssembly(_info, tests));
         List<ITestCase> found = [];
         foreach (string name in tests.Select(static test => test.Class).Distinct())
         {
@@ -88,7 +83,7 @@ internal sealed class XunitV2Engine : ITestEngine
         }
 
         ILookup<string, ITestCase> byName = found.ToLookup(static one => MessageSink.MethodOf(one.TestMethod).Name);
-        List<ITestCase> ordered = _selectMethod is not null ? found : [.. tests.SelectMany(test => byName[test.Name])];
+        List<ITestCase> ordered = [.. tests.SelectMany(test => byName[test.Name])];
         for (int i = 0; i < ordered.Count; i++)
         {
             SetPosition(ordered[i], i);

@@ -14,7 +14,6 @@ internal sealed class XunitV3Engine : ITestEngine
     private readonly EngineOptions _options = new();
     private readonly ITestPipelineStartup? _startup;
     private readonly ITestFramework _framework;
-    private readonly Func<string>? _selectMethod;
 
     public XunitV3Engine(Assembly assembly, Session session)
     {
@@ -35,8 +34,6 @@ internal sealed class XunitV3Engine : ITestEngine
             _framework.SetTestPipelineStartup(_startup);
         }
 
-        // A custom framework may ignore orderers.
-        _selectMethod = _framework.GetType() == typeof(XunitTestFramework) ? session.SelectMethod : null;
         _options.SetValue<bool?>("xunit.discovery.PreEnumerateTheories", false);
         _options.SetValue<bool?>("xunit.execution.SynchronousMessageReporting", true);
     }
@@ -67,15 +64,14 @@ internal sealed class XunitV3Engine : ITestEngine
         ILookup<string, ITestCase> found = tests.GroupBy(static test => test.Class, static test => test.Method)
             .SelectMany(methods => Find(discoverer, _assembly.GetType(methods.Key), [.. methods]))
             .ToLookup(static one => MessageSink.MethodOf(one).Name);
-        List<ITestCase> cases =
-            [.. _selectMethod is null ? tests.SelectMany(test => found[test.Name]) : found.SelectMany(static rows => rows)];
+        List<ITestCase> cases = [.. tests.SelectMany(test => found[test.Name])];
         _sink.Expect(cases);
 
         ITestFrameworkExecutor executor = _framework.GetExecutor(_assembly);
-        if (tests.Count > 1 || _selectMethod is not null)
+        if (tests.Count > 1)
         {
-            GivenOrder.Install(discoverer.TestAssembly, _selectMethod);
-            GivenOrder.Install(Members.Get(executor, "TestAssembly"), _selectMethod);
+            GivenOrder.Install(discoverer.TestAssembly);
+            GivenOrder.Install(Members.Get(executor, "TestAssembly"));
         }
 
         _options.SetValue<bool?>("xunit.execution.DisableParallelization", !isParallel);
@@ -102,8 +98,7 @@ internal sealed class XunitV3Engine : ITestEngine
         List<ITestCase> cases = [];
         var creation = (ValueTask<IXunitTestClass>)Members.Call(Members.Method(discoverer, "CreateTestClass"), discoverer, type)!;
         IXunitTestClass testClass = Blocking.Result(creation.AsTask());
-        Members.Replace<IReadOnlyCollection<MethodInfo>>(
-            testClass, all => [.. all.Where(method => _selectMethod is not null || methods.Contains(method.Name))]);
+        Members.Replace<IReadOnlyCollection<MethodInfo>>(testClass, all => [.. all.Where(method => methods.Contains(method.Name))]);
         Blocking.Wait(Members.CallAsync(Members.Method(discoverer, "FindTestsForType"), discoverer, testClass, _options, AddTo(cases)));
         return cases;
     }

@@ -2,7 +2,7 @@ using Xunit;
 
 namespace SimGraph.DatabaseTests;
 
-/// <summary>Each route has one run, so a snapshot is used only if several tests share it.</summary>
+/// <summary>These routes call no server, so they get only simultaneous copies.</summary>
 public sealed class GreetingTests(GreetingHost host) : IClassFixture<GreetingHost>
 {
     [Fact]

@@ -8,17 +8,13 @@ internal sealed class IdleProcesses
     private readonly Lock _gate = new();
     private readonly List<(RunProcess Process, string Settings)> _processes = [];
 
-    /// <summary>Returns a process with these settings: that with most of the beginnings, and the most recently used; or null.</summary>
-    public RunProcess? Take(string settings, params string[] beginnings)
+    /// <summary>Returns the most recently used process with these settings, or null.</summary>
+    public RunProcess? Take(string settings)
     {
         lock (_gate)
         {
-            IEnumerable<int?> best =
-                from idle in _processes.Index()
-                where idle.Item.Settings == settings
-                orderby idle.Item.Process.Beginnings.Count(beginnings.Contains) descending, idle.Index descending
-                select (int?)idle.Index;
-            return best.FirstOrDefault() is { } index ? RemoveAt(index) : null;
+            int index = _processes.FindLastIndex(idle => idle.Settings == settings);
+            return index < 0 ? null : RemoveAt(index);
         }
     }
 

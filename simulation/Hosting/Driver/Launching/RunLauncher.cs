@@ -133,9 +133,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
         info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
         info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
-
-        // Each copy of a snapshot loses the code that it has optimized, and the next one would optimize the same methods.
-        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", request.Plan.Test is null ? "400" : "2000");
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
 
         // Configuration files rarely change in a run, and watching them would list every folder below the content root.
         info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";

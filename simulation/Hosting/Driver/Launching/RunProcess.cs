@@ -20,7 +20,6 @@ internal sealed class RunProcess : IDisposable
     private const int EndedByTerminate = 128 + 15;
 
     private static readonly TimeSpan SignalDelayMax = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan ExitTimeMax = TimeSpan.FromSeconds(2);
 
     private readonly Process _process;
     private readonly List<string> _errors = [];
@@ -44,12 +43,6 @@ internal sealed class RunProcess : IDisposable
 
     public bool AcceptsMore { get; private set; }
 
-    /// <summary>Null unless the latest run has tried a copy of a snapshot.</summary>
-    public CopyAttempt? Copy { get; private set; }
-
-    /// <summary>Each is a <see cref="HostedRequest.Beginning"/> of which the process may have a snapshot.</summary>
-    public string[] Beginnings { get; set; } = [];
-
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
     /// <param name="caller">
@@ -60,7 +53,7 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(
         HostedRequest request, ScenarioRequest caller, Action<string> print, Func<ContainerRequest, PreparedContainer>? prepare = null)
     {
-        (AcceptsMore, Copy) = (false, null);
+        AcceptsMore = false;
 
         // The result of the tests; until that arrives, the name of the test that began last.
         object? tests = null;
@@ -98,9 +91,6 @@ internal sealed class RunProcess : IDisposable
                 case [ChannelMarks.Mark, ChannelMarks.Loading or ChannelMarks.Loaded, ChannelMarks.Mark]:
                     caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
                     break;
-                case [ChannelMarks.Mark, ChannelMarks.Copy, .. var content, ChannelMarks.Mark]:
-                    Copy = new CopyAttempt(Failure: content is [] ? null : content);
-                    break;
                 case not [ChannelMarks.Mark, ..]:
                     print(Secrets.Hide(line));
                     break;
@@ -113,13 +103,6 @@ internal sealed class RunProcess : IDisposable
     public void Dispose()
     {
         AppDomain.CurrentDomain.ProcessExit -= Kill;
-        if (AcceptsMore && Beginnings is not [])
-        {
-            // An empty request lets the child collect the processes of its snapshot, which would otherwise be orphans.
-            Send(string.Empty);
-            _process.WaitForExit(ExitTimeMax);
-        }
-
         _process.Kill();
         _process.WaitForExit();
         _process.StandardInput.BaseStream.Dispose();

@@ -32,14 +32,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     /// <summary>False if no run is compared, because the caller confirms its findings in new processes.</summary>
     public bool IsChecked { get; private init; } = true;
 
-    private SnapshotPolicy? Snapshots { get; init; }
-
-    /// <exception cref="UsageException">The variable of <see cref="SnapshotPolicy"/> is invalid.</exception>
-    public static WarmPool Unchecked() => new(static _ => { })
-    {
-        IsChecked = false,
-        Snapshots = new SnapshotPolicy(Environment.GetEnvironmentVariable(SnapshotPolicy.Variable), Console.Error.WriteLine),
-    };
+    public static WarmPool Unchecked() => new(static _ => { }) { IsChecked = false };
 
     /// <summary>
     /// The pool of a campaign by default, or null if the campaign is too short to gain from one. Its first runs get new processes, so
@@ -53,7 +46,7 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
     {
         if (!IsChecked)
         {
-            return Snapshots!.Run(request, chosen => Execute(chosen, launcher, run));
+            return RunWarm(request, launcher, run);
         }
 
         var context = new Context(launcher, run, abort);
@@ -133,19 +126,13 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
         && (!_firstFailures.TryGetValue(violation.Name, out ulong known) || run.Seed < known)
         && _firstFailures.AddOrUpdate(violation.Name, run.Seed, (_, first) => Math.Min(first, run.Seed)) == run.Seed;
 
-    private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run) =>
-        Execute(request, launcher, run).Result;
-
-    private (RunResult Result, CopyAttempt? Copy) Execute(
-        HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
+    private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
     {
         string settings = launcher.SettingsOf(request);
-        string[] beginnings = [.. Enum.GetValues<BranchPoint>().Select(request.Beginning).OfType<string>()];
-        RunProcess process = _idle.Take(settings, beginnings) ?? launcher.Start(request);
-        process.Beginnings = beginnings is [] ? process.Beginnings : beginnings;
+        RunProcess process = _idle.Take(settings) ?? launcher.Start(request);
         try
         {
-            return (run(process, request with { IsWarm = true }), process.Copy);
+            return run(process, request with { IsWarm = true });
         }
         finally
         {

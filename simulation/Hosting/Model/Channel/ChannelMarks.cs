@@ -15,9 +15,6 @@ internal static class ChannelMarks
     public const char Loading = 'a';
     public const char Loaded = 'd';
 
-    /// <summary>Precedes the messages of a run that a copy of a snapshot has executed. With a content, that copy has failed.</summary>
-    public const char Copy = 'y';
-
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';
 }

@@ -31,12 +31,6 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>Whether the process keeps its assemblies for more runs.</summary>
     public bool IsWarm { get; init; }
 
-    /// <summary>The CPU time from which a set-up is worth a snapshot; null if the run takes none.</summary>
-    public TimeSpan? SnapshotAfter { get; init; }
-
-    /// <summary>Whether the run may continue from a snapshot with the same <see cref="Beginning"/>.</summary>
-    public bool AllowsCopy { get; init; }
-
     /// <summary>Whether the result of its tests has the <see cref="TestRunResult.Inputs"/>.</summary>
     public bool ListsInputs { get; init; }
 
@@ -53,16 +47,4 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     public string DotnetFolder { get; init; } = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
 
     public bool IsDebugged => BreakAtStep != long.MaxValue;
-
-    /// <summary>Describes all that influences the run until a point; null if it takes no snapshot there.</summary>
-    public string? Beginning(BranchPoint point = BranchPoint.Target)
-    {
-        if (SendsEvents || AsksForChoices || IsDebugged || Variation is not null || Plan.Test?.Beginning(point) is not { } test)
-        {
-            return null;
-        }
-
-        HostedPlan plan = Plan with { Test = test, RunTimeout = Timeout.InfiniteTimeSpan };
-        return RecordCodec.Encode(this with { Seed = test.Seed, Plan = plan, SnapshotAfter = null, AllowsCopy = false });
-    }
 }

@@ -32,7 +32,7 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
 
     public static TestEnvironment Of(TestRun run)
     {
-        var choices = new PlanChoices(new SeededChoices(run.SetupSeed));
+        var choices = new PlanChoices(new SeededChoices(run.Seed));
         bool isBounded = Has(TestChoice.Pool, odds: 3);
         bool hasTicks = Has(TestChoice.Timers, odds: 3);
         bool hasBoundary = Draws(TestChoice.Date, odds: 4);

@@ -79,12 +79,6 @@ internal sealed record SuiteOptions
 
     public ulong FromSeed { get; init; } = 1;
 
-    /// <summary>
-    /// Whether cheap seeds that share a set-up are added to the others. They are not independent, so a campaign whose seeds are counted
-    /// as evidence must have none.
-    /// </summary>
-    public bool AddsGroupedSeeds { get; init; }
-
     public int Jobs { get; init; } = 1;
 
     /// <summary>How many of the first findings are repeated in a new process.</summary>

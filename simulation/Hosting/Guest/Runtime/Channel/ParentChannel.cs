@@ -34,11 +34,6 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
     public bool IsLoading => Volatile.Read(ref _loads) > 0;
 
-    /// <summary>Null unless the current run may take a snapshot.</summary>
-    public RunTranscript? Transcript { get; private set; }
-
-    public static void SendCopy(string failure, string messages) => WriteAll($"{Mark}{Copy}{failure}{Mark}\n{messages}");
-
     /// <summary>Reports a step that does not end. Any thread may call it. The parent uses the last such report.</summary>
     public static void SendStuck(Violation violation) => WriteAll($"{Mark}{Stuck}{RecordCodec.Encode(violation)}{Mark}\n");
 
@@ -64,7 +59,6 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         _buffersOutput = request is { IsWarm: true };
         _hasHistory = request is not null && request.Plan.EffectiveHistoryModel() is not null;
         _stackAtEvent = request?.StackAtEvent ?? 0;
-        Transcript = request?.SnapshotAfter is null ? null : new RunTranscript();
         return request;
     }
 
@@ -111,21 +105,8 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     /// <summary>Waits while the parent creates the data folder of a container.</summary>
     public PreparedContainer Prepare(ContainerRequest container)
     {
-        if (Transcript is { IsOfCopy: true })
-        {
-            RunTranscript.AbandonCopy();
-        }
-
-        string answer = AskFor(container);
-        Transcript?.Containers.Add((container, answer));
-        return RecordCodec.Decode<PreparedContainer>(answer);
-    }
-
-    public string AskFor(ContainerRequest container)
-    {
-        Flush();
-        WriteAll($"{Mark}{Container}{RecordCodec.Encode(container)}{Mark}\n");
-        return ReadLine() ?? throw new EndOfStreamException("the parent process has ended");
+        Send(Container, RecordCodec.Encode(container));
+        return RecordCodec.Decode<PreparedContainer>(ReadLine() ?? throw new EndOfStreamException("the parent process has ended"));
     }
 
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
@@ -146,8 +127,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     private void Flush()
     {
         _isWaiting = true;
-        Transcript?.Add(_unsent);
-        WriteAll(Transcript is { IsOfCopy: true } ? string.Empty : _unsent.ToString());
+        WriteAll(_unsent.ToString());
         _isWaiting = false;
         _unsent.Clear();
     }

@@ -37,7 +37,7 @@ internal sealed partial class RaceDetector(Func<string> captureStack, Func<Func<
     /// <summary>Whether only those races of the application count that concern a <see cref="Guide"/>.</summary>
     public bool NeedsGuide { get; set; }
 
-    /// <summary>Whether it gets no further accesses, because the rest of its run can report no race.</summary>
+    /// <summary>Whether it gets no accesses, because its run can report no race.</summary>
     public bool IsOff { get; set; }
 
     public IRaceGuide? Guide { get; set; }

@@ -22,9 +22,6 @@ internal static class MappingHandlers
         return view;
     }
 
-    // The only advice of the framework excludes a view from forks, but the copies of a snapshot need it.
-    public static int MAdvise(nint address, ulong length, int advice, ref bool real) => 0;
-
     public static int MSync(nint address, ulong length, int flags, ref bool real)
     {
         if (Caller.Process?.Mappings.Find(address) is not { IsShared: true } view)

@@ -19,10 +19,10 @@ internal sealed class TestChoices : IChoiceSource
     private const int PicksPerOldest = 64;
 
     private readonly TestRun _run;
-    private readonly IChoiceSource? _values;
+    private readonly IChoiceSource _values;
     private readonly SeededChoices _quiet = new(TestRun.QuietSeed);
-    private SeededChoices _seeded;
-    private RandomWalk? _fair;
+    private readonly SeededChoices _seeded;
+    private readonly RandomWalk _fair;
     private ScheduleStrategy? _strategy;
     private ReadyList? _ready;
     private int _overtaken;
@@ -32,12 +32,15 @@ internal sealed class TestChoices : IChoiceSource
     /// <param name="values">Answers the choices that are neither quiet nor picks of ready work; null for the seed.</param>
     public TestChoices(TestRun run, IChoiceSource? values)
     {
-        (_run, _values, _seeded) = (run, values, new SeededChoices(run.SetupSeed));
+        _run = run;
+        _seeded = new SeededChoices(run.Seed);
+        _values = values ?? _seeded;
+        _fair = new RandomWalk(_seeded);
 
         // Which of two parallel tests begins first is a choice as well.
         if (run.IsParallel)
         {
-            Explore(run.Seed);
+            Explore();
         }
     }
 
@@ -59,10 +62,8 @@ internal sealed class TestChoices : IChoiceSource
     public void SwitchTo(int? rival) => _rival = rival;
 
     /// <summary>Starts the strategy of the seed, unless it has started.</summary>
-    public void Explore(ulong seed)
+    public void Explore()
     {
-        _seeded = seed == _run.SetupSeed ? _seeded : new SeededChoices(seed);
-        _fair ??= new RandomWalk(_seeded);
         if (_strategy is null && !_run.IsQuiet(TestChoice.Order))
         {
             var choices = new PlanChoices(_seeded);
@@ -82,7 +83,7 @@ internal sealed class TestChoices : IChoiceSource
         "schedule.due" when _strategy is null => 1,
         "random.hosted" when _run.IsQuiet(TestChoice.Randomness) => _quiet.Next(site, machine, ordinal, bound),
         "hosted.hash-codes" when _run.IsQuiet(TestChoice.HashOrder) => _quiet.Next(site, machine, ordinal, bound),
-        _ => (_values ?? _seeded).Next(site, machine, ordinal, bound),
+        _ => _values.Next(site, machine, ordinal, bound),
     };
 
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
@@ -100,7 +101,7 @@ internal sealed class TestChoices : IChoiceSource
             return ordinal % PicksPerOldest == 0 ? 0 : (uint)ready.Count - 1;
         }
 
-        int position = _strategy is null ? 0 : (_strategy.Steps < UnfairStepsMax ? _strategy : _fair!).PickNext(ready);
+        int position = _strategy is null ? 0 : (_strategy.Steps < UnfairStepsMax ? _strategy : _fair).PickNext(ready);
         return (uint)(SwitchedOut is { } task ? RunLast(task.Number, ready, position) : position);
     }
 

@@ -248,8 +248,7 @@ internal sealed class TestSchedule
 
     private void BeginTest(TestMethod test)
     {
-        ulong seed = _session.Run.Seed;
-        _draw ??= _given is null && seed != TestRun.QuietSeed ? new InterruptionDraw(seed) : null;
+        _draw ??= _given is null && _run.Seed != TestRun.QuietSeed ? new InterruptionDraw(_run.Seed) : null;
         _draw?.BeginTest();
         _beginnings.Add((test.Name, World.Scheduler.Steps));
         if (_beginnings.Count > 1)
@@ -257,7 +256,7 @@ internal sealed class TestSchedule
             return;
         }
 
-        _choices.Explore(seed);
+        _choices.Explore();
 
         // The run has started a second before the boundary. Fixtures have seen the wall clock, so it never moves back.
         Machine machine = _process.Machine;

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -24,8 +25,10 @@ internal sealed class RaceLog(HostedPlan plan)
             detector.Watched = _watched;
             detector.Limited = NotedGaps.Add;
 
-            // Any trial may become the snapshot for simultaneous copies, and no other trial reports data races.
+            // Of all trials, only simultaneous copies report data races. Screening interrupts no thread, so it needs no detector at all.
             detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
+            detector.IsOff =
+                plan.Test?.Requests is { Target: not null, Trial: null } screening && screening.Shortcuts.HasFlag(Shortcuts.FewerHooks);
             detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
         }
     }

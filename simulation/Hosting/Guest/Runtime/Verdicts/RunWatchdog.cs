@@ -36,9 +36,6 @@ internal static partial class RunWatchdog
         return run;
     }
 
-    /// <summary>Counts the time of the current run from now, with another limit.</summary>
-    public static void Restart(TimeSpan limit) => s_run!.Restart(limit == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : limit);
-
     private static void Serve()
     {
         // A pollfd for standard input, without events: it reports only that the parent's end is closed.
@@ -87,9 +84,6 @@ internal static partial class RunWatchdog
 
         /// <summary>Not null once the run must end after its current step.</summary>
         public string? Overrun => _overrun;
-
-        public void Restart(TimeSpan limit) =>
-            Volatile.Write(ref limits, new RunLimits(limit, CpuTime()) { IsShort = limits.IsShort, IsStarved = IsStarved });
 
         /// <summary>Returns false if the process is ending.</summary>
         public bool Sample()

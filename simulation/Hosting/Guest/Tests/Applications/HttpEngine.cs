@@ -80,11 +80,6 @@ internal sealed class HttpEngine
 
         _run.Calls.Owner.Value = CallWatch.Unobserved;
         _run.Rows.Mark();
-        if (_session.Run.SelectsLate)
-        {
-            _session.SelectMethod();
-        }
-
         foreach (TestMethod test in _session.Run.Tests)
         {
             _session.Begin(test);

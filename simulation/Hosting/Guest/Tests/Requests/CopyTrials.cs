@@ -18,15 +18,12 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
     /// <summary>Returns the result of the plan's trial; null after screening.</summary>
     public TrialResult? ExecutePlan()
     {
-        run.Session.Branch();
         if (run.Plan.Trial is { Kind: SimultaneousTrial })
         {
             new SimultaneousCopies(run, owner => copies.SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
             return null;
         }
 
-        // Screening interrupts no thread, so it can show no race in memory.
-        run.Session.Process.Detector?.IsOff = run.Plan.Trial is null && run.Plan.Shortcuts.HasFlag(Shortcuts.FewerHooks);
         copies.Background.Prepare();
         if (run.Plan.State is { } state && !_states.Enter(state))
         {

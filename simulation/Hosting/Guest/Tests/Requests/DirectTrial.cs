@@ -15,7 +15,6 @@ internal sealed class DirectTrial
 
     public DirectTrial(RequestRun run)
     {
-        run.Session.Branch();
         (_run, _trial) = (run, run.Plan.Trial ?? new RequestTrial(Reference.Once));
         run.Rows.Mark();
         run.Calls.Begin();

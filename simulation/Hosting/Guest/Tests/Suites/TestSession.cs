@@ -29,7 +29,6 @@ internal sealed class TestSession
     private TestMethod? _latest;
     private int _rows;
     private bool _hasFinished;
-    private bool _beginsWithServers;
 
     /// <param name="run">The run.</param>
     /// <param name="runner">The path of SimGraph.TestRunner.dll.</param>
@@ -51,11 +50,7 @@ internal sealed class TestSession
     /// <summary>Raised on the main thread, which may wait, after all fixtures have been disposed. Then the process exits.</summary>
     public event Action? Finished;
 
-    /// <summary>Until <see cref="Branch"/>, only its <see cref="TestRun.Beginning"/> may influence the run.</summary>
-    public TestRun Run { get; private set; }
-
-    /// <summary>May take a snapshot. Returns null, and in each copy the run that it must execute.</summary>
-    public Func<BranchPoint, TestRun?>? TakeSnapshot { get; set; }
+    public TestRun Run { get; }
 
     public HostedProcess Process { get; }
 
@@ -113,25 +108,12 @@ internal sealed class TestSession
         Assembly tests = Assembly = Process.Assemblies.LoadEntry(Process.Statics.Loaded);
         var run = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
             .GetType("SimGraph.TestRunner.EntryPoint", throwOnError: true)!.GetMethod("Run")!
-            .CreateDelegate<Action<Assembly, string[][], bool, Func<string>?, Action<string, string?[]>>>());
+            .CreateDelegate<Action<Assembly, string[][], bool, Action<string, string?[]>>>());
         Starting?.Invoke(Caller.Unsimulated(() => run.Method.Module.Assembly));
         string[][] methods = [.. Run.Tests.Select(static test => new[] { test.Class, test.Method, test.Key })];
-        (Engine ?? (_ => run(tests, methods, Run.IsParallel, Run.SelectsLate ? SelectMethod : null, Receive)))(tests);
+        (Engine ?? (_ => run(tests, methods, Run.IsParallel, Receive)))(tests);
         _hasFinished = true;
         Finished?.Invoke();
-    }
-
-    /// <summary>Marks the end of the set-up that other runs share. Afterwards, <see cref="Run"/> may be any of them.</summary>
-    public void Branch(BranchPoint point = BranchPoint.Target)
-    {
-        if (TakeSnapshot is not { } take)
-        {
-            return;
-        }
-
-        TestRun? ofCopy = Caller.Unsimulated(() => take(point));
-        Run = ofCopy ?? Run;
-        TakeSnapshot = ofCopy is null && point == BranchPoint.Fixtures ? take : null;
     }
 
     /// <summary>Ends the process without the rest of the tests, which is no failure. It does not return.</summary>
@@ -176,7 +158,6 @@ internal sealed class TestSession
         TestRunResult result = (_worst ?? new TestRunResult()) with
         {
             Rows = _rows,
-            BeginsWithServers = _beginsWithServers,
             Hash = world.Hash,
             Found = [.. _found.OrderBy(static test => test.Name, StringComparer.Ordinal)],
         };
@@ -232,26 +213,8 @@ internal sealed class TestSession
         }
     }
 
-    /// <summary>Call it after the fixtures. In a copy of a snapshot, <see cref="Run"/> may then have another test of the class.</summary>
-    public string SelectMethod()
-    {
-        // A verdict names its test.
-        if (_worst is null && _latest is null)
-        {
-            Branch(BranchPoint.Fixtures);
-        }
-
-        return Run.Tests[0].Method;
-    }
-
     public void Begin(TestMethod test)
     {
-        if (_latest is null && Run.Requests?.Target is null)
-        {
-            _beginsWithServers = HasServers();
-            Branch();
-        }
-
         _running.Add(_latest = test);
         Began?.Invoke(test);
     }

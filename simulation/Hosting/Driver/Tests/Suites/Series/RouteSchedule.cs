@@ -76,12 +76,6 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
             return CanRun(_leader) ? SeriesOf(_leader) : waitingCopies;
         }
 
-        // The snapshot of a search also serves the copies. But their results count in order, so a time limit could discard them.
-        if (!_isTimed && copies.HasMore && copies.Prefer(FinishedRoutes()))
-        {
-            return copies;
-        }
-
         _open.RemoveAll(static one => one.Search.Log.IsFinished);
         (RequestSearch Search, int Depth)[] ready = [.. _open.Where(one => CanRun(one.Search))];
         if (ready is [])
@@ -123,8 +117,6 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
 
         return (_isTimed ? DepthOfCopies : 0, RouteUrgency.Usual);
     }
-
-    private IEnumerable<Route> FinishedRoutes() => from one in _open where one.Search.Log.IsFinished select one.Search.Log.Route;
 
     private bool CanRun(RequestSearch search) => !_begun.TryGetValue(search, out RequestSeries? series) || series.HasMore;
 

@@ -56,6 +56,9 @@ internal abstract class RunSeries(long runsMax)
         }
     }
 
+    /// <summary>The number of runs that have not been started.</summary>
+    public long WaitingRuns => RunsMax - _started;
+
     protected long RunsMax { get; set; } = runsMax;
 
     /// <summary>How much a further run is likely to show. A typical value is 1.</summary>
@@ -66,7 +69,7 @@ internal abstract class RunSeries(long runsMax)
 
     public (long Number, TestRun Run) Start()
     {
-        long number = _stopped.TryDequeue(out long again) ? again : NextNumber();
+        long number = _stopped.TryDequeue(out long again) ? again : _started;
         _started++;
         return (number, RunAt(number));
     }
@@ -103,9 +106,6 @@ internal abstract class RunSeries(long runsMax)
     }
 
     protected abstract TestRun RunAt(long number);
-
-    /// <summary>Returns a number that has not been started.</summary>
-    protected virtual long NextNumber() => _started;
 
     protected virtual void Count(TestRun run, TestRunResult result)
     {

@@ -21,9 +21,7 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
     private readonly List<Route> _tried = [];
     private readonly List<Route> _executed = [];
     private readonly Dictionary<string, List<Route>> _routesOfRaces = new(StringComparer.Ordinal);
-    private readonly HashSet<int> _begun = [];
     private readonly List<RouteCoverage> _omissions = [];
-    private int? _preferred;
 
     public IReadOnlyList<Route> TriedRoutes => _tried;
 
@@ -31,8 +29,6 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
     public IReadOnlyList<Route> ExecutedRoutes => _executed;
 
     public int FailedRuns => _failed.Count;
-
-    public int WaitingRuns => _runs.Count - _begun.Count;
 
     public IEnumerable<Route> UnfinishedRoutes => _runs.Skip(Runs).Select(RouteOf).Distinct();
 
@@ -71,26 +67,6 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
             Runs = Runs,
             RacingRoutes = [.. cause.Select(static one => RouteOf(one.Run)).Union(_routesOfRaces.GetValueOrDefault(cause.Key, []))],
         };
-
-    /// <summary>Makes the run of one of these routes the next. Returns false if none is waiting.</summary>
-    public bool Prefer(IEnumerable<Route> routes)
-    {
-        IEnumerable<int?> waiting =
-            from route in routes
-            let number = _runs.FindIndex(run => RouteOf(run) == route)
-            where number >= 0 && !_begun.Contains(number)
-            select (int?)number;
-        _preferred = waiting.FirstOrDefault();
-        return _preferred is not null;
-    }
-
-    protected override long NextNumber()
-    {
-        int number = _preferred ?? Enumerable.Range(0, _runs.Count).First(one => !_begun.Contains(one));
-        _preferred = null;
-        _begun.Add(number);
-        return number;
-    }
 
     protected override TestRun RunAt(long number) => _runs[(int)number];
 

@@ -14,16 +14,12 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
     private const int YieldWeight = 8;
     private const int BehaviorsMax = 4096;
 
-    // These vary the zone, the culture and the date most quickly. Afterwards, groups that share a snapshot alternate with them.
-    private const int SeedsWithOwnSetup = 32;
-
     private readonly HashSet<ulong> _behaviors = [];
 
     /// <summary>A moving average of the share of runs with a new behavior.</summary>
     private double _novelty = 1;
 
     private bool _hasFailed;
-    private bool _isInGroup;
 
     public TestMethod Test => test;
 
@@ -52,9 +48,8 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
 
     // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
     // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
-    // The seeds of a group run in a row, because a process keeps only one snapshot.
-    protected override double Weight => _isInGroup ? double.PositiveInfinity
-        : !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
+    protected override double Weight =>
+        !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) * Suspicion : Runs < RunsForEstimate ? 16 : 0.2;
 
     public void PassAfter(IReadOnlyList<TestMethod> others, TestRunResult result) => (Predecessors, Quiet) = (others, result);
 
@@ -70,15 +65,8 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
         return new TestMemory { Cost = Cost, IsSlow = isStillSlow, Yield = isFlaky ? 1 : memory.Yield / 2, Campaign = campaign };
     }
 
-    protected override TestRun RunAt(long number)
-    {
-        ulong seed = unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1);
-        bool sharesSetup = options.AddsGroupedSeeds && number >= SeedsWithOwnSetup && Quiet is { BeginsWithServers: true }
-            && seed / TestRun.SeedsPerGroup % 2 == 0 && seed <= ulong.MaxValue - TestRun.FirstGroupedSeed;
-        TestRun run = number == 0 ? QuietRun : new([test], sharesSetup ? TestRun.FirstGroupedSeed + seed : seed);
-        _isInGroup = run.IsGrouped && (run.Seed + 1) % TestRun.SeedsPerGroup != 0;
-        return run;
-    }
+    protected override TestRun RunAt(long number) =>
+        number == 0 ? QuietRun : new([test], unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
 
     protected override void Count(TestRun run, TestRunResult result)
     {
