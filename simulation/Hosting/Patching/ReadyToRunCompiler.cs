@@ -108,7 +108,16 @@ internal sealed class ReadyToRunCompiler
             file, "--out", compiled, "--reference", Path.Join(folder, "*.dll"), "--targetos", "linux", "--targetarch", Architecture,
             "--optimize", .. arguments,
         ];
-        (int code, string output, string error) = ToolProcess.Run(_program, all, folder, cancellation);
+
+        // The compiler frees and allocates much memory for each method. It is faster if it keeps that memory, and collects garbage rarely.
+        var settings = new Dictionary<string, string>
+        {
+            ["DOTNET_gcServer"] = "0",
+            ["DOTNET_GCgen0size"] = "4000000",
+            ["DOTNET_gcConcurrent"] = "0",
+            ["MALLOC_TRIM_THRESHOLD_"] = $"{256 << 20}",
+        };
+        (int code, string output, string error) = ToolProcess.Run(_program, all, folder, cancellation, settings);
         return code == 0 ? null : ToolProcess.ErrorsIn($"{error}\n{output}").FirstOrDefault() ?? $"exit code {code}";
     }
 }
