@@ -19,7 +19,7 @@ public sealed class StopScheduleTests
     [
         (new WorkerPoolStops(), 5, "working"),
         (new ChangeFeedStops(), 5, "telling"),
-        (new WriteAheadLogStops(), 5, "appending"),
+        (new WriteAheadLogStops { IsSlow = true }, 5, "appending"),
         (new VectorIndexStops(), 5, "building"),
         (new MessageServerStops(), 40, "answering"),
         (new ConnectionRaceStops(), 5, "running"),

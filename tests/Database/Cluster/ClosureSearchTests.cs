@@ -18,7 +18,7 @@ public sealed class ClosureSearchTests
         Assert.InRange(result.Histories, 20_000, 200_000);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_search_with_a_read_and_snapshots_reaches_both()
     {
         var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 2) { HasRead = true, HasSnapshots = true }, int.MaxValue);

@@ -21,7 +21,7 @@ public sealed class DeploymentTrialTests(PatchingFixture fixture)
     {
         InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Depot.Tests"), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync("HandlerTests/Depot.Tests"), fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);

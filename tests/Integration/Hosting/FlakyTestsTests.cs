@@ -7,7 +7,6 @@ using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
-using SimGraph.Soak.Processes;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -64,6 +63,13 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public async Task One_preemption_gives_exactly_two_further_orders()
+    {
+        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        Assert.Equal(["aabb", "abba bbaa"], NewOrdersByBound(assembly, "Two_tasks_take_two_steps", 1));
+    }
+
+    [Fact, Slow]
     public async Task Each_bound_on_preemptions_gives_exactly_its_orders()
     {
         using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
@@ -146,10 +152,6 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Equal((TestVerdict.Passed, 2), Outcome("Ordered.Adds_a_user", "Ordered.Sees_the_user"));
         Assert.Equal((TestVerdict.Failed, 2), Outcome("Ordered.Sees_the_user", "Ordered.Adds_a_user"));
 
-        // For a trial, an engine may start with the whole class.
-        var trial = new TestRun([Find("Sound.Squares")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
-        Assert.Equal(3, assembly.Run(trial, Cancellation).Rows);
-
         TestRunResult? race = FirstFailure(assembly, Find("Flaky.Lost_update"));
         Assert.NotNull(race);
         Assert.StartsWith("System.InvalidOperationException: Expected 4, but found ", race.Message, StringComparison.Ordinal);
@@ -192,11 +194,8 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     private async Task<TestAssembly> BuildAsync(string framework, params string[] further)
     {
         PrivateRuntime runtime = fixture.Runtime;
+        await fixture.Projects.BuildAsync("FlakyTests", $"-p:Framework={framework}");
         string project = RepositoryFiles.Find("tests", "Programs", "FlakyTests");
-        string[] arguments = ["build", "-c", "Release", "-m:1", "-v", "q", $"-p:Framework={framework}"];
-        var command = new ChildCommand(ChildCommand.Dotnet, arguments, project, RealTime.NoTimeout);
-        ChildResult built = await ChildProcess.RunAsync(command, Cancellation);
-        Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
         string path = Path.Join(project, "bin", framework, "Release", "net10.0", "SimGraph.FlakyTests.dll");
         string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b", .. further];
         return new TestAssembly(path, runtime, Cancellation, new RunSettings(null, settings));

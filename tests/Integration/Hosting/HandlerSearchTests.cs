@@ -25,7 +25,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     public async Task Both_databases_in_memory_show_the_same_bugs()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport shared = Sweep("Shared_connection");
         Assert.Equal([Route.OfMessage("Send", "Found")], shared.Findings.Single(static found => found.IsMinor).Routes);
@@ -59,7 +59,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     public async Task What_a_test_replaces_or_skips_is_named_and_no_error()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
 
@@ -76,7 +76,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     public async Task A_condition_that_can_be_tried_is_tried_and_each_cause_is_one_finding()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync(Project), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
 
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Conditions");
 

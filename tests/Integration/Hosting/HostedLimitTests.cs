@@ -117,5 +117,5 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     }
 
     private async Task<TestAssembly> BuildAsync() =>
-        new(await UserProjects.BuildAsync("LimitTests/Large.Tests"), fixture.Runtime, Cancellation);
+        new(await fixture.Projects.BuildAsync("LimitTests/Large.Tests"), fixture.Runtime, Cancellation);
 }

@@ -22,7 +22,8 @@ public sealed class LateWorkTrialTests(PatchingFixture fixture)
     {
         InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Station.Tests"), fixture.Runtime, cancellation);
+        string tests = await fixture.Projects.BuildAsync("HandlerTests/Station.Tests");
+        using var assembly = new TestAssembly(tests, fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);

@@ -13,7 +13,7 @@ public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact]
+    [Fact, Slow]
     public async Task Test_names_the_gap_everywhere_also_with_a_warm_cache()
     {
         const string Gap = "other orders of the tests, because xunit.execution.dotnet 2.9.3 lacks TestMethodTestCase.uniqueID";

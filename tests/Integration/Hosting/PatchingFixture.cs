@@ -20,6 +20,8 @@ public sealed class PatchingFixture : IDisposable
 
     internal static string Cache { get; } = RepositoryFiles.Find("tests", "Integration", "obj", "runtimes");
 
+    internal UserProjects Projects { get; } = new();
+
     internal PrivateRuntime Runtime => _runtime.Value;
 
     internal string Framework => Path.Join(Path.GetDirectoryName(Runtime.Dotnet), "shared", "Microsoft.NETCore.App", Runtime.Version);

@@ -11,11 +11,11 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };
 
-    [Fact]
+    [Fact, Slow]
     public async Task Copies_and_steered_runs_show_what_the_application_shares_and_not_what_its_test_does()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync(HandlerSearchTests.Project), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(HandlerSearchTests.Project), fixture.Runtime, cancellation);
 
         SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlyTrials = true }, "Routes");
         Assert.Equal(

@@ -34,7 +34,8 @@ public sealed class StateTrialTests(PatchingFixture fixture)
     public async Task Each_faulty_route_breaks_its_rule_and_a_sound_one_says_what_was_tried()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("HandlerTests/Market.Tests"), fixture.Runtime, cancellation);
+        string tests = await fixture.Projects.BuildAsync("HandlerTests/Market.Tests");
+        using var assembly = new TestAssembly(tests, fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0, InjectsFaults = true, OnlyTrials = true };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);

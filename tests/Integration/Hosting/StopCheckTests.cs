@@ -13,7 +13,7 @@ public sealed class StopCheckTests(PatchingFixture fixture)
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         string project = RepositoryFiles.Find("tests", "Programs", "StopTests");
-        using var assembly = new TestAssembly(await UserProjects.BuildAsync("StopTests"), fixture.Runtime, cancellation);
+        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync("StopTests"), fixture.Runtime, cancellation);
         var options = new SuiteOptions { Seeds = 0, Confirmations = 0 };
 
         SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(cancellation);

@@ -4,15 +4,34 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The projects in tests/Programs that are outside the solution, and have the settings of a user's project.</summary>
-internal static class UserProjects
+internal sealed class UserProjects
 {
-    /// <summary>Returns the path of the assembly.</summary>
-    public static async Task<string> BuildAsync(string folder)
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Task> _builds = new(StringComparer.Ordinal);
+
+    /// <summary>Builds a project once for all tests. Returns the usual path of its assembly.</summary>
+    public async Task<string> BuildAsync(string folder, params string[] options)
     {
         string project = RepositoryFiles.Find("tests", "Programs", folder);
-        var command = new ChildCommand(ChildCommand.Dotnet, ["build", "-c", "Release", "-m:1", "-v", "q"], project, RealTime.NoTimeout);
+        string key = string.Join(' ', [folder, .. options]);
+        Task build;
+        lock (_gate)
+        {
+            build = _builds[key] = _builds.GetValueOrDefault(key) ?? RunBuildAsync(project, options);
+        }
+
+        await build;
+        return Path.Join(project, "bin/Release/net10.0", $"{Path.GetFileName(folder)}.dll");
+    }
+
+    private static async Task RunBuildAsync(string project, string[] options)
+    {
+        // A plain `dotnet test` skips the analyzers here too (decision 55).
+        bool analyzes = Environment.GetEnvironmentVariable("CI") is not null
+            || Environment.GetEnvironmentVariable("SIMGRAPH_TESTS") is not null;
+        string[] arguments = ["build", "-c", "Release", "-m:1", "-v", "q", $"-p:RunAnalyzers={analyzes}", .. options];
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, project, RealTime.NoTimeout);
         ChildResult built = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
-        return Path.Join(project, "bin/Release/net10.0", $"{Path.GetFileName(folder)}.dll");
     }
 }
