@@ -118,7 +118,8 @@ internal sealed class UsualWork(Expectation expected)
         }
 
         // A poll continues with or without a request.
-        ObservedCall[] work = FindRoutineCall(trial) is { } call && FindPoll(trial) is null ? [call, .. Writes] : Writes;
+        bool hitsPoll = FindPoll(trial) is not null;
+        ObservedCall[] work = !hitsPoll && FindRoutineCall(trial) is { } call ? [call, .. Writes] : Writes;
         RequestOutcome[] seconds = [.. References.Select(static one => one.Second).OfType<RequestOutcome>()];
         return seconds is not [] && seconds.All(second => !IsRefused(second) && work.All(one => Repeats(second, one)));
     }

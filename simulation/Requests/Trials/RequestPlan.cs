@@ -109,6 +109,9 @@ internal sealed record RequestPlan
 
     internal bool IsQuery => Route.HttpMethod is "GET" or "HEAD";
 
+    /// <summary>Whether the run looks for suspects, instead of listing requests or executing one given trial.</summary>
+    internal bool IsScreening => Target is not null && Trial is null;
+
     /// <summary>Returns the plan that gives one trial of this screening a run of its own.</summary>
     public RequestPlan Confirming(RequestTrial trial, RequestReport screening) => this with
     {

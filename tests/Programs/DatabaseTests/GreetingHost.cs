@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.DatabaseTests;
 
-/// <summary>A host whose routes read a mapped file, which .NET excludes from forks.</summary>
+/// <summary>A host whose routes read a mapped file.</summary>
 public sealed class GreetingHost : IAsyncLifetime
 {
     private WebApplication? _app;

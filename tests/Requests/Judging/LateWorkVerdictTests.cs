@@ -118,6 +118,7 @@ public sealed class LateWorkVerdictTests
 
         Assert.Equal(FurtherRequest.InSequence, ChoiceOf(request));
         Assert.Equal(FurtherRequest.AfterRestore, ChoiceOf(request with { CallsOfSecond = [] }));
+        Assert.Equal(FurtherRequest.InSequence, ChoiceOf(request with { CallsOfSecond = [], Polls = [fill.Name] }));
 
         FurtherRequest ChoiceOf(JudgedRequest one) => new UsualWork(one.Judge.Expected).ChooseRequestAfter(At(Trial("202"), fill));
     }

@@ -102,8 +102,8 @@ internal static partial class AppHost
             // Without its orchestrator, an AppHost starts nothing even if it never notifies the hook.
             ["DcpPublisher__CliPath"] = Path.Join(scratch, "no-orchestrator"),
 
-                // On a busy machine, an idle thread that spins seems to wait for a processor, and that time does not count for the timeout.
-                ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
+            // On a busy machine, an idle thread that spins seems to wait for a processor, and that time does not count for the timeout.
+            ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
         };
 
         // The hook needs at least the runtime of SimGraph, whatever the AppHost targets.

@@ -53,7 +53,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     /// <summary>Returns null when the parent has no more requests.</summary>
     public HostedRequest? ReadRequest()
     {
-        HostedRequest? request = ReadLine() is [_, ..] line ? RecordCodec.Decode<HostedRequest>(line) : null;
+        HostedRequest? request = ReadLine() is { } line ? RecordCodec.Decode<HostedRequest>(line) : null;
 
         // Buffering loses the last lines of a killed run. That is acceptable for a warm run, which is then repeated anyway.
         _buffersOutput = request is { IsWarm: true };

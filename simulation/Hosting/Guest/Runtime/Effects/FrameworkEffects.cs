@@ -73,7 +73,7 @@ internal sealed class FrameworkEffects(string[] frameworks, ContentCache? cache)
         }
     }
 
-    // Keeps no file open, because the copies of a forked run would share its position.
+    // Keeps no file open, so that an assembly needs no disposal.
     private sealed class Resolver(Func<string, string?> fileOf) : IAssemblyResolver
     {
         private readonly Dictionary<string, AssemblyDefinition> _read = [];

@@ -25,10 +25,11 @@ internal sealed class RaceLog(HostedPlan plan)
             detector.Watched = _watched;
             detector.Limited = NotedGaps.Add;
 
-            // Of all trials, only simultaneous copies report data races. Screening interrupts no thread, so it needs no detector at all.
+            // Of all trials, only simultaneous copies report data races.
             detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
-            detector.IsOff =
-                plan.Test?.Requests is { Target: not null, Trial: null } screening && screening.Shortcuts.HasFlag(Shortcuts.FewerHooks);
+
+            // Screening interrupts no thread, so it can show no race in memory.
+            detector.IsOff = plan.Test?.Requests is { IsScreening: true } requests && requests.Shortcuts.HasFlag(Shortcuts.FewerHooks);
             detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
         }
     }
