@@ -27,9 +27,9 @@ internal sealed class UserProjects
     private static async Task RunBuildAsync(string project, string[] options)
     {
         // A plain `dotnet test` skips the analyzers here too (decision 55).
-        bool analyzes = Environment.GetEnvironmentVariable("CI") is not null
-            || Environment.GetEnvironmentVariable("SIMGRAPH_TESTS") is not null;
-        string[] arguments = ["build", "-c", "Release", "-m:1", "-v", "q", $"-p:RunAnalyzers={analyzes}", .. options];
+        bool isPlain = Environment.GetEnvironmentVariable("CI") is null && Environment.GetEnvironmentVariable("SIMGRAPH_TESTS") is null;
+        string[] analyzers = isPlain ? ["-p:RunAnalyzers=false"] : [];
+        string[] arguments = ["build", "-c", "Release", "-m:1", "-v", "q", .. analyzers, .. options];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, project, RealTime.NoTimeout);
         ChildResult built = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
