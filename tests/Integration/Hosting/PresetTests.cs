@@ -69,7 +69,7 @@ public sealed class PresetTests : IDisposable
                 healthcheck: { test: [CMD-SHELL, pg_isready -U postgres], interval: 10s }
               cache:
                 image: redis:7
-                command: sh -c 'echo 77 > /tmp/n && redis-server /etc/r.conf --maxclients $$(cat /tmp/n)'
+                command: sh -c 'echo 77 > /tmp/preset-tests-limit && redis-server /etc/r.conf --maxclients $$(cat /tmp/preset-tests-limit)'
                 volumes: [./redis.conf:/etc/r.conf:ro]
                 healthcheck: { test: [CMD, redis-cli, -p, "7000", ping] }
               bus:
