@@ -130,7 +130,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             {
                 new ServicePoints(module, Hook).Insert();
                 MethodPoints.Insert(module, Hook);
-                PreventInlining(module);
+                KeepFrames(module);
             }
 
             if (KeepsFrames)
@@ -149,11 +149,14 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         return isPatched ? Write(module) : null;
     }
 
-    private static void PreventInlining(ModuleDefinition module)
+    private static void KeepFrames(ModuleDefinition module)
     {
         foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
         {
             method.ImplAttributes |= method.NoInlining ? 0 : MethodImplAttributes.NoInlining | CoreStateStubs.WasInlinable;
+
+            // An optimized state machine can report an offset without a source line, so a finding would lose the line of its call.
+            method.ImplAttributes |= method.Name == "MoveNext" ? MethodImplAttributes.NoOptimization : 0;
         }
     }
 
