@@ -10,7 +10,7 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => _tool.Dispose();
 
     [Fact]
-    public async Task Routes_without_calls_get_simultaneous_copies_whatever_the_former_variable_of_snapshots_says()
+    public async Task Routes_without_calls_get_simultaneous_copies_and_SIMGRAPH_SNAPSHOTS_is_accepted()
     {
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";

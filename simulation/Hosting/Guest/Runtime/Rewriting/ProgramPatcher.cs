@@ -25,7 +25,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
 
     /// <summary>
     /// With <see cref="FindsRaces"/>, whether the program's own methods are never inlined. The signature of a failed test names the
-    /// innermost of them, which a warm process would otherwise lose.
+    /// innermost of them, which a warm process would otherwise lose. Their state machines also stay unoptimized, to keep their lines.
     /// </summary>
     public bool KeepsFrames { get; init; }
 
