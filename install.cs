@@ -11,6 +11,8 @@ const string Help = """
 
     Usage: dotnet run install.cs [-- OPTIONS]
 
+      --minimal        Install only what `simgraph test` needs, which is faster. This leaves out the graph database,
+                       commands such as soak, the template and the libraries.
       --precompile     Also compile simgraph to native code on Linux. This takes longer; demo, run and soak then start faster.
       --no-precompile  Do not. This is the default, except with --pack.
       --pack DIR       Only write the packages to DIR, and install nothing.
@@ -54,9 +56,13 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
     // A newcomer begins with `simgraph test`, which gains nothing from it. Packages for a feed are built once for many users.
     string? choice = arguments.LastOrDefault(argument => argument is "--precompile" or "--no-precompile");
     bool precompile = choice is null ? arguments.Contains("--pack") : choice == "--precompile";
-    var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, stop);
-    switch (arguments.Where(argument => argument != choice).ToArray())
+    bool isMinimal = arguments.Contains("--minimal");
+    var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, isMinimal, stop);
+    switch (arguments.Where(argument => argument != choice && argument != "--minimal").ToArray())
     {
+        case [] when isMinimal:
+            await new Installation(stop).InstallMinimalAsync(packer);
+            break;
         case []:
             await new Installation(stop).InstallAsync(packer);
             break;
@@ -64,7 +70,7 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
             Packages packages = await packer.PackAsync(Directory.CreateDirectory(folder).FullName);
             Console.WriteLine($"The packages of version {packages.Version} are in {Path.GetFullPath(folder)}.");
             break;
-        case ["--uninstall"] when choice is null:
+        case ["--uninstall"] when arguments.Length == 1:
             await new Installation(stop).UninstallAsync();
             break;
         default:
@@ -77,7 +83,7 @@ internal sealed class InstallException(string message) : Exception(message);
 internal sealed record Packages(string Version, string[] Ids);
 
 /// <summary>Builds the packages of a clone in folders of their own, because an ordinary build contains paths of this machine.</summary>
-internal sealed class Packer(string clone, bool precompile, CancellationToken stop)
+internal sealed class Packer(string clone, bool precompile, bool isMinimal, CancellationToken stop)
 {
     private readonly Commands _commands = new(clone, stop);
     private readonly string _work = Path.Combine(clone, "obj", "package");
@@ -93,9 +99,10 @@ internal sealed class Packer(string clone, bool precompile, CancellationToken st
         Folders.Delete(File.Exists(unfinished) ? _work : output);
         Directory.CreateDirectory(output);
         File.WriteAllText(unfinished, "");
+        string projects = isMinimal ? "soak" : Path.Combine(".ci", "packages.slnf");
         int exitCode = await _commands.BuildAsync(
-            "pack", Path.Combine(".ci", "packages.slnf"), "-c", "Release", "-nologo", "-nodeReuse:false", "--artifacts-path", _work,
-            $"-p:PackageOutputPath={output}", $"-p:SimGraphChange={await ChangeAsync()}",
+            "pack", projects, "-c", "Release", "-nologo", "-nodeReuse:false", "--artifacts-path", _work,
+            $"-p:PackageOutputPath={output}", $"-p:SimGraphChange={await ChangeAsync()}", $"-p:SimGraphMinimal={isMinimal}",
             $"-p:Precompile={(precompile && OperatingSystem.IsLinux() ? "true" : "false")}");
         stop.ThrowIfCancellationRequested();
         File.Delete(unfinished);
@@ -112,9 +119,9 @@ internal sealed class Packer(string clone, bool precompile, CancellationToken st
             File.Move(target + ".partial", target, overwrite: true);
         }
 
-        const string Runtime = "SimGraph.Runtime.";
+        const string Tool = "simgraph.";
         string[] names = [.. Directory.GetFiles(output, "*.nupkg").Select(file => Path.GetFileNameWithoutExtension(file))];
-        string version = names.Single(name => name.StartsWith(Runtime, StringComparison.Ordinal))[Runtime.Length..];
+        string version = names.Single(name => name.StartsWith(Tool, StringComparison.Ordinal))[Tool.Length..];
         return new Packages(version, [.. names.Select(name => name[..^(version.Length + 1)])]);
     }
 
@@ -161,20 +168,7 @@ internal sealed class Installation(CancellationToken stop)
             ? ["nuget", "update", "source", Source, "--source", Feed]
             : ["nuget", "add", "source", Feed, "--name", Source]);
         await _commands.DotnetAsync("nuget", "enable", "source", Source);
-        await RemoveCachedAsync(packages);
-
-        // With only this source, the installation needs no network and cannot take another package of the same name.
-        string configuration = Path.Combine(Feed, "tools.config");
-        File.WriteAllText(
-            configuration,
-            """<configuration><packageSources><clear /><add key="simgraph" value="." /></packageSources></configuration>""");
-        foreach (string tool in Tools)
-        {
-            // "dotnet tool update" would keep an earlier build that has the same version.
-            Console.WriteLine($"Installing the tool {tool}.");
-            await RemoveToolAsync(tool);
-            await _commands.DotnetAsync("tool", "install", "--global", tool, "--version", packages.Version, "--configfile", configuration);
-        }
+        await InstallToolsAsync(packages, Feed);
 
         Console.WriteLine("Installing the template.");
         await RemoveTemplatesAsync();
@@ -190,6 +184,24 @@ internal sealed class Installation(CancellationToken stop)
                 dotnet new simgraph --output Shop.Tests
                 dotnet test Shop.Tests
             """);
+    }
+
+    // The minimal package has the name and version of the full one, so it stays out of the NuGet source.
+    public async Task InstallMinimalAsync(Packer packer)
+    {
+        string folder = Directory.CreateTempSubdirectory("simgraph-").FullName;
+        try
+        {
+            Packages packages = await packer.PackAsync(folder);
+            await InstallToolsAsync(packages, folder);
+            Console.WriteLine($"\nThe minimal edition of SimGraph {packages.Version} is installed.");
+            PrintPathHint();
+            Console.WriteLine("\nTry it in the folder of your integration tests:\n\n    simgraph test --faults");
+        }
+        finally
+        {
+            Folders.Delete(folder);
+        }
     }
 
     public async Task UninstallAsync()
@@ -210,6 +222,24 @@ internal sealed class Installation(CancellationToken stop)
 
         Folders.Delete(Feed);
         Console.WriteLine("SimGraph is uninstalled.");
+    }
+
+    private async Task InstallToolsAsync(Packages packages, string folder)
+    {
+        await RemoveCachedAsync(packages);
+
+        // With only this source, the installation needs no network and cannot take another package of the same name.
+        string configuration = Path.Combine(folder, "tools.config");
+        File.WriteAllText(
+            configuration,
+            """<configuration><packageSources><clear /><add key="simgraph" value="." /></packageSources></configuration>""");
+        foreach (string tool in Tools.Intersect(packages.Ids))
+        {
+            // "dotnet tool update" would keep an earlier build that has the same version.
+            Console.WriteLine($"Installing the tool {tool}.");
+            await RemoveToolAsync(tool);
+            await _commands.DotnetAsync("tool", "install", "--global", tool, "--version", packages.Version, "--configfile", configuration);
+        }
     }
 
     private static void PrintPathHint()

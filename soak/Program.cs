@@ -1,6 +1,16 @@
-using SimGraph.Properties;
 using SimGraph.Soak;
+#if MINIMAL
+using SimGraph.Soak.Commands;
+#else
+using SimGraph.Properties;
+using SimGraph.Soak.Commands.Full;
+#endif
 
 RuntimeRestart.IfUseful(args);
 using var signals = new StopSignals();
-return new SimGraphApp(ScenarioCatalog.All, ScenarioCatalog.ClusterBench, Terminal.OfProcess(signals.Interrupted)).Run(args);
+var terminal = Terminal.OfProcess(signals.Interrupted);
+#if MINIMAL
+return new SimGraphApp(scenarios: [], new MinimalEdition(), terminal).Run(args);
+#else
+return new SimGraphApp(ScenarioCatalog.All, new FullEdition(ScenarioCatalog.ClusterBench), terminal).Run(args);
+#endif

@@ -3,7 +3,6 @@
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
@@ -11,7 +10,7 @@ using SimGraph.Soak.Results;
 namespace SimGraph.Soak;
 
 /// <summary>The command <c>simgraph</c>.</summary>
-internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBench? clusterBench, Terminal terminal)
+internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
 {
     public int Run(string[] args) => Invoke(Build, args, terminal);
 
@@ -49,47 +48,23 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
 
     internal RootCommand Build()
     {
-        var root = new RootCommand
-        {
-            DemoCommand.Create(terminal),
-            TestCommand.Create(terminal),
-            RunCommand.Create(scenarios, terminal),
-            SoakCommand.Create(scenarios, terminal),
-            ExploreCommand.Create(scenarios, terminal),
-            GuideCommand.Create(scenarios, terminal),
-            CoyoteCommand.Create(scenarios, terminal),
-            ReproCommand.Create(scenarios, terminal),
-            HostCommand.Create(terminal),
-            ShrinkCommand.Create(scenarios, terminal),
-            CauseCommand.Create(scenarios, terminal),
-            ZoomCommand.Create(scenarios, terminal),
-            ScenariosCommand.Create(scenarios, terminal),
-            CheckCommand.Create(terminal),
-            BenchCommand.Create(clusterBench, terminal),
-            MutantsCommand.Create(scenarios, terminal),
-            CoverageCommand.Create(terminal),
-            StatesCommand.Create(terminal),
-        };
-        HelpWithExamples.AddTo(root, new Dictionary<string, Example[]>
-        {
-            [DemoCommand.Name] = DemoCommand.Examples,
-            [TestCommand.Name] = TestCommand.Examples,
-            [RunCommand.Name] = RunCommand.Examples,
-            [SoakCommand.Name] = SoakCommand.Examples,
-            [ExploreCommand.Name] = ExploreCommand.Examples,
-            [GuideCommand.Name] = GuideCommand.Examples,
-            [CoyoteCommand.Name] = CoyoteCommand.Examples,
-            [ReproCommand.Name] = ReproCommand.Examples,
-            [HostCommand.Name] = HostCommand.Examples,
-            [ShrinkCommand.Name] = ShrinkCommand.Examples,
-            [CauseCommand.Name] = CauseCommand.Examples,
-            [ZoomCommand.Name] = ZoomCommand.Examples,
-            [CheckCommand.Name] = CheckCommand.Examples,
-            [MutantsCommand.Name] = MutantsCommand.Examples,
-            [CoverageCommand.Name] = CoverageCommand.Examples,
-            [StatesCommand.Name] = StatesCommand.Examples,
-        });
-        root.Add(WorkerCommand.Create(scenarios, terminal));
+        List<(Command Command, Example[] Examples)> commands =
+        [
+            (DemoCommand.Create(terminal), DemoCommand.Examples),
+            (TestCommand.Create(terminal), TestCommand.Examples),
+            (RunCommand.Create(scenarios, terminal), RunCommand.Examples),
+            (ExploreCommand.Create(scenarios, terminal), ExploreCommand.Examples),
+            (GuideCommand.Create(scenarios, terminal), GuideCommand.Examples),
+            (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
+            (HostCommand.Create(terminal), HostCommand.Examples),
+            (ShrinkCommand.Create(scenarios, terminal), ShrinkCommand.Examples),
+            (CauseCommand.Create(scenarios, terminal), CauseCommand.Examples),
+            (ScenariosCommand.Create(scenarios, terminal), []),
+            .. edition.CreateCommands(scenarios, terminal),
+        ];
+        var root = new RootCommand();
+        commands.ForEach(one => root.Add(one.Command));
+        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples));
         root.SetAction(int (_) => throw new UsageException("a command is required, such as run or host (see simgraph --help)"));
         return root;
     }

@@ -45,7 +45,7 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
             _help.Invoke(parseResult);
         }
 
-        if (_examples.TryGetValue(command.Name, out Example[]? examples))
+        if (_examples.GetValueOrDefault(command.Name) is [_, ..] examples)
         {
             output.WriteLine("Examples:");
             foreach (Example example in examples)

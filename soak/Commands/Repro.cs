@@ -4,7 +4,6 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
-using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
@@ -119,26 +118,12 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         return _question?.Answer(first) ?? (isUnexplained ? ExitCodes.Nondeterminism : ExitCode(outcome));
     }
 
-    public int OfCoyote(string path, string profile)
+    public int OfCoyote(string path, string profile, Func<IScenario, ScenarioRequest, ScenarioOutcome> replay)
     {
-        string trace = Parsing.Read(path);
         Begin(
             $"{scenario.Name}, profile {profile}, by Coyote's trace {path}",
             $"{ReproduceCommand.For(path, scenario)} --scenario {scenario.Name} --profile {profile}");
-        ScenarioOutcome Replayed(ScenarioRequest view)
-        {
-            ScenarioOutcome? outcome = null;
-            CoyoteFinding finding = CoyoteExplorer.Replay(
-                trace, choices => (outcome = scenario.Run(view with { Profile = profile, Choices = choices })).Result,
-                CoyoteStrategies.OfTrace(path));
-            return outcome is not null && finding.Failed == outcome.Result.Violation is not null
-                ? outcome
-                : throw new UsageException(
-                    $"{path}: this is not a trace of scenario {scenario.Name} under profile {profile} and this build: "
-                        + $"{finding.Report?.Split('\n')[0]}");
-        }
-
-        ScenarioOutcome replayed = Show(Replayed, View());
+        ScenarioOutcome replayed = Show(view => replay(scenario, view with { Profile = profile }), View());
         return WriteEnd(replayed, repeat: null) ?? ExitCode(replayed);
     }
 

@@ -2,9 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Scenarios;
-using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
@@ -12,6 +10,8 @@ namespace SimGraph.Soak.Commands;
 internal static class ReproCommand
 {
     public const string Name = "repro";
+
+    private const string CoyoteTraceEnding = ".trace";
 
     private const string Description =
         """
@@ -37,7 +37,7 @@ internal static class ReproCommand
             "replay a schedule that the rewritten tests found"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
     {
         var target = new Argument<string>("SEED|FILE")
         {
@@ -58,11 +58,12 @@ internal static class ReproCommand
             ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
             string wanted = parsed.GetRequiredValue(target);
             string profileName = parsed.GetRequiredValue(profile);
+            Repro CreateRepro() => new(what.Of(parsed).Wanted, options, terminal);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
-                return parsed.GetValue(what.Assembly) is null && SuiteChoice.Parse(parsed.GetRequiredValue(what.Scenario)) is { } test
-                    ? await SuiteRepro.RunAsync(test, seed, terminal)
-                    : new Repro(what.Of(parsed).Wanted, options, terminal).OfSeed(seed, profileName);
+                int? exitCodeOfTest = parsed.GetValue(what.Assembly) is null
+                    ? await edition.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), seed, terminal) : null;
+                return exitCodeOfTest ?? CreateRepro().OfSeed(seed, profileName);
             }
 
             if (Array.Exists([options.Output, options.History, options.Picture, options.Trace], path => IsSameFile(path, wanted)))
@@ -70,14 +71,9 @@ internal static class ReproCommand
                 throw new UsageException($"{wanted} is the run to replay, and would be overwritten; choose another output file");
             }
 
-            if (wanted.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal))
+            if (wanted.EndsWith(CoyoteTraceEnding, StringComparison.Ordinal))
             {
-                if (ReadCoyote(wanted) is { } trace)
-                {
-                    return await new CoyoteRepro(terminal).RunAsync(wanted, trace);
-                }
-
-                return new Repro(what.Of(parsed).Wanted, options, terminal).OfCoyote(wanted, profileName);
+                return await edition.ReplayTraceAsync(wanted, profileName, CreateRepro, terminal);
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
@@ -100,19 +96,6 @@ internal static class ReproCommand
 
     private static bool IsSameFile(string? output, string input) =>
         output is not null && File.Exists(input) && Parsing.PathComparer.Equals(Path.GetFullPath(output), Path.GetFullPath(input));
-
-    private static CoyoteTrace? ReadCoyote(string path)
-    {
-        string text = Parsing.Read(path);
-        try
-        {
-            return CoyoteTrace.TryParse(text, out CoyoteTrace? trace) ? trace : null;
-        }
-        catch (FormatException exception)
-        {
-            throw new UsageException($"{path}: a damaged trace: {exception.Message}");
-        }
-    }
 
     private static void Check(ParseResult parsed, Option<string> option, string recorded)
     {

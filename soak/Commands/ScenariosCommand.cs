@@ -15,7 +15,12 @@ internal static class ScenariosCommand
         command.SetAction(parsed =>
         {
             List<(string Name, string Description)> rows = ScenarioNames.Rows(what.Of(parsed).All, parsed.GetValue(listsAll));
-            int width = rows.Select(static row => row.Name.Length).DefaultIfEmpty(0).Max();
+            if (rows is [])
+            {
+                throw new UsageException(MinimalInstallation.Lacks("the built-in scenarios"));
+            }
+
+            int width = rows.Max(static row => row.Name.Length);
             rows.ForEach(row => terminal.Out.WriteLine($"{row.Name.PadRight(width)}  {row.Description}"));
             return ExitCodes.Held;
         });

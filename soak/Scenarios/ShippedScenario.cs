@@ -4,10 +4,12 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Properties.Tracing;
-using SimGraph.Shipped;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
+#if !MINIMAL
+using SimGraph.Properties.Tracing;
+using SimGraph.Shipped;
+#endif
 
 namespace SimGraph.Soak.Scenarios;
 
@@ -20,6 +22,9 @@ internal static class ShippedScenario
     /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
     public static HostedScenario Create(Action<string>? print, WarmPool? warm = null, TimeSpan? runLimit = null, bool findsRaces = false)
     {
+#if MINIMAL
+        throw new UsageException(MinimalInstallation.Lacks("the graph database"));
+#else
         TimeSpan runTimeout = runLimit ?? DefaultRunTimeout;
         Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
             ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
@@ -45,6 +50,7 @@ internal static class ShippedScenario
         {
             throw new UsageException(exception.Message);
         }
+#endif
     }
 
     /// <summary>Refuses a recording without a system, whose scripts and faults would be skipped silently.</summary>

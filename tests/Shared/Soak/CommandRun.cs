@@ -1,5 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Full;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -9,12 +11,16 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
 {
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, params string[] args) => Of(scenarios, CancellationToken.None, args);
 
-    public static CommandRun Of(IReadOnlyList<IScenario> scenarios, CancellationToken interrupted, params string[] args)
+    public static CommandRun Of(IReadOnlyList<IScenario> scenarios, CancellationToken interrupted, params string[] args) =>
+        Of(scenarios, new FullEdition(), args, interrupted);
+
+    public static CommandRun OfMinimalEdition(params string[] args) => Of([], new MinimalEdition(), args, CancellationToken.None);
+
+    private static CommandRun Of(IReadOnlyList<IScenario> scenarios, IEdition edition, string[] args, CancellationToken interrupted)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        int exitCode = new SimGraphApp(scenarios, clusterBench: null, Terminal.Of(output, error, isInteractive: false, interrupted))
-            .Run(args);
+        int exitCode = new SimGraphApp(scenarios, edition, Terminal.Of(output, error, isInteractive: false, interrupted)).Run(args);
         return new CommandRun(exitCode, TextOf(output), TextOf(error));
     }
 

@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
+using SimGraph.Soak.Commands.Full;
 using Xunit;
 
 namespace SimGraph.Tests.Documentation;
@@ -106,7 +107,7 @@ public sealed class DocumentationTests
     private static SimGraphApp CreateApp()
     {
         var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
-        return new SimGraphApp(ScenarioCatalog.All, ScenarioCatalog.ClusterBench, terminal);
+        return new SimGraphApp(ScenarioCatalog.All, new FullEdition(ScenarioCatalog.ClusterBench), terminal);
     }
 
     private static bool Exists(MarkdownPage page, string link)

@@ -121,6 +121,16 @@ public sealed class ArchitectureTests
         where import.StartsWith("SimGraph.Hosting.Guest", StringComparison.Ordinal)
         select $"{type.Name} imports {import}");
 
+    // ShippedScenario has its two imports inside "#if !MINIMAL".
+    [Fact]
+    public void The_minimal_edition_imports_only_what_it_compiles() => Assert.Equal(
+        ["ShippedScenario imports SimGraph.Properties.Tracing", "ShippedScenario imports SimGraph.Shipped"],
+        from type in SourceType.AllIn("soak")
+        where IsInMinimalEdition(type.Namespace)
+        from import in type.Imports
+        where !IsInMinimalEdition(import)
+        select $"{type.Name} imports {import}");
+
     // AMQP has no turns, and so no conversation. The guest follows its commands itself.
     [Fact]
     public void Only_the_list_of_servers_uses_the_code_of_a_server() => Assert.Equal(
@@ -162,6 +172,13 @@ public sealed class ArchitectureTests
         let expected = string.Join('.', type.Folders.Prepend(root))
         where type is { IsBesidePublicType: false, Namespace: not "" } && type.Namespace != expected
         select $"{type.Name} belongs in {expected}");
+
+    private static bool IsInMinimalEdition(string space) => space.Split('.') switch
+    {
+        ["SimGraph", "Soak", .. var folders] => folders is not (["Nightly" or "Tools", ..] or ["Commands", "Full", ..]),
+        ["SimGraph", var project, ..] => project is "Runtime" or "Simulation" or "Hosting",
+        var package => package is not (["Npgsql" or "NetMQ", ..] or ["Microsoft", "Coyote" or "Data", ..]),
+    };
 
     private static string LayerOf(SourceType type) => type.Folders.FirstOrDefault(EntryPoints);
 

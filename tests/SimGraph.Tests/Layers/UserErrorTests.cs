@@ -29,7 +29,7 @@ public sealed class UserErrorTests
     [Fact]
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
-            "ContainerEngine", "ImageArchive", "MessageLink", "PlainScalar", "PlanText", "ProgrammingErrors", "ReproCommand", "RunArtifact",
+            "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "PlainScalar", "PlanText", "ProgrammingErrors", "RunArtifact",
             "SystemVariables", "ZoomRun",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))

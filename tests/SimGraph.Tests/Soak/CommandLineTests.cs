@@ -255,7 +255,7 @@ public sealed class CommandLineTests
         Assert.Equal(
             ["demo", "test", "run", "host", "repro", "shrink", "cause", "soak", "check"],
             lines.Where(static line => line.StartsWith(' ')).Select(static line => line.Split(' ')[2]));
-        Assert.Contains("Advanced: explore guide coyote zoom scenarios bench mutants coverage states", lines);
+        Assert.Contains("Advanced: explore guide scenarios coyote zoom bench mutants coverage states", lines);
     }
 
     [Fact]

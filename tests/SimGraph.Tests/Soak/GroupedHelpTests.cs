@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Full;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -9,7 +10,7 @@ namespace SimGraph.Tests.Soak;
 public sealed class GroupedHelpTests
 {
     private static readonly RootCommand Root =
-        new SimGraphApp(ScenarioCatalog.All, null, Terminal.Of(TextWriter.Null, TextWriter.Null, false, CancellationToken.None)).Build();
+        new SimGraphApp(ScenarioCatalog.All, new FullEdition(), Terminal.Of(TextWriter.Null, TextWriter.Null, false, default)).Build();
 
     [Fact]
     public void Each_option_is_listed_once_under_a_topic() => Assert.All(Root.Subcommands.Where(OptionGroups.Has), static command =>

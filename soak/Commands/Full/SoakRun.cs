@@ -9,7 +9,7 @@ using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>One command's part of a session. It ends with a report, also after Ctrl-C or the loss of its database.</summary>
 internal sealed class SoakRun(SessionPrograms programs, SoakDatabase database, SoakOptions options, Terminal terminal)

@@ -1,8 +1,9 @@
 using SimGraph.Properties.Consensus.Search.Closure;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Rendering;
 
-namespace SimGraph.Soak.Rendering;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Says what a closure search has covered, and what it has not.</summary>
 internal static class ClosureText

@@ -2,7 +2,7 @@ using System.CommandLine;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Results;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The options for the result files of a session.</summary>
 internal sealed class SoakReportFiles

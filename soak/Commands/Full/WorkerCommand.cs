@@ -13,7 +13,7 @@ using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
 using SimGraph.Soak.Variants;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The process that runs scenarios for <c>simgraph soak</c>. It ends with its standard input, also during a run.</summary>
 internal static class WorkerCommand

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph states</c>: model checking of the real consensus core.</summary>
 internal static class StatesCommand

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Coyote.Zoom;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph zoom</c>: replays the calls of one component of a simulated run under Coyote.</summary>
 internal static class ZoomCommand

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Tools.Bench;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph bench strategies</c>: how many schedules each strategy needs for each known bug.</summary>
 internal static class StrategyBenchCommand

@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Options of the benchmarks in which contenders take turns on a real disk.</summary>
 internal static class BenchArguments

@@ -5,7 +5,7 @@ using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph coyote --three-nodes</c>: runs a <see cref="ClusterSearch"/>, and reports it.</summary>
 internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<ClusterSubject> subjects, Terminal terminal)

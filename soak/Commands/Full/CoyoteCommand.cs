@@ -4,7 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph coyote</c>: runs scenarios, or the threads of three nodes, with every choice made by Coyote's engine.</summary>
 internal static class CoyoteCommand

@@ -9,12 +9,12 @@ using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph soak</c>: explores all scenarios, night after night.</summary>
 internal static class SoakCommand
 {
-    public const string Name = "soak";
+    public const string Name = IEdition.Soak;
 
     private const string Description =
         """

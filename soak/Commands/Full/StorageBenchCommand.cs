@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Tools.Bench.Storage;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph bench storage</c>: measures logs and stores on this machine's disk, and compares them with the raw disk.</summary>
 internal static class StorageBenchCommand

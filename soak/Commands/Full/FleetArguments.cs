@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Nightly.Fleet;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The options of <c>simgraph soak</c> for machines that share a PostgreSQL database.</summary>
 internal sealed class FleetArguments

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Tools.Bench.Replication;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph bench replication</c>: measures acknowledged writes on three nodes, the fan-out, and recovery.</summary>
 internal static class ReplicationBenchCommand

@@ -6,7 +6,7 @@ using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using Spectre.Console;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Checks history files, prints one line for each, and then explains those that are not linearizable.</summary>
 internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long memoryBytes, Terminal terminal)

@@ -6,7 +6,7 @@ using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Coyote;
 using SimGraph.Soak.Tools.Coyote.Zoom;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Records the calls of a component in a simulated run, and replays them under Coyote.</summary>
 internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)

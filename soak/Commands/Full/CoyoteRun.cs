@@ -4,7 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Coyote;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Runs a scenario under Coyote's engine, and saves the recording, trace and report of a failure.</summary>
 internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOptions options, Terminal terminal)

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Soak.Tools.Mutants;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 internal sealed class MutantsArguments
 {

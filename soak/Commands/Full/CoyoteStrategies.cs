@@ -1,6 +1,6 @@
 using SimGraph.Properties.Coyote;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>Command-line names of Coyote's strategies. They also appear in the file names of traces.</summary>
 internal static class CoyoteStrategies

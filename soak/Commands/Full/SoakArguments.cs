@@ -12,7 +12,7 @@ using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
 using SimGraph.Soak.Variants;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The options of <c>simgraph soak</c>, except those of reports and fleets.</summary>
 /// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>

@@ -7,7 +7,7 @@ using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph mutants</c>: checks whether the harness finds known defects.</summary>
 internal static class MutantsCommand

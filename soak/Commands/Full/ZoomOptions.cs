@@ -1,4 +1,4 @@
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 internal sealed record ZoomOptions
 {

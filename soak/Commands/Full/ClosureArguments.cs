@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Properties.Consensus.Search.Closure;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The options of <c>simgraph states</c> that choose the closure search.</summary>
 /// <param name="nodes">The size of the cluster.</param>

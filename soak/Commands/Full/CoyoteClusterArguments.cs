@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary>The options of <c>simgraph coyote --three-nodes</c>.</summary>
 /// <param name="ofScenarios">The options of the command that apply only to simulated runs.</param>

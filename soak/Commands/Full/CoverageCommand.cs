@@ -4,7 +4,7 @@ using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.CodeCoverage;
 using SimGraph.Soak.Tools.Mutants.Generic;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph coverage</c>: reports the database code that no run executes.</summary>
 internal static class CoverageCommand

@@ -3,7 +3,7 @@ using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Tools.Bench;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph bench</c>: measures the simulator and the storage engine, and compares the results with their targets.</summary>
 internal static class BenchCommand

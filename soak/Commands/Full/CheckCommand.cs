@@ -3,12 +3,12 @@ using SimGraph.Properties;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Soak.Results;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Commands.Full;
 
 /// <summary><c>simgraph check</c>: checks histories that were recorded elsewhere, or by <c>repro --history</c>.</summary>
 internal static class CheckCommand
 {
-    public const string Name = "check";
+    public const string Name = IEdition.Check;
 
     private const string Description =
         """

@@ -1,0 +1,60 @@
+using System.CommandLine;
+using SimGraph.Properties.Bench;
+using SimGraph.Properties.Coyote;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Tools.Coyote;
+
+namespace SimGraph.Soak.Commands.Full;
+
+/// <summary>The commands that need the graph database, Coyote or the state of soak sessions.</summary>
+internal sealed class FullEdition(IClusterBench? clusterBench = null) : IEdition
+{
+    public IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal) =>
+    [
+        (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
+        (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
+        (ZoomCommand.Create(scenarios, terminal), ZoomCommand.Examples),
+        (CheckCommand.Create(terminal), CheckCommand.Examples),
+        (BenchCommand.Create(clusterBench, terminal), []),
+        (MutantsCommand.Create(scenarios, terminal), MutantsCommand.Examples),
+        (CoverageCommand.Create(terminal), CoverageCommand.Examples),
+        (StatesCommand.Create(terminal), StatesCommand.Examples),
+        (WorkerCommand.Create(scenarios, terminal), []),
+    ];
+
+    public async Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal) =>
+        SuiteChoice.Parse(name) is { } test ? await SuiteRepro.RunAsync(test, seed, terminal) : null;
+
+    public async Task<int> ReplayTraceAsync(string path, string profile, Func<Repro> createRepro, Terminal terminal)
+    {
+        string text = Parsing.Read(path);
+        return ParseTraceOfTest(path, text) is { } trace
+            ? await new CoyoteRepro(terminal).RunAsync(path, trace)
+            : createRepro().OfCoyote(path, profile, (scenario, request) => Replay(path, text, scenario, request));
+    }
+
+    private static CoyoteTrace? ParseTraceOfTest(string path, string text)
+    {
+        try
+        {
+            return CoyoteTrace.TryParse(text, out CoyoteTrace? trace) ? trace : null;
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException($"{path}: a damaged trace: {exception.Message}");
+        }
+    }
+
+    private static ScenarioOutcome Replay(string path, string trace, IScenario scenario, ScenarioRequest request)
+    {
+        ScenarioOutcome? outcome = null;
+        CoyoteFinding finding = CoyoteExplorer.Replay(
+            trace, choices => (outcome = scenario.Run(request with { Choices = choices })).Result, CoyoteStrategies.OfTrace(path));
+        return outcome is not null && finding.Failed == outcome.Result.Violation is not null
+            ? outcome
+            : throw new UsageException(
+                $"{path}: this is not a trace of scenario {scenario.Name} under profile {request.Profile} and this build: "
+                    + $"{finding.Report?.Split('\n')[0]}");
+    }
+}

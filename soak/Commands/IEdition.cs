@@ -1,0 +1,19 @@
+using System.CommandLine;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>The parts of the command line that a minimal installation does not compile: see decision 36.</summary>
+internal interface IEdition
+{
+    const string Soak = "soak";
+    const string Check = "check";
+
+    IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal);
+
+    /// <summary>Repeats a seed of a test such as <c>stops/AuditLog</c>. Returns the exit code, or null for any other name.</summary>
+    Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal);
+
+    /// <summary>Replays a trace of Coyote, and returns the exit code. Only the trace of a scenario needs a <see cref="Repro"/>.</summary>
+    Task<int> ReplayTraceAsync(string path, string profile, Func<Repro> createRepro, Terminal terminal);
+}

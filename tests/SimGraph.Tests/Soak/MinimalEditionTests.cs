@@ -1,0 +1,22 @@
+using Xunit;
+
+namespace SimGraph.Tests.Soak;
+
+/// <summary>The command line of <c>install.cs --minimal</c>. The script <c>.ci/package</c> tests its real build.</summary>
+public sealed class MinimalEditionTests
+{
+    [Fact]
+    public void It_knows_every_command_of_the_full_edition() =>
+        Assert.Equal(CommandRun.Of([], "--help"), CommandRun.OfMinimalEdition("--help"));
+
+    [Theory]
+    [InlineData("soak --time 1m")]
+    [InlineData("bench kernel")]
+    [InlineData("run")]
+    [InlineData("scenarios")]
+    [InlineData("repro 42")]
+    [InlineData("repro 42 --scenario stops/AuditLog")]
+    [InlineData("repro election.trace")]
+    public void A_missing_feature_says_how_to_install_it(string line) =>
+        CommandRun.OfMinimalEdition(line.Split(' ')).AssertIsUsageError("run `dotnet run install.cs`");
+}
