@@ -42,7 +42,7 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
     [InlineData(true, true, true)]
     [InlineData(true, false, false)]
     [InlineData(false, true, false)]
-    public void Only_the_own_code_of_tests_is_never_inlined(bool keepsFrames, bool hasSymbols, bool expected)
+    public void Only_the_own_code_of_tests_keeps_its_frames_and_lines(bool keepsFrames, bool hasSymbols, bool expected)
     {
         if (hasSymbols)
         {
@@ -52,6 +52,9 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         var patcher = new ProgramPatcher(fixture.Framework) { FindsRaces = true, KeepsFrames = keepsFrames };
         using var module = Mono.Cecil.ModuleDefinition.ReadModule(new MemoryStream(patcher.Patch(Copy(Library), _folder)!.Code));
         Assert.Equal(expected, module.Types.Single(static type => type.IsPublic).Methods.All(static method => method.NoInlining));
+        Assert.Equal(
+            expected ? ["MoveNext"] : [],
+            from type in module.GetTypes() from method in type.Methods where method.NoOptimization select method.Name);
     }
 
     [Theory]

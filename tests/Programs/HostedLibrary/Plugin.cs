@@ -12,6 +12,9 @@ public static class Plugin
     [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
     public static extern object Create();
 
+    /// <summary>Gives the module a state machine, for the tests of its rewriting.</summary>
+    public static async Task YieldAsync() => await Task.Yield();
+
     [ModuleInitializer]
     internal static void Register() => Console.WriteLine($"module initializer {++Registrations}");
 }
