@@ -7,19 +7,22 @@ namespace SimGraph.FlakyTests;
 [TestClass]
 public sealed class Indirect
 {
+    // Each test has its own field, because NUnit runs all tests of a class on one instance.
     private int _count;
+    private int _referenced;
     private Counter _counter;
+    private Counter _volatileCounter;
 
     private static bool Overlaps => Environment.GetEnvironmentVariable("FLAKY_SHOWS_ORDER") is not null;
 
     [Test]
-    public Task Reference() => TwiceAsync(() => Increment(ref _count), () => _count);
+    public Task Reference() => TwiceAsync(() => Increment(ref _referenced), () => _referenced);
 
     [Test]
     public Task Field_of_a_struct() => TwiceAsync(() => _counter.Increment(), () => _counter.Sum);
 
     [Test]
-    public Task Volatile_field_of_a_struct() => TwiceAsync(() => _counter.IncrementVolatile(), () => _counter.Sum);
+    public Task Volatile_field_of_a_struct() => TwiceAsync(() => _volatileCounter.IncrementVolatile(), () => _volatileCounter.Sum);
 
     [Test]
     public Task Span()
