@@ -15,6 +15,9 @@ public static class Plugin
     /// <summary>Gives the module a state machine, for the tests of its rewriting.</summary>
     public static async Task YieldAsync() => await Task.Yield();
 
+    /// <summary>Has the name of a state machine's method, but is ordinary code.</summary>
+    public static bool MoveNext() => false;
+
     [ModuleInitializer]
     internal static void Register() => Console.WriteLine($"module initializer {++Registrations}");
 }

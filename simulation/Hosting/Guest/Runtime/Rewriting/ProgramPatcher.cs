@@ -130,7 +130,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             {
                 new ServicePoints(module, Hook).Insert();
                 MethodPoints.Insert(module, Hook);
-                KeepFrames(module);
+                LimitOptimization(module);
             }
 
             if (KeepsFrames)
@@ -149,16 +149,22 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         return isPatched ? Write(module) : null;
     }
 
-    private static void KeepFrames(ModuleDefinition module)
+    private static void LimitOptimization(ModuleDefinition module)
     {
         foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
         {
             method.ImplAttributes |= method.NoInlining ? 0 : MethodImplAttributes.NoInlining | CoreStateStubs.WasInlinable;
 
             // An optimized state machine can report an offset without a source line, so a finding would lose the line of its call.
-            method.ImplAttributes |= method.Name == "MoveNext" ? MethodImplAttributes.NoOptimization : 0;
+            bool isStateMachine = method.Name == "MoveNext" && IsStateMachine(method.DeclaringType);
+            method.ImplAttributes |= isStateMachine ? MethodImplAttributes.NoOptimization : 0;
         }
     }
+
+    // An iterator's state machine differs from a hand-written enumerator only in its attribute.
+    private static bool IsStateMachine(Mono.Cecil.TypeDefinition type) =>
+        type.Interfaces.Any(static one => one.InterfaceType.Name == "IAsyncStateMachine")
+        || type.CustomAttributes.Any(static one => one.AttributeType.Name == "CompilerGeneratedAttribute");
 
     private static PatchedAssembly Write(ModuleDefinition module)
     {
