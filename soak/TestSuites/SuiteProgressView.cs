@@ -98,7 +98,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
         // What stops one test often stops all, and the report comes only after each has been tried.
         if (progress.Obstacle is var (test, message) && _obstructed.Add(assembly))
         {
-            warn($"{TestText.Line(test)}: {TestText.Lines(message, 1).FirstOrDefault()}");
+            warn($"{TestText.Line(test)}: {TestText.Headline(message)}");
         }
     }
 

@@ -203,7 +203,7 @@ internal static class SuiteView
     /// <summary>Tests with the same reason are listed together, since one missing service can affect hundreds.</summary>
     private static void WriteApart(string heading, IEnumerable<TestFinding> findings, TextWriter output)
     {
-        static string ReasonOf(TestFinding finding) => TestText.Lines(finding.Result.Message, 1).FirstOrDefault("No reason is known.")
+        static string ReasonOf(TestFinding finding) => (TestText.Headline(finding.Result.Message) ?? "No reason is known.")
             + string.Concat(finding.Result.Explanation.SelectMany(static why => TestText.Lines(why, 1), static (_, why) => $"\n    {why}"))
             + string.Concat(finding.Differences.Select(static difference => $"\n    Possible cause: in the simulator, {difference}."));
         IGrouping<string, TestFinding>[] reasons = [.. findings.GroupBy(ReasonOf)];

@@ -8,6 +8,9 @@ internal static class TestText
     /// <summary>Replaces control characters, line breaks, and the characters that reverse the direction of text.</summary>
     public static string Line(string text) => SafeText.Printable(text).Replace('\n', '\uFFFD');
 
+    /// <summary>The first line of a message, without the colon that introduces the other lines; null if it is empty.</summary>
+    public static string? Headline(string message) => Lines(message, 1).FirstOrDefault()?.TrimEnd(':');
+
     /// <summary>The first lines of a text that are not empty, without secrets, each cut at a length that a terminal can show.</summary>
     public static IEnumerable<string> Lines(string text, int linesMax)
     {
