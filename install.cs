@@ -1,5 +1,6 @@
 // Packs SimGraph and installs it for the current user: dotnet run install.cs. See docs/guide/install.md.
 #:property PublishAot=false
+#:property SimGraphQuickBuild=true
 
 using System.ComponentModel;
 using System.Diagnostics;
@@ -12,7 +13,7 @@ const string Help = """
     Usage: dotnet run install.cs [-- OPTIONS]
 
       --minimal        Install only what `simgraph test` needs, which is faster. This leaves out the graph database,
-                       commands such as soak, the template and the libraries.
+                       commands such as soak, the template and the libraries. An existing full installation stays full.
       --precompile     Also compile simgraph to native code on Linux. This takes longer; demo, run and soak then start faster.
       --no-precompile  Do not. This is the default, except with --pack.
       --pack DIR       Only write the packages to DIR, and install nothing.
@@ -57,21 +58,29 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
     string? choice = arguments.LastOrDefault(argument => argument is "--precompile" or "--no-precompile");
     bool precompile = choice is null ? arguments.Contains("--pack") : choice == "--precompile";
     bool isMinimal = arguments.Contains("--minimal");
+    string[] action = [.. arguments.Where(argument => argument != choice && argument != "--minimal")];
+    var installation = new Installation(stop);
+    if (isMinimal && action is [] && await installation.HasSourceAsync())
+    {
+        Console.WriteLine("Everything is installed already, so everything is updated. For a minimal installation, uninstall first.");
+        isMinimal = false;
+    }
+
     var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, isMinimal, stop);
-    switch (arguments.Where(argument => argument != choice && argument != "--minimal").ToArray())
+    switch (action)
     {
         case [] when isMinimal:
-            await new Installation(stop).InstallMinimalAsync(packer);
+            await installation.InstallMinimalAsync(packer);
             break;
         case []:
-            await new Installation(stop).InstallAsync(packer);
+            await installation.InstallAsync(packer);
             break;
         case ["--pack", [not '-', ..] folder]:
             Packages packages = await packer.PackAsync(Directory.CreateDirectory(folder).FullName);
             Console.WriteLine($"The packages of version {packages.Version} are in {Path.GetFullPath(folder)}.");
             break;
         case ["--uninstall"] when arguments.Length == 1:
-            await new Installation(stop).UninstallAsync();
+            await installation.UninstallAsync();
             break;
         default:
             throw new InstallException($"The arguments '{string.Join(' ', arguments)}' are not valid.\n\n{Help}");
@@ -268,7 +277,8 @@ internal sealed class Installation(CancellationToken stop)
         }
     }
 
-    private async Task<bool> HasSourceAsync() =>
+    /// <summary>Only the full installation adds the NuGet source.</summary>
+    public async Task<bool> HasSourceAsync() =>
         (await _commands.DotnetAsync("nuget", "list", "source")).Contains($".  {Source} [", StringComparison.OrdinalIgnoreCase);
 
     private async Task RemoveToolAsync(string tool)

@@ -65,7 +65,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
         var root = new RootCommand();
         commands.ForEach(one => root.Add(one.Command));
         HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples));
-        root.SetAction(int (_) => throw new UsageException("a command is required, such as run or host (see simgraph --help)"));
+        root.SetAction(int (_) => throw new UsageException("a command is required, such as test or host (see simgraph --help)"));
         return root;
     }
 

@@ -6,8 +6,8 @@ namespace SimGraph.Soak.Commands;
 /// <summary>The parts of the command line that a minimal installation does not compile: see decision 36.</summary>
 internal interface IEdition
 {
-    const string Soak = "soak";
-    const string Check = "check";
+    const string SoakCommandName = "soak";
+    const string CheckCommandName = "check";
 
     IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal);
 

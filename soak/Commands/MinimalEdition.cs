@@ -7,7 +7,8 @@ namespace SimGraph.Soak.Commands;
 /// <summary>The tool of <c>install.cs --minimal</c>. Each missing command says how to install it, whatever its arguments are.</summary>
 internal sealed class MinimalEdition : IEdition
 {
-    private static readonly string[] Missing = [IEdition.Soak, "coyote", "zoom", IEdition.Check, "bench", "mutants", "coverage", "states"];
+    private static readonly string[] Missing =
+        [IEdition.SoakCommandName, "coyote", "zoom", IEdition.CheckCommandName, "bench", "mutants", "coverage", "states"];
 
     public IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {

@@ -15,7 +15,7 @@ internal static class OptionGroups
         [RunCommand.Name] = "--scenario --assembly --profile --time --seeds",
         [ExploreCommand.Name] = "--strategy --scenario --assembly --profile --time --seeds",
         [GuideCommand.Name] = "--scenario --assembly --profile --time --runs",
-        [IEdition.Soak] = "--tests --faults --compose --assembly --time --change",
+        [IEdition.SoakCommandName] = "--tests --faults --compose --assembly --time --change",
         [ReproCommand.Name] = "--events --picture --until --break --no-build",
     };
 

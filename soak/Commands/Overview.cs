@@ -14,8 +14,8 @@ internal static class Overview
         (ReproCommand.Name, "Reproduce a failure, or check that it is fixed"),
         (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
         (CauseCommand.Name, "Find the faults and choices that a failure needs"),
-        (IEdition.Soak, "Explore for hours, and track new, known and fixed failures"),
-        (IEdition.Check, "Check whether a recorded history is linearizable"),
+        (IEdition.SoakCommandName, "Explore for hours, and track new, known and fixed failures"),
+        (IEdition.CheckCommandName, "Check whether a recorded history is linearizable"),
     ];
 
     public static void Write(Command root, TextWriter output)

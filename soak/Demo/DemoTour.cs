@@ -46,9 +46,9 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
         Say($"""
 
             Next, open the page in a browser, or try:
-              {simgraph} run            # test the included Raft database for 30 s
-              {simgraph} test --help    # find the flaky tests of your own suite (Linux)
+              {simgraph} test --help    # run your own tests under faults, or find the flaky ones (Linux)
               {simgraph} host --help    # test your own programs or a Compose file (Linux)
+              {simgraph} run            # test the included Raft database (not in a minimal installation)
             """);
         return ExitCodes.Held;
     }

@@ -6,12 +6,11 @@ namespace SimGraph.Soak.Scenarios;
 /// <summary>Finds and lists scenarios by their names.</summary>
 internal static class ScenarioNames
 {
-    private const string GroupPrefix = "interleavings-";
-
+    // Only a minimal installation has no scenarios, because an assembly without any is refused.
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
         scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name)
         ?? throw new UsageException(scenarios is []
-            ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the built-in scenarios")}"
+            ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the scenarios of the graph database")}"
             : $"there is no scenario '{name}'; there are: {Join(scenarios)}");
 
     /// <summary>The names for an error message.</summary>
@@ -24,11 +23,13 @@ internal static class ScenarioNames
             [.. scenarios.Where(one => listsAll || !IsGrouped(one)).Select(static one => (one.Name, one.Description))];
         if (scenarios.Count - rows.Count is > 0 and int grouped)
         {
-            rows.Add(($"{GroupPrefix}...", $"{grouped} small programs with known races, and their repairs (scenarios --all lists them)"));
+            rows.Add(("interleavings-...", $"{grouped} small programs with known races, and their repairs (scenarios --all lists them)"));
         }
 
         return rows;
     }
 
-    private static bool IsGrouped(IScenario scenario) => scenario.Name.StartsWith(GroupPrefix, StringComparison.Ordinal);
+    // The minimal edition cannot refer to this type.
+    private static bool IsGrouped(IScenario scenario) =>
+        scenario.GetType().FullName == "SimGraph.Properties.Interleavings.InterleavingScenario";
 }

@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Commands.Full;
 /// <summary><c>simgraph check</c>: checks histories that were recorded elsewhere, or by <c>repro --history</c>.</summary>
 internal static class CheckCommand
 {
-    public const string Name = IEdition.Check;
+    public const string Name = IEdition.CheckCommandName;
 
     private const string Description =
         """

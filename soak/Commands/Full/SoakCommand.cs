@@ -14,7 +14,7 @@ namespace SimGraph.Soak.Commands.Full;
 /// <summary><c>simgraph soak</c>: explores all scenarios, night after night.</summary>
 internal static class SoakCommand
 {
-    public const string Name = IEdition.Soak;
+    public const string Name = IEdition.SoakCommandName;
 
     private const string Description =
         """
