@@ -9,6 +9,8 @@ services:
     build: ${NODE:-/usr/bin/node}
     command: [/servers/relay.mjs]
     working_dir: /
+    # The OpenSSL of Node.js starts differently if cpuid shows rdrand, which only some machines can hide.
+    environment: { OPENSSL_ia32cap: "~0x4000000000000000:~0x40000" }
     volumes: ["./servers:/servers"]
   web:
     build: /usr/sbin/nginx
