@@ -1,3 +1,5 @@
+using SimGraph.Hosting;
+using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
@@ -20,6 +22,24 @@ public sealed class TestPlanTests
         Assert.True(first > TimeoutOf(plain));
 
         TimeSpan TimeoutOf(TestRun run) => ((HostedPlan)TestPlan.CaseOf(listing, run).Plan).RunTimeout;
+    }
+
+    [Fact]
+    public void A_test_with_servers_has_time_for_their_start()
+    {
+        using var folder = ScratchFolder.Create();
+        HostedService tests = TestPlan.ServiceOf(Path.Join(folder.FullName, "Tests.dll"));
+        TimeSpan alone = TimeoutOf(tests);
+
+        Assert.True(TimeoutOf(tests, new("db", new HostedProgram("/shop/Server.dll"))) > alone);
+        File.WriteAllText(Path.Join(folder.FullName, "Docker.DotNet.dll"), "");
+        Assert.True(TimeoutOf(tests) > alone);
+
+        static TimeSpan TimeoutOf(params HostedService[] services)
+        {
+            var run = new TestRun([ScriptedSuite.Test("Cart.Adds")], TestRun.QuietSeed);
+            return ((HostedPlan)TestPlan.CaseOf(TestPlan.Of(new(services, TestPlan.MachineName)), run).Plan).RunTimeout;
+        }
     }
 
     [Fact]
