@@ -77,7 +77,7 @@ public sealed class TestedBuildTests : IDisposable
     private static string IdOfSystem(string server, string client)
     {
         var plan = new HostedPlan { Machines = [$"server={server}", $"client={client}"] };
-        Dictionary<string, string> built = new[] { server, client }.Distinct().ToDictionary(static path => path);
+        Dictionary<string, string> built = new[] { server, client }.Distinct().ToDictionary(Path.GetFullPath);
         return SessionPrograms.BuildOf(new HostedScenario(plan) { Programs = new ProgramFiles(static _ => { }, built) }, []).Id;
     }
 
