@@ -60,9 +60,9 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
     bool isMinimal = arguments.Contains("--minimal");
     string[] action = [.. arguments.Where(argument => argument != choice && argument != "--minimal")];
     var installation = new Installation(stop);
-    if (isMinimal && action is [] && await installation.HasSourceAsync())
+    if (isMinimal && action is [] && Installation.IsFull)
     {
-        Console.WriteLine("Everything is installed already, so everything is updated. For a minimal installation, uninstall first.");
+        Console.WriteLine("Found a full installation; updating all of it. For a minimal installation, uninstall first.");
         isMinimal = false;
     }
 
@@ -167,6 +167,9 @@ internal sealed class Installation(CancellationToken stop)
 
     // In the home folder, NuGet changes the user's configuration, and not that of a project around the current folder.
     private readonly Commands _commands = new(Home, stop);
+
+    /// <summary>Only the full installation puts packages into the feed.</summary>
+    public static bool IsFull => Directory.Exists(Feed) && Directory.EnumerateFiles(Feed, "*.nupkg").Any();
 
     public async Task InstallAsync(Packer packer)
     {
@@ -277,8 +280,7 @@ internal sealed class Installation(CancellationToken stop)
         }
     }
 
-    /// <summary>Only the full installation adds the NuGet source.</summary>
-    public async Task<bool> HasSourceAsync() =>
+    private async Task<bool> HasSourceAsync() =>
         (await _commands.DotnetAsync("nuget", "list", "source")).Contains($".  {Source} [", StringComparison.OrdinalIgnoreCase);
 
     private async Task RemoveToolAsync(string tool)

@@ -17,7 +17,7 @@ internal static class ScenariosCommand
             List<(string Name, string Description)> rows = ScenarioNames.Rows(what.Of(parsed).All, parsed.GetValue(listsAll));
             if (rows is [])
             {
-                throw new UsageException(MinimalInstallation.Lacks("the scenarios of the graph database"));
+                throw new UsageException(MinimalInstallation.Lacks("the built-in scenarios"));
             }
 
             int width = rows.Max(static row => row.Name.Length);

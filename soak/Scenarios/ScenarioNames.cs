@@ -6,11 +6,11 @@ namespace SimGraph.Soak.Scenarios;
 /// <summary>Finds and lists scenarios by their names.</summary>
 internal static class ScenarioNames
 {
-    // Only a minimal installation has no scenarios, because an assembly without any is refused.
+    // Only a minimal installation has no scenarios, because --assembly refuses a file without any.
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
         scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name)
         ?? throw new UsageException(scenarios is []
-            ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the scenarios of the graph database")}"
+            ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the built-in scenarios")}"
             : $"there is no scenario '{name}'; there are: {Join(scenarios)}");
 
     /// <summary>The names for an error message.</summary>
@@ -29,7 +29,7 @@ internal static class ScenarioNames
         return rows;
     }
 
-    // The minimal edition cannot refer to this type.
+    // The minimal edition does not compile InterleavingScenario, so only its name can be used.
     private static bool IsGrouped(IScenario scenario) =>
         scenario.GetType().FullName == "SimGraph.Properties.Interleavings.InterleavingScenario";
 }
