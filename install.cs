@@ -12,9 +12,9 @@ const string Help = """
 
     Usage: dotnet run install.cs [-- OPTIONS]
 
-      --minimal        Install only what `simgraph test` needs, which is faster. This leaves out the graph database,
+      --minimal        Install only what `simgraph test` needs. This leaves out the graph database,
                        commands such as soak, the template and the libraries. An existing full installation stays full.
-      --precompile     Also compile simgraph to native code on Linux. This takes longer; demo, run and soak then start faster.
+      --precompile     Also compile simgraph to native code on Linux. This takes longer; demo and repro then start faster.
       --no-precompile  Do not. This is the default, except with --pack.
       --pack DIR       Only write the packages to DIR, and install nothing.
       --uninstall      Remove the tools, the template, the packages and their NuGet source.

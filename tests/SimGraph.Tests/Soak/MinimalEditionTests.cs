@@ -6,11 +6,12 @@ namespace SimGraph.Tests.Soak;
 public sealed class MinimalEditionTests
 {
     [Fact]
-    public void It_knows_every_command_of_the_full_edition() =>
+    public void Its_help_lists_the_advanced_commands_of_the_full_edition() =>
         Assert.Equal(CommandRun.Of([], "--help"), CommandRun.OfMinimalEdition("--help"));
 
     [Theory]
     [InlineData("soak --time 1m")]
+    [InlineData("check --model kv history.txt")]
     [InlineData("bench kernel")]
     [InlineData("run")]
     [InlineData("scenarios")]
