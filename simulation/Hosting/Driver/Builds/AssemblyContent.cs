@@ -37,39 +37,40 @@ internal static partial class AssemblyContent
 
     private static Guid HashOf(PEReader image, MetadataReader metadata)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        // The parts are tiny, and each call of the hash function would enter a native library.
+        using var content = new MemoryStream();
 
         byte[] tables = ProgramIdentity.TablesOf(image, metadata);
         int names = metadata.GetHeapMetadataOffset(HeapIndex.String);
-        hash.AppendData(ProgramIdentity.WithoutPathChecksums(tables[names..(names + metadata.GetHeapSize(HeapIndex.String))]));
+        content.Write(ProgramIdentity.WithoutPathChecksums(tables[names..(names + metadata.GetHeapSize(HeapIndex.String))]));
         foreach (TableIndex table in Enum.GetValues<TableIndex>())
         {
-            AppendRows(hash, table, tables, metadata);
+            AppendRows(content, table, tables, metadata);
         }
 
-        Dictionary<int, int> ranks = AppendLiterals(hash, metadata);
+        Dictionary<int, int> ranks = AppendLiterals(content, metadata);
         foreach (int address in metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress))
         {
             byte[] body = address == 0 ? [] : [.. image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size)];
             ReplaceLiterals(body, ranks);
-            hash.AppendData(body);
+            content.Write(body);
         }
 
         foreach (FieldDefinitionHandle field in metadata.FieldDefinitions)
         {
-            hash.AppendData(DataOf(metadata.GetFieldDefinition(field), image, metadata));
+            content.Write(DataOf(metadata.GetFieldDefinition(field), image, metadata));
         }
 
         DirectoryEntry resources = image.PEHeaders.CorHeader!.ResourcesDirectory;
-        hash.AppendData(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
-        return new Guid(hash.GetHashAndReset().AsSpan(0, 16));
+        content.Write(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
+        return new Guid(SHA256.HashData(content.GetBuffer().AsSpan(0, (int)content.Length)).AsSpan(0, 16));
     }
 
     // A row refers to a blob by an offset, which depends on the lengths of the paths before it. So the blob itself takes that place.
-    private static void AppendRows(IncrementalHash hash, TableIndex table, byte[] tables, MetadataReader metadata)
+    private static void AppendRows(MemoryStream content, TableIndex table, byte[] tables, MetadataReader metadata)
     {
         int rows = metadata.GetTableRowCount(table);
-        hash.AppendData(BitConverter.GetBytes(rows));
+        content.Write(BitConverter.GetBytes(rows));
         if (rows == 0)
         {
             return;
@@ -87,11 +88,13 @@ internal static partial class AssemblyContent
                     : BinaryPrimitives.ReadInt32LittleEndian(row[column..]);
                 byte[] blob = metadata.GetBlobBytes(MetadataTokens.BlobHandle(offset));
                 blob = table == TableIndex.CustomAttribute ? WithoutSourceFolders(blob) : blob;
-                hash.AppendData([.. row[done..column], .. BitConverter.GetBytes(blob.Length), .. blob]);
+                content.Write(row[done..column]);
+                content.Write(BitConverter.GetBytes(blob.Length));
+                content.Write(blob);
                 done = column + offsetBytes;
             }
 
-            hash.AppendData(row[done..]);
+            content.Write(row[done..]);
         }
     }
 
@@ -111,6 +114,11 @@ internal static partial class AssemblyContent
     // is tried, because the size of an enum before it is only known to the assembly of that enum.
     private static byte[] WithoutSourceFolders(byte[] arguments)
     {
+        if (!arguments.AsSpan().ContainsAny((byte)'/', (byte)'\\'))
+        {
+            return arguments;
+        }
+
         string text = Encoding.Latin1.GetString(arguments);
         for (int i = 0; i + 1 < text.Length; i++)
         {
@@ -125,14 +133,14 @@ internal static partial class AssemblyContent
     }
 
     // Returns the rank of each literal by its token. A token is an offset, so it depends on the lengths of the paths before it.
-    private static Dictionary<int, int> AppendLiterals(IncrementalHash hash, MetadataReader metadata)
+    private static Dictionary<int, int> AppendLiterals(MemoryStream content, MetadataReader metadata)
     {
         Dictionary<int, int> ranks = [];
         for (UserStringHandle next = metadata.GetNextHandle(default(UserStringHandle)); !next.IsNil; next = metadata.GetNextHandle(next))
         {
             // The padding of the heap reads as empty literals.
             string text = SourceFolder.Replace(metadata.GetUserString(next), string.Empty);
-            hash.AppendData(text is [] ? [] : Encoding.Unicode.GetBytes($"{ranks.Count} {text.Length} {text}"));
+            content.Write(text is [] ? [] : Encoding.Unicode.GetBytes($"{ranks.Count} {text.Length} {text}"));
             ranks[MetadataTokens.GetToken(next)] = ranks.Count;
         }
 
@@ -141,13 +149,13 @@ internal static partial class AssemblyContent
 
     private static void ReplaceLiterals(Span<byte> body, Dictionary<int, int> ranks)
     {
-        for (int i = 0; i + sizeof(int) < body.Length; i++)
+        while (body.IndexOf((byte)ILOpCode.Ldstr) is >= 0 and int position && position + sizeof(int) < body.Length)
         {
-            Span<byte> token = body.Slice(i + 1, sizeof(int));
-            if (body[i] == (byte)ILOpCode.Ldstr && ranks.TryGetValue(BinaryPrimitives.ReadInt32LittleEndian(token), out int rank))
+            body = body[(position + 1)..];
+            if (ranks.TryGetValue(BinaryPrimitives.ReadInt32LittleEndian(body), out int rank))
             {
-                BinaryPrimitives.WriteInt32LittleEndian(token, MetadataTokens.GetToken(MetadataTokens.UserStringHandle(rank)));
-                i += sizeof(int);
+                BinaryPrimitives.WriteInt32LittleEndian(body, MetadataTokens.GetToken(MetadataTokens.UserStringHandle(rank)));
+                body = body[sizeof(int)..];
             }
         }
     }
