@@ -48,7 +48,7 @@ export async function writeReport(folder) {
         app.MapGet("/<b>", () => "<img src=x onerror=alert(1)>");
         app.MapPost("/shows/{id}/tickets", async (int id, TicketsDb db) => await Sell(id, db));
         static async Task<IResult> Sell(int id, TicketsDb db) => await BoxOffice.SellAsync(id, db);`));
-    return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults');
+    return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults', '--jobs', '1');
 }
 
 /** The finding of that report, with its threads. */

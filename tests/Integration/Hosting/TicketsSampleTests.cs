@@ -62,7 +62,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
         await File.WriteAllTextAsync(
             path, code.Replace("BoxOffice.SellAsync", Handler, StringComparison.Ordinal), TestContext.Current.CancellationToken);
 
-        string report = await _tool.RunAsync(2, Guide.FirstCommand("test"));
+        string report = await _tool.RunAsync(2, [.. Guide.FirstCommand("test"), "--jobs", "1"]);
 
         Assert.Contains("Rule: lost-work", report, StringComparison.Ordinal);
         Assert.DoesNotContain("resource-leak", report, StringComparison.Ordinal);
