@@ -33,7 +33,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
     {
         string[] command = SystemCallCases(Prefixes);
-        
+
         // A real process inherits ignored and blocked signals: for example, a shell starts a background job with SIGINT ignored.
         return CompareRunsAsync(command, [InstalledPrograms.Require("env"), "--default-signal", .. command]);
     }
