@@ -80,7 +80,7 @@ public sealed class CurveSocketTests
         await using NetMqSockets server = Sockets(_server.Trusting(_client));
         IMessageSocket pull = server.Open(MessageSocketKind.Pull, Options);
         NetworkAddress address = await pull.BindAsync(AnyPort, Cancellation);
-        await AssertRefusedAsync(await _network.ConnectAsync(address, Cancellation), greetingAndMessage);
+        await AssertRefusedAsync(address, greetingAndMessage);
         await AssertAllowedClientIsFirstAsync(pull, address);
 
         await using IListener oldServer = await _network.ListenAsync(AnyPort, Cancellation);
@@ -88,7 +88,9 @@ public sealed class CurveSocketTests
         IMessageSocket push = client.Open(MessageSocketKind.Push, Options);
         await push.ConnectAsync(oldServer.LocalAddress, Cancellation);
         await push.SendAsync(new Message(Question), Cancellation);
-        await AssertRefusedAsync(await oldServer.AcceptAsync(Cancellation), greetingAndMessage);
+        await using IConnection accepted = await oldServer.AcceptAsync(Cancellation);
+        await accepted.WriteAsync(greetingAndMessage, Cancellation);
+        Assert.InRange((await CopyAsync(accepted, null)).Length, 0, GreetingBytes);
     }
 
     [Fact]
@@ -101,7 +103,7 @@ public sealed class CurveSocketTests
         cipher.Encrypt(box, new byte[64], [.. "CurveZMQHELLO---"u8, .. new byte[8]]);
 
         byte[] hello = [4, 200, 5, .. "HELLO"u8, 1, 0, .. new byte[112], .. box];
-        await AssertRefusedAsync(await _network.ConnectAsync(address, Cancellation), [.. CurveGreeting, .. hello]);
+        await AssertRefusedAsync(address, [.. CurveGreeting, .. hello]);
     }
 
     [Fact]
@@ -112,7 +114,7 @@ public sealed class CurveSocketTests
             Keys = _server.Trusting(_client),
         };
         NetworkAddress address = await server.Open(MessageSocketKind.Pull, Options).BindAsync(AnyPort, Cancellation);
-        await AssertRefusedAsync(await _network.ConnectAsync(address, Cancellation), []);
+        await AssertRefusedAsync(address, []);
     }
 
     [Fact]
@@ -124,8 +126,7 @@ public sealed class CurveSocketTests
         await using IConnection first = await _network.ConnectAsync(address, Cancellation);
         Assert.True(await first.ReadAsync(new byte[1], Cancellation) > 0);
 
-        await using IConnection second = await _network.ConnectAsync(address, Cancellation);
-        Assert.Empty(await CopyAsync(second, null));
+        Assert.Equal(0, await UnwantedPeer.RunAsync(address, [], Cancellation));
     }
 
     [Fact]
@@ -166,14 +167,8 @@ public sealed class CurveSocketTests
         Assert.Equal(Answer, (await pull.ReceiveAsync(Cancellation))[0].ToArray());
     }
 
-    private static async Task AssertRefusedAsync(IConnection connection, byte[] bytes)
-    {
-        await using (connection)
-        {
-            await connection.WriteAsync(bytes, Cancellation);
-            Assert.InRange((await CopyAsync(connection, null)).Length, 0, GreetingBytes);
-        }
-    }
+    private static async Task AssertRefusedAsync(NetworkAddress server, byte[] bytes) =>
+        Assert.InRange(await UnwantedPeer.RunAsync(server, bytes, Cancellation), 0, GreetingBytes);
 
     /// <summary>
     /// Connects the socket through a proxy, and returns the traffic of its first connection once that connection has ended.

@@ -24,16 +24,7 @@ public sealed class PeerLimitTests
         await push.ConnectAsync(address, Cancellation);
         await AssertArrivesAsync(push, pull, 1);
 
-        var silent = new List<IConnection>();
-        for (int i = 0; i < PeersMax; i++)
-        {
-            silent.Add(await new SocketNetwork().ConnectAsync(address, Cancellation));
-        }
-
-        foreach (IConnection connection in silent)
-        {
-            await AssertEndsAsync(connection);
-        }
+        await Task.WhenAll(Enumerable.Range(0, PeersMax).Select(_ => UnwantedPeer.RunAsync(address, [], Cancellation)));
 
         // ZeroMQ loses what a peer sends before it notices the end of its connection, and does not report that moment.
         Task<Message> received = pull.ReceiveAsync(Cancellation).AsTask();
@@ -59,12 +50,10 @@ public sealed class PeerLimitTests
         await dealer.SendAsync(new Message(new byte[1]), Cancellation);
         Message received = await router.ReceiveAsync(Cancellation);
 
-        IConnection silent = await new SocketNetwork().ConnectAsync(address, Cancellation);
         byte[] greeting = new byte[64];
         (greeting[0], greeting[9], greeting[10]) = (0xFF, 0x7F, 3);
         "NULL"u8.CopyTo(greeting.AsSpan(12));
-        await silent.WriteAsync(greeting.AsMemory(0, bytes), Cancellation);
-        await AssertEndsAsync(silent);
+        await UnwantedPeer.RunAsync(address, greeting[..bytes], Cancellation);
 
         // A peer that had to reconnect would have a new identity, and the message could not be routed.
         Assert.Equal(SendOutcome.Queued, await router.SendAsync(new Message([received[0], new byte[2]]), Cancellation));
@@ -75,23 +64,5 @@ public sealed class PeerLimitTests
     {
         Assert.Equal(SendOutcome.Queued, await push.SendAsync(new Message(new byte[length]), Cancellation));
         Assert.Equal(length, (await pull.ReceiveAsync(Cancellation)).Length);
-    }
-
-    /// <summary>Reads past NetMQ's greeting until the connection ends.</summary>
-    private static async Task AssertEndsAsync(IConnection connection)
-    {
-        await using (connection)
-        {
-            try
-            {
-                while (await connection.ReadAsync(new byte[100], Cancellation) > 0)
-                {
-                }
-            }
-            catch (NetworkException)
-            {
-                // Ended by a reset.
-            }
-        }
     }
 }
