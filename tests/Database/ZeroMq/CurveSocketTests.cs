@@ -80,7 +80,7 @@ public sealed class CurveSocketTests
         await using NetMqSockets server = Sockets(_server.Trusting(_client));
         IMessageSocket pull = server.Open(MessageSocketKind.Pull, Options);
         NetworkAddress address = await pull.BindAsync(AnyPort, Cancellation);
-        await AssertRefusedAsync(address, greetingAndMessage);
+        await AssertRefusedAsync(await _network.ConnectAsync(address, Cancellation), greetingAndMessage);
         await AssertAllowedClientIsFirstAsync(pull, address);
 
         await using IListener oldServer = await _network.ListenAsync(AnyPort, Cancellation);
@@ -88,9 +88,7 @@ public sealed class CurveSocketTests
         IMessageSocket push = client.Open(MessageSocketKind.Push, Options);
         await push.ConnectAsync(oldServer.LocalAddress, Cancellation);
         await push.SendAsync(new Message(Question), Cancellation);
-        await using IConnection accepted = await oldServer.AcceptAsync(Cancellation);
-        await accepted.WriteAsync(greetingAndMessage, Cancellation);
-        Assert.InRange((await CopyAsync(accepted, null)).Length, 0, GreetingBytes);
+        await AssertRefusedAsync(await oldServer.AcceptAsync(Cancellation), greetingAndMessage);
     }
 
     [Fact]
@@ -103,7 +101,7 @@ public sealed class CurveSocketTests
         cipher.Encrypt(box, new byte[64], [.. "CurveZMQHELLO---"u8, .. new byte[8]]);
 
         byte[] hello = [4, 200, 5, .. "HELLO"u8, 1, 0, .. new byte[112], .. box];
-        await AssertRefusedAsync(address, [.. CurveGreeting, .. hello]);
+        await AssertRefusedAsync(await _network.ConnectAsync(address, Cancellation), [.. CurveGreeting, .. hello]);
     }
 
     [Fact]
@@ -114,7 +112,7 @@ public sealed class CurveSocketTests
             Keys = _server.Trusting(_client),
         };
         NetworkAddress address = await server.Open(MessageSocketKind.Pull, Options).BindAsync(AnyPort, Cancellation);
-        await AssertRefusedAsync(address, []);
+        Assert.InRange(await UnwantedPeer.RunAsync(address, [], Cancellation), 0, GreetingBytes);
     }
 
     [Fact]
@@ -126,7 +124,8 @@ public sealed class CurveSocketTests
         await using IConnection first = await _network.ConnectAsync(address, Cancellation);
         Assert.True(await first.ReadAsync(new byte[1], Cancellation) > 0);
 
-        Assert.Equal(0, await UnwantedPeer.RunAsync(address, [], Cancellation));
+        await using IConnection second = await _network.ConnectAsync(address, Cancellation);
+        Assert.Empty(await CopyAsync(second, null));
     }
 
     [Fact]
@@ -167,8 +166,14 @@ public sealed class CurveSocketTests
         Assert.Equal(Answer, (await pull.ReceiveAsync(Cancellation))[0].ToArray());
     }
 
-    private static async Task AssertRefusedAsync(NetworkAddress server, byte[] bytes) =>
-        Assert.InRange(await UnwantedPeer.RunAsync(server, bytes, Cancellation), 0, GreetingBytes);
+    private static async Task AssertRefusedAsync(IConnection connection, byte[] bytes)
+    {
+        await using (connection)
+        {
+            await connection.WriteAsync(bytes, Cancellation);
+            Assert.InRange((await CopyAsync(connection, null)).Length, 0, GreetingBytes);
+        }
+    }
 
     /// <summary>
     /// Connects the socket through a proxy, and returns the traffic of its first connection once that connection has ended.

@@ -24,6 +24,7 @@ public sealed class PeerLimitTests
         await push.ConnectAsync(address, Cancellation);
         await AssertArrivesAsync(push, pull, 1);
 
+        // With the push socket, only the last of these exceeds the limit, so none finds the port closed.
         await Task.WhenAll(Enumerable.Range(0, PeersMax).Select(_ => UnwantedPeer.RunAsync(address, [], Cancellation)));
 
         // ZeroMQ loses what a peer sends before it notices the end of its connection, and does not report that moment.

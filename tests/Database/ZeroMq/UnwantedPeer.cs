@@ -7,7 +7,8 @@ namespace SimGraph.Tests.ZeroMq;
 /// <summary>A plain TCP client that the server must disconnect. The server's reset can arrive before the connect call returns.</summary>
 internal static class UnwantedPeer
 {
-    /// <summary>Connects, sends the bytes, and waits until the server ends the connection. Returns the number of bytes received.</summary>
+    /// <summary>Connects, sends the bytes, and waits until the server ends the connection.</summary>
+    /// <returns>The number of bytes received. An early reset can discard some that the server has sent.</returns>
     public static async Task<int> RunAsync(NetworkAddress server, byte[] bytes, CancellationToken cancellation)
     {
         int received = 0;
@@ -22,13 +23,14 @@ internal static class UnwantedPeer
         }
         catch (NetworkException failure) when (IsReset(failure))
         {
-            // A server that does not listen at all still fails the test.
+            // A reset also ends the connection. A refusal is not caught.
         }
 
         return received;
     }
 
-    // SocketNetwork reports a reset during the connect call as a refusal, so only the inner exception tells them apart.
+    // During the connect call, only the inner exception shows a reset. Its code depends on the moment, and on a preceding FIN.
     private static bool IsReset(NetworkException failure) => failure.Error == NetworkError.Reset
-        || failure.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset or SocketError.NotConnected };
+        || (failure.InnerException as SocketException)?.SocketErrorCode
+            is SocketError.ConnectionReset or SocketError.NotConnected or SocketError.Shutdown;
 }
