@@ -48,7 +48,7 @@ export async function writeReport(folder) {
         app.MapGet("/<b>", () => "<img src=x onerror=alert(1)>");
         app.MapPost("/shows/{id}/tickets", async (int id, TicketsDb db) => await Sell(id, db));
         static async Task<IResult> Sell(int id, TicketsDb db) => await BoxOffice.SellAsync(id, db);`));
-    // A second worker would compile the application again.
+    // A second worker would JIT-compile the application again.
     return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults', '--jobs', '1');
 }
 

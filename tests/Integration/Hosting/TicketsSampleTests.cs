@@ -62,7 +62,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
         await File.WriteAllTextAsync(
             path, code.Replace("BoxOffice.SellAsync", Handler, StringComparison.Ordinal), TestContext.Current.CancellationToken);
 
-        // A second worker would compile the application again.
+        // A second worker would JIT-compile the application again.
         string report = await _tool.RunAsync(2, [.. Guide.FirstCommand("test"), "--jobs", "1"]);
 
         Assert.Contains("Rule: lost-work", report, StringComparison.Ordinal);

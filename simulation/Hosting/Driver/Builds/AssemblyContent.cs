@@ -37,7 +37,7 @@ internal static partial class AssemblyContent
 
     private static Guid HashOf(PEReader image, MetadataReader metadata)
     {
-        // The parts are tiny, and each call of the hash function would enter a native library.
+        // Each call of the hash function enters a native library, so the many small parts are collected first.
         using var content = new MemoryStream();
 
         byte[] tables = ProgramIdentity.TablesOf(image, metadata);
@@ -61,9 +61,11 @@ internal static partial class AssemblyContent
             content.Write(DataOf(metadata.GetFieldDefinition(field), image, metadata));
         }
 
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(content.GetBuffer(), 0, (int)content.Length);
         DirectoryEntry resources = image.PEHeaders.CorHeader!.ResourcesDirectory;
-        content.Write(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
-        return new Guid(SHA256.HashData(content.GetBuffer().AsSpan(0, (int)content.Length)).AsSpan(0, 16));
+        hash.AppendData(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
+        return new Guid(hash.GetHashAndReset().AsSpan(0, 16));
     }
 
     // A row refers to a blob by an offset, which depends on the lengths of the paths before it. So the blob itself takes that place.
