@@ -1,0 +1,60 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Storage.Log;
+
+namespace SimGraph.Replication.Node;
+
+/// <summary>Decides when the state is flushed, and discards the entries that it then includes. Used only by the event loop.</summary>
+internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
+{
+    private const int EarlyFlushEntries = 32;
+
+    private readonly ConsensusCore _core = parts.Core;
+    private readonly int _flushEntries = parts.Probes.Buggify("repl.early-snapshot")
+        ? Math.Min(parts.Options.FlushEntries, EarlyFlushEntries) : parts.Options.FlushEntries;
+    private Task _truncating = Task.CompletedTask;
+
+    /// <summary>The position up to which the state is durable.</summary>
+    public LogPosition Durable { get; private set; } = durable;
+
+    /// <summary>Reports that a snapshot has replaced the state and the log.</summary>
+    public void Installed(LogPosition position) => Durable = position;
+
+    public void FlushIfDue(in AppliedState applied)
+    {
+        if (parts.Flusher.IsDue(applied, Durable.Index, _flushEntries, _core.IsLogCrowded))
+        {
+            parts.Flusher.Begin(applied);
+        }
+    }
+
+    /// <summary>
+    /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. A crowded log is
+    /// compacted as far as possible.
+    /// </summary>
+    public async Task CutLogAsync(CancellationToken cancellationToken)
+    {
+        // Segments are deleted in the background. A failed deletion ends the loop in its next turn.
+        await (_truncating.IsCompleted ? _truncating : Task.CompletedTask);
+        LogPosition cut = default;
+        if (parts.Flusher.TakeFlushed() is { } flushed && flushed.Index > Durable.Index)
+        {
+            cut = parts.Probes.Buggify("repl.cut-log-at-snapshot") ? flushed : Durable;
+            Durable = flushed;
+            parts.Observer?.StateFlushed(flushed);
+        }
+
+        if (_core.IsLogCrowded && Durable.Index > _core.Start.Index)
+        {
+            parts.Probes.Reachable("repl.cut-crowded-log");
+            cut = Durable;
+        }
+
+        if (cut.Index > 0)
+        {
+            await parts.Log.AppendAsync(new LogBatch { Start = cut }, cancellationToken);
+            _core.CompactTo(cut);
+            await _truncating;
+            _truncating = parts.Log.TruncatePrefixAsync(cut.Index, cancellationToken);
+        }
+    }
+}
