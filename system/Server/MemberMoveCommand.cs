@@ -15,11 +15,14 @@ internal sealed class MemberMoveCommand : Command
         Required = true,
     };
 
+    private readonly ForceOption _force = new();
+
     public MemberMoveCommand()
         : base("move", "Correct the stored address of a member that has moved. It keeps its data and its vote.")
     {
         Options.Add(_id);
         Options.Add(_address);
+        Options.Add(_force);
         new MemberConnection("1m").AddTo(this, RunAsync);
     }
 
@@ -27,7 +30,7 @@ internal sealed class MemberMoveCommand : Command
     {
         NodeId node = NodeArguments.ReadId(parsed, _id);
         NetworkAddress address = NodeArguments.ReadAddress("--address", parsed.GetValue(_address)!);
-        await administrator.MoveAsync(node, address, cancellationToken);
+        await administrator.MoveAsync(node, address, parsed.GetValue(_force), cancellationToken);
         Console.WriteLine($"node {node} is at {address}");
     }
 }

@@ -8,11 +8,13 @@ namespace SimGraph.Server;
 internal sealed class MemberRemoveCommand : Command
 {
     private readonly Option<int> _id = new("--id") { Description = "Number of the member.", Required = true };
+    private readonly ForceOption _force = new();
 
     public MemberRemoveCommand()
         : base("remove", "Remove a member, running or not, leader or not. Its process can be stopped when the command has ended.")
     {
         Options.Add(_id);
+        Options.Add(_force);
         new MemberConnection("1m").AddTo(this, RunAsync);
     }
 
@@ -27,7 +29,7 @@ internal sealed class MemberRemoveCommand : Command
             throw new RequestRefusedException($"node {node} is not a member; there are {members}");
         }
 
-        await administrator.RemoveAsync(node, cancellationToken);
+        await administrator.RemoveAsync(node, parsed.GetValue(_force), cancellationToken);
         Console.WriteLine($"node {node} is removed");
     }
 }

@@ -15,6 +15,7 @@ internal sealed class MemberReplaceCommand : Command
     };
 
     private readonly Option<byte?> _priority = new("--priority") { Description = "Its new priority, if it changes; 0 to 255." };
+    private readonly ForceOption _force = new();
 
     public MemberReplaceCommand()
         : base(
@@ -25,6 +26,7 @@ internal sealed class MemberReplaceCommand : Command
         Options.Add(_id);
         Options.Add(_address);
         Options.Add(_priority);
+        Options.Add(_force);
         new MemberConnection("10m").AddTo(this, RunAsync);
     }
 
@@ -36,7 +38,7 @@ internal sealed class MemberReplaceCommand : Command
         Member? former = (await administrator.DescribeAsync(cancellationToken)).Membership.Find(node);
         try
         {
-            await administrator.ReplaceAsync(node, address, priority, cancellationToken);
+            await administrator.ReplaceAsync(node, address, priority, parsed.GetValue(_force), cancellationToken);
         }
         catch (Exception exception) when (former is not null && exception is (TimeoutException or OperationCanceledException))
         {

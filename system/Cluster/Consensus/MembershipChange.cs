@@ -5,6 +5,9 @@ namespace SimGraph.Cluster.Consensus;
 /// <param name="Member">The affected member. For an existing member only the id is used, plus the address for a move.</param>
 public readonly record struct MembershipChange(MembershipChangeKind Kind, Member Member)
 {
+    /// <summary>Whether to make the change even if the voters that answer are no quorum afterwards.</summary>
+    public bool IsForced { get; init; }
+
     /// <summary>Adds a node as a learner.</summary>
     public static MembershipChange Add(Member member) => new(MembershipChangeKind.AddLearner, member);
 

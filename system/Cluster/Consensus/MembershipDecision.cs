@@ -26,4 +26,10 @@ public enum MembershipDecision
 
     /// <summary>There is no room for another member.</summary>
     Full,
+
+    /// <summary>The voters that answer would be no quorum after the change, so it could be neither committed nor undone.</summary>
+    WouldLoseQuorum,
+
+    /// <summary>Too few of the voters that remain after the change have acknowledged a recent entry. Retry soon.</summary>
+    QuorumUnconfirmed,
 }

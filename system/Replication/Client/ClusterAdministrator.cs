@@ -1,6 +1,9 @@
 // Changes a cluster's membership and leader. Each request is retried until a leader has carried it out. A change that is already in effect
 // counts as done, so retries are harmless. Promoting a learner that has not caught up is retried until the operation times out.
 //
+// A change is refused if the voters that answer would be no quorum afterwards. If it is forced, the cluster serves nothing until enough of
+// the silent voters return.
+//
 // Concurrency model: operations run one at a time. The class starts no tasks.
 
 using SimGraph.Cluster.Consensus;
@@ -50,23 +53,43 @@ public sealed class ClusterAdministrator
         RequestAsync(Begin(), Adding(node, address.ToString(), priority), cancellationToken);
 
     /// <summary>Changes a member's address. Returns when the change is committed.</summary>
-    /// <exception cref="RequestRefusedException">The node is not a member.</exception>
+    /// <exception cref="RequestRefusedException">The node is not a member, or the change would lose the quorum.</exception>
     /// <exception cref="TimeoutException">The change did not complete in time, but may still take effect.</exception>
     public Task<ClusterDescription> MoveAsync(NodeId node, NetworkAddress address, CancellationToken cancellationToken) =>
-        RequestAsync(
-            Begin(), new AdministrationRequest(AdministrationKind.Move, node.Value, Address: address.ToString()), cancellationToken);
+        MoveAsync(node, address, force: false, cancellationToken);
+
+    /// <summary>
+    /// Acts as <see cref="MoveAsync(NodeId, NetworkAddress, CancellationToken)"/>.
+    /// With <paramref name="force"/>, the change is made even if it loses the quorum.
+    /// </summary>
+    public Task<ClusterDescription> MoveAsync(NodeId node, NetworkAddress address, bool force, CancellationToken cancellationToken) =>
+        RequestAsync(Begin(), Changing(AdministrationKind.Move, node, force) with { Address = address.ToString() }, cancellationToken);
 
     /// <summary>Makes a learner a voter as soon as it has caught up. Returns when the change is committed.</summary>
-    /// <exception cref="RequestRefusedException">The node is not a member.</exception>
+    /// <exception cref="RequestRefusedException">The node is not a member, or the change would lose the quorum.</exception>
     /// <exception cref="TimeoutException">The change did not complete in time, but may still take effect.</exception>
     public Task<ClusterDescription> PromoteAsync(NodeId node, CancellationToken cancellationToken) =>
-        RequestAsync(Begin(), new AdministrationRequest(AdministrationKind.Promote, node.Value), cancellationToken);
+        PromoteAsync(node, force: false, cancellationToken);
+
+    /// <summary>
+    /// Acts as <see cref="PromoteAsync(NodeId, CancellationToken)"/>.
+    /// With <paramref name="force"/>, the change is made even if it loses the quorum.
+    /// </summary>
+    public Task<ClusterDescription> PromoteAsync(NodeId node, bool force, CancellationToken cancellationToken) =>
+        RequestAsync(Begin(), Changing(AdministrationKind.Promote, node, force), cancellationToken);
 
     /// <summary>Removes a member, even the leader. Returns when the change is committed; the node's process may then be stopped.</summary>
-    /// <exception cref="RequestRefusedException">The node is the only voter.</exception>
+    /// <exception cref="RequestRefusedException">The node is the only voter, or the change would lose the quorum.</exception>
     /// <exception cref="TimeoutException">The change did not complete in time, but may still take effect.</exception>
     public Task<ClusterDescription> RemoveAsync(NodeId node, CancellationToken cancellationToken) =>
-        RequestAsync(Begin(), new AdministrationRequest(AdministrationKind.Remove, node.Value), cancellationToken);
+        RemoveAsync(node, force: false, cancellationToken);
+
+    /// <summary>
+    /// Acts as <see cref="RemoveAsync(NodeId, CancellationToken)"/>.
+    /// With <paramref name="force"/>, the change is made even if it loses the quorum.
+    /// </summary>
+    public Task<ClusterDescription> RemoveAsync(NodeId node, bool force, CancellationToken cancellationToken) =>
+        RequestAsync(Begin(), Changing(AdministrationKind.Remove, node, force), cancellationToken);
 
     /// <summary>
     /// Reinstates a node that has lost its data or has moved: removes it, adds it as a learner, and promotes it once it has caught up. One
@@ -76,10 +99,20 @@ public sealed class ClusterAdministrator
     /// <param name="address">The node's new address; null to keep the current one, which requires the node to be a member.</param>
     /// <param name="priority">See <see cref="AddLearnerAsync"/>; null to keep the current priority.</param>
     /// <param name="cancellationToken">Cancels the wait; the change in progress may still take effect.</param>
-    /// <exception cref="RequestRefusedException">The node is the only voter, or is not a member and no address was given.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The node is the only voter, or is not a member and no address was given, or a step would lose the quorum.
+    /// </exception>
     /// <exception cref="TimeoutException">The steps did not complete in time; the change in progress may still take effect.</exception>
+    public Task<ClusterDescription> ReplaceAsync(
+        NodeId node, NetworkAddress? address, byte? priority, CancellationToken cancellationToken) =>
+        ReplaceAsync(node, address, priority, force: false, cancellationToken);
+
+    /// <summary>
+    /// Acts as <see cref="ReplaceAsync(NodeId, NetworkAddress?, byte?, CancellationToken)"/>.
+    /// With <paramref name="force"/>, the change is made even if it loses the quorum.
+    /// </summary>
     public async Task<ClusterDescription> ReplaceAsync(
-        NodeId node, NetworkAddress? address, byte? priority, CancellationToken cancellationToken)
+        NodeId node, NetworkAddress? address, byte? priority, bool force, CancellationToken cancellationToken)
     {
         TimeSpan startedAt = Begin();
         Member? former = (await RequestAsync(startedAt, Describing, cancellationToken)).Membership.Find(node);
@@ -94,11 +127,11 @@ public sealed class ClusterAdministrator
 
         if (former is not null)
         {
-            await RequestAsync(startedAt, new AdministrationRequest(AdministrationKind.Remove, node.Value), cancellationToken);
+            await RequestAsync(startedAt, Changing(AdministrationKind.Remove, node, force), cancellationToken);
         }
 
         await RequestAsync(startedAt, Adding(node, target, priority ?? former?.Priority ?? 0), cancellationToken);
-        return await RequestAsync(startedAt, new AdministrationRequest(AdministrationKind.Promote, node.Value), cancellationToken);
+        return await RequestAsync(startedAt, Changing(AdministrationKind.Promote, node, force), cancellationToken);
     }
 
     /// <summary>Transfers the leadership to another voter. Returns once that voter is seen to lead.</summary>
@@ -114,6 +147,9 @@ public sealed class ClusterAdministrator
 
     private static AdministrationRequest Adding(NodeId node, string address, byte priority) =>
         new(AdministrationKind.AddLearner, node.Value, priority, address);
+
+    private static AdministrationRequest Changing(AdministrationKind kind, NodeId node, bool force) =>
+        new(kind, node.Value) { IsForced = force };
 
     private TimeSpan Begin() => _platform.Clock.Elapsed();
 

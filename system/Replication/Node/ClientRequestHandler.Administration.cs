@@ -109,7 +109,7 @@ internal sealed partial class ClientRequestHandler
 
     private void Change(in ReplicaEvent input, in MembershipChange change)
     {
-        MembershipDecision decision = core.TryChangeMembership(change, out LogPosition position);
+        MembershipDecision decision = core.TryChangeMembership(change with { IsForced = true }, out LogPosition position);
         switch (decision)
         {
             case MembershipDecision.Begun:

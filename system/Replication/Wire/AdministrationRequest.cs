@@ -3,35 +3,44 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Body of a client request of kind Administration: kind u8, node i32, priority u8, address text.</summary>
+/// <summary>
+/// Body of a client request of kind Administration: kind u8, node i32, priority u8, address text. A forced change adds 128 to its kind, so
+/// an older node rejects it as invalid.
+/// </summary>
 /// <param name="Kind">The requested operation.</param>
 /// <param name="Node">The affected node; 0 for Describe.</param>
 /// <param name="Priority">The priority of a new member.</param>
 /// <param name="Address">The address of a new or moved member; empty otherwise.</param>
 internal readonly record struct AdministrationRequest(AdministrationKind Kind, int Node, byte Priority = 0, string Address = "")
 {
+    private const byte ForcedFlag = 128;
+
+    /// <inheritdoc cref="MembershipChange.IsForced"/>
+    public bool IsForced { get; init; }
+
     /// <exception cref="ProtocolException">Not an administration request.</exception>
     public static AdministrationRequest Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "administration request");
-        byte kind = reader.ReadByte();
+        byte first = reader.ReadByte();
+        int kind = first & ~ForcedFlag;
         int node = reader.ReadInt32();
         byte priority = reader.ReadByte();
         string address = reader.ReadText(Membership.AddressBytesMax);
         reader.End();
         if (kind > (byte)AdministrationKind.Move || (kind == (byte)AdministrationKind.Describe ? node != 0 : node < 1))
         {
-            throw new ProtocolException($"administration request: kind {kind} of node {node}; nodes are numbered from 1");
+            throw new ProtocolException($"administration request: kind {first} of node {node}; nodes are numbered from 1");
         }
 
-        return new AdministrationRequest((AdministrationKind)kind, node, priority, address);
+        return new AdministrationRequest((AdministrationKind)kind, node, priority, address) { IsForced = first >= ForcedFlag };
     }
 
     public byte[] Encode()
     {
         byte[] bytes = new byte[sizeof(byte) + sizeof(int) + sizeof(byte) + sizeof(ushort) + Encoding.UTF8.GetByteCount(Address)];
         var writer = new FrameWriter();
-        writer.WriteByte((byte)Kind);
+        writer.WriteByte((byte)((byte)Kind | (IsForced ? ForcedFlag : 0)));
         writer.WriteInt32(Node);
         writer.WriteByte(Priority);
         writer.WriteText(Address);
