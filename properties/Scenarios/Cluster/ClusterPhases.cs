@@ -28,6 +28,7 @@ internal abstract class ClusterPhases : PhasedRun
         _plan = plan;
         Cluster = new ClusterUnderTest(world, harness, plan);
         Work = new WorkloadHistory(world, plan.Counters, plan.Clients);
+        Steady = new SteadyClient(world, plan, Cluster.Client);
         Cluster.Commits.FirstCommitted = Work.Clients.Committed;
         Cluster.Acknowledgements.AcknowledgedByAll = Work.Accepted.AcknowledgedByAll;
         Cluster.AppliedByLeader = plan.Acknowledgements is null ? null : Work.Accepted.AppliedByLeader;
@@ -39,6 +40,8 @@ internal abstract class ClusterPhases : PhasedRun
     protected ClusterUnderTest Cluster { get; }
 
     protected WorkloadHistory Work { get; }
+
+    protected SteadyClient Steady { get; }
 
     /// <inheritdoc cref="FaultInjector.SweptClient"/>
     protected virtual IMachineProgram? SweptClient => null;
@@ -85,22 +88,48 @@ internal abstract class ClusterPhases : PhasedRun
     /// <param name="backupEnd">Returns the last index of a backup that must make progress too.</param>
     protected async Task SurviveOutageAsync(Func<ulong>? backupEnd = null)
     {
-        if (_plan.Outage is not { } outage)
+        var majority = new HealthyMajority(Cluster, _plan.Outage);
+        if (_plan.Outage is not { } outage || majority.Faulty is [])
         {
             return;
         }
 
-        foreach ((_, ClientWorkload client) in _clients)
+        MachineFaultPlayer player = CreatePlayer();
+        foreach (Fault cut in outage.CutsOf(majority.Faulty, Machines))
         {
-            client.Resume();
-            client.AvoidsAll = true;
+            await player.PlayAsync(cut, CancellationToken.None);
         }
 
-        var progress = new MajorityProgress(World, _plan, outage, Cluster);
-        ClientWorkload[] clients = [.. _clients.Select(static client => client.Workload)];
-        await DespiteAsync(outage.Faults, progress.Faulty, () => progress.WatchAsync(Harness, clients, backupEnd));
-        _clients.ForEach(static client => (client.Workload.AvoidsAll, client.Workload.IsHeld) = (false, false));
+        List<ClientWorkload> clients = _clients.ConvertAll(static client => client.Workload);
+        clients.ForEach(static client => client.AvoidsAll = true);
+        await DespiteAsync(outage.Faults, majority.Faulty, async () =>
+        {
+            await CatchUpAsync(majority);
+            clients.ForEach(static client => client.Resume());
+            await ProgressOf(majority).ServeAsync(clients, outage.Operations, backupEnd);
+        });
+        clients.ForEach(static client => (client.AvoidsAll, client.IsHeld) = (false, false));
         Heal();
+    }
+
+    /// <summary>Checks that members catch up under the plan's load, which replaces that of the clients meanwhile.</summary>
+    protected async Task CatchUpAsync(HealthyMajority majority)
+    {
+        _clients.ForEach(static client => client.Workload.IsHeld = true);
+        if (_plan.RecoveryLoad == RecoveryLoad.SteadyWrites)
+        {
+            await ProgressOf(majority).CatchUpDuringWritesAsync(Steady);
+        }
+        else if (_plan.RecoveryLoad == RecoveryLoad.NoWrites)
+        {
+            // A client that is only held would still retry its last write.
+            var cut = new Fault(MachineFaultKind.CutOff, [.. _clients.Select(static client => client.Machine).Distinct()], Duration: null);
+            Action reconnect = World.OmitsFaults ? FaultEffects.Nothing : CreatePlayer().Inject(cut);
+            await ProgressOf(majority).CatchUpWithoutWritesAsync(Steady);
+            reconnect();
+        }
+
+        _clients.ForEach(static client => client.Workload.IsHeld = false);
     }
 
     /// <summary>Waits until every client has completed more operations, and then stops the clients.</summary>
@@ -113,6 +142,8 @@ internal abstract class ClusterPhases : PhasedRun
             await machine.StopAsync(Times.Stop);
         }
     }
+
+    private MajorityProgress ProgressOf(HealthyMajority majority) => new(World, Harness, _plan, Cluster, majority);
 
     private bool CanServe(Machine client) =>
         Health.HasGroup(client, Machines, group => Cluster.HasMajority(node => group.Contains(node.Machine) && CanCatchUp(node)));
@@ -162,5 +193,6 @@ internal abstract class ClusterPhases : PhasedRun
 
     private WorkloadOptions OptionsOf(int client) => new(
         Cluster.Client, _plan.OperationLimit, _plan.ThinkTimeMax, client >= _plan.Clients - _plan.Readers ? 100 : _plan.ReadPercent,
-        _plan.LeaseReadPercent, _plan.OperationsMax, _plan.Acknowledgements, _plan.Sizes, WorksInBursts: _plan.ClientsPerProcess > 1);
+        _plan.LeaseReadPercent, _plan.OperationsMax, _plan.Acknowledgements, _plan.Sizes, WorksInBursts: _plan.ClientsPerProcess > 1,
+        InitialStateBytes: client == 0 ? _plan.InitialStateBytes : 0);
 }

@@ -11,6 +11,12 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
     private readonly ConsensusCore _core = parts.Core;
     private readonly int _flushEntries = parts.Probes.Buggify("repl.early-snapshot")
         ? Math.Min(parts.Options.FlushEntries, EarlyFlushEntries) : parts.Options.FlushEntries;
+
+    // A follower is silent while it installs a snapshot, and until a stalled transfer is detected and resumed.
+    private readonly ulong _silentTicksMax =
+        (ulong)((parts.Options.WriteLimit / parts.Options.TickInterval) + (parts.Options.SnapshotKeepLimit / parts.Options.TickInterval));
+
+    private ulong _wantedStart;
     private Task _truncating = Task.CompletedTask;
 
     /// <summary>The position up to which the state is durable.</summary>
@@ -28,33 +34,54 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
     }
 
     /// <summary>
-    /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. A crowded log is
-    /// compacted as far as possible.
+    /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. One that was sent
+    /// a snapshot keeps the entries that it needs. A crowded log is compacted as far as possible, whoever needs it.
     /// </summary>
     public async Task CutLogAsync(CancellationToken cancellationToken)
     {
         // Segments are deleted in the background. A failed deletion ends the loop in its next turn.
         await (_truncating.IsCompleted ? _truncating : Task.CompletedTask);
-        LogPosition cut = default;
+        bool hasFlushed = false;
         if (parts.Flusher.TakeFlushed() is { } flushed && flushed.Index > Durable.Index)
         {
-            cut = parts.Probes.Buggify("repl.cut-log-at-snapshot") ? flushed : Durable;
+            hasFlushed = true;
+            _wantedStart = parts.Probes.Buggify("repl.cut-log-at-snapshot") ? flushed.Index : Durable.Index;
             Durable = flushed;
             parts.Observer?.StateFlushed(flushed);
         }
 
-        if (_core.IsLogCrowded && Durable.Index > _core.Start.Index)
+        ulong start = ChooseStart(hasFlushed);
+        if (start > _core.Start.Index && _core.TryGetCommittedTerm(start, out ulong term))
         {
-            parts.Probes.Reachable("repl.cut-crowded-log");
-            cut = Durable;
-        }
-
-        if (cut.Index > 0)
-        {
+            var cut = new LogPosition(start, term);
             await parts.Log.AppendAsync(new LogBatch { Start = cut }, cancellationToken);
             _core.CompactTo(cut);
             await _truncating;
             _truncating = parts.Log.TruncatePrefixAsync(cut.Index, cancellationToken);
         }
+    }
+
+    private ulong ChooseStart(bool hasFlushed)
+    {
+        if (_core.IsLogCrowded && Durable.Index > _core.Start.Index)
+        {
+            parts.Probes.Reachable("repl.cut-crowded-log");
+            return Durable.Index;
+        }
+
+        ulong? needed = _wantedStart > _core.Start.Index ? _core.IndexNeededForCatchUp(_silentTicksMax) : null;
+        if (needed is null || needed >= _wantedStart)
+        {
+            return _wantedStart;
+        }
+
+        // Each cut is a write to the log, so it does not follow every acknowledgement.
+        if (!hasFlushed)
+        {
+            return _core.Start.Index;
+        }
+
+        parts.Probes.Reachable("repl.log-kept-for-follower");
+        return needed.Value;
     }
 }

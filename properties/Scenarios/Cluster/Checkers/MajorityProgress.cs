@@ -2,90 +2,118 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workload;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
-/// <summary>Chooses the voters of an outage, and checks that the healthy majority serves clients meanwhile.</summary>
-internal sealed class MajorityProgress
+/// <summary>Checks that the healthy members catch up and serve clients, without help from the others.</summary>
+internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, HealthyMajority majority)
 {
     public const string Check = "liveness.majority-without-progress";
+    public const string CaughtUpWithoutWrites = "cluster.caught-up-without-writes";
+    public const string CaughtUpDuringWrites = "cluster.caught-up-during-writes";
+
     private const int ElectionsMax = 20;
+    private const int ExcusedElectionsMax = 4;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    private readonly World _world;
-    private readonly ClusterPlan _plan;
-    private readonly PlannedOutage _outage;
-    private readonly ClusterUnderTest _cluster;
-    private readonly List<ClusterNode> _faulty = [];
-
-    public MajorityProgress(World world, ClusterPlan plan, PlannedOutage outage, ClusterUnderTest cluster)
+    /// <param name="clients">The clients.</param>
+    /// <param name="operations">How many operations each must complete.</param>
+    /// <param name="backupEnd">Returns the last index of a backup, which must then reach their writes; null for none.</param>
+    public async Task ServeAsync(IReadOnlyList<ClientWorkload> clients, int operations, Func<ulong>? backupEnd)
     {
-        (_world, _plan, _outage, _cluster) = (world, plan, outage, cluster);
-        var target = new PlannedFault(default, MachineFaultKind.Crash, outage.First, outage.Ordinal, default, 0);
-        int first = cluster.Resolve(target).Id.Value - 1;
-        foreach (ClusterNode node in cluster.Nodes.Skip(first).Concat(cluster.Nodes.Take(first)).Intersect(cluster.Members))
+        (ClientWorkload Client, long Goal)[] goals = [.. clients.Select(client => (client, client.Acknowledged + operations))];
+        bool isServed = await UntilAsync(
+            Check, FindWaitingClient, () => goals.Sum(static one => Math.Min(one.Client.Acknowledged, one.Goal)));
+        ulong committed = cluster.Commits.Newest;
+        if (isServed && await UntilAsync(Check, () => backupEnd?.Invoke() < committed ? $"the backup lacks entry {committed}" : null))
         {
-            _faulty.Add(node);
-            if (!HasMajority())
-            {
-                _faulty.Remove(node);
-            }
+            harness.Probes.Reachable(ClusterProbes.ServedByMajority);
+        }
+
+        string? FindWaitingClient()
+        {
+            // A client that has reached its goal waits, so that it does not make the run expensive.
+            Array.ForEach(goals, static one => one.Client.IsHeld = one.Client.Acknowledged >= one.Goal);
+            int waiting = Array.FindIndex(goals, static one => !one.Client.IsHeld);
+            return waiting < 0 ? null : $"client {waiting + 1} receives no acknowledgements";
         }
     }
 
-    /// <summary>The machines that the majority does not need.</summary>
-    public IReadOnlyList<Machine> Faulty => [.. _faulty.Select(static node => node.Machine)];
-
-    /// <summary>Returns when each client has completed its operations, or when the cluster has been unhealthy for some elections.</summary>
-    /// <param name="harness">The scenario's own platform.</param>
-    /// <param name="clients">The clients.</param>
-    /// <param name="backupEnd">Returns the last index of a backup, which must then reach their writes; null for none.</param>
-    public async Task WatchAsync(IPlatform harness, IReadOnlyList<ClientWorkload> clients, Func<ulong>? backupEnd)
+    /// <summary>Each member must apply what is committed, and commit or drop the rest of its log. Then a read must be answered.</summary>
+    public async Task CatchUpWithoutWritesAsync(SteadyClient reader)
     {
-        (ClientWorkload Client, long Goal, ProgressWatch Watch)[] watched =
-        [
-            .. clients.Select((client, number) =>
-                (client, client.Acknowledged + _outage.Operations, WatchOf($"client {number + 1} receives no acknowledgements"))),
-        ];
-        ulong? committed = null;
-        ProgressWatch backup = WatchOf("the backup does not reach the entries that were committed during the faults");
-        for (TimeSpan unhealthy = TimeSpan.Zero; _faulty.Count > 0 && unhealthy < _plan.ElectionTimeout * 4;)
+        long answered = reader.Answered;
+        if (await UntilAsync("liveness.lags-without-writes", () => majority.Members.Select(FindLag).OfType<string>().FirstOrDefault()))
         {
-            committed ??= watched.All(static one => one.Client.Acknowledged >= one.Goal) ? _cluster.Commits.Newest : null;
-            bool backupLags = backupEnd?.Invoke() < committed;
-            if (committed is not null && !backupLags)
+            harness.Probes.Reachable(CaughtUpWithoutWrites);
+            await reader.ReadDuringAsync(() => UntilAsync(
+                "liveness.no-read-without-writes", () => reader.Answered > answered ? null : "it answers no read while nobody writes"));
+        }
+
+        string? FindLag(ClusterNode node)
+        {
+            ulong goal = Math.Max(cluster.Commits.Newest, cluster.Logs.LastOf(node.Id).Index);
+            return HasApplied(node, goal) ? null : $"n{node.Id} does not apply entry {goal} while nobody writes";
+        }
+    }
+
+    /// <summary>
+    /// Each member must once have applied what was committed a moment ago. The goal moves with the writes, because a member that installs
+    /// one outdated snapshot after another reaches every fixed goal.
+    /// </summary>
+    public Task CatchUpDuringWritesAsync(SteadyClient writer)
+    {
+        long answered = writer.Answered;
+        ulong goal = ulong.MaxValue;
+        var caughtUp = new HashSet<ClusterNode>();
+        return writer.WriteDuringAsync(async () =>
+            harness.Probes.Sometimes(await UntilAsync("liveness.lags-during-writes", FindLag), CaughtUpDuringWrites));
+
+        string? FindLag()
+        {
+            if (writer.Answered > answered)
             {
-                harness.Probes.Reachable(ClusterProbes.ServedByMajority);
-                return;
+                caughtUp.UnionWith(majority.Members.Where(node => HasApplied(node, goal)));
+                (answered, goal) = (writer.Answered, cluster.Commits.Newest);
             }
 
-            // A leader that is only slow, or that recovers between faults, may remain the leader without serving clients.
-            bool isHealthy = HasMajority()
-                && (_outage.Faults.SilencesMachine || !_faulty.Exists(node => node.Id == _cluster.Elections.NewestLeader));
-            unhealthy += isHealthy ? TimeSpan.Zero : PollInterval;
-            backup.Observe(isHealthy && backupLags, progress: 0);
-            foreach ((ClientWorkload client, long goal, ProgressWatch watch) in watched)
+            return caughtUp.Count == 0 ? "a new client's writes are not acknowledged"
+                : majority.Members.Except(caughtUp).Select(static node => $"n{node.Id} never catches up with the writes").FirstOrDefault();
+        }
+    }
+
+    private static bool HasApplied(ClusterNode node, ulong index) => node.Machine.IsOn && node.State?.AppliedIndex >= index;
+
+    /// <summary>Waits until no problem is left. Returns false if Raft has promised no progress for some election timeouts.</summary>
+    /// <param name="check">Name of the violation.</param>
+    /// <param name="findProblem">Describes what is still missing; null if nothing is.</param>
+    /// <param name="progress">Returns a number whose change restarts the timeout.</param>
+    private async Task<bool> UntilAsync(string check, Func<string?> findProblem, Func<long>? progress = null)
+    {
+        var watch = new ProgressWatch(
+            world, check, plan.LivenessLimit + (plan.ElectionTimeout * ElectionsMax),
+            () => $"{findProblem()}; {majority.Describe(world)}; {cluster.Describe()}");
+        for (TimeSpan excused = TimeSpan.Zero; excused < plan.ElectionTimeout * ExcusedElectionsMax;)
+        {
+            if (findProblem() is null)
             {
-                // A client that has reached its goal waits, so that it does not make the run expensive.
-                client.IsHeld = client.Acknowledged >= goal;
-                watch.Observe(isHealthy && !client.IsHeld, client.Acknowledged);
+                return true;
             }
 
-            foreach (ClusterNode node in _cluster.Nodes.Where(static node => !node.Machine.IsOn && !node.IsHeldDown))
+            bool mustProgress = majority.MustProgress;
+            excused += mustProgress ? TimeSpan.Zero : PollInterval;
+            watch.Observe(mustProgress, progress?.Invoke() ?? 0);
+            foreach (ClusterNode node in cluster.Nodes.Where(static node => !node.Machine.IsOn && !node.IsHeldDown))
             {
                 node.Boot();
             }
 
             await harness.Clock.DelayAsync(PollInterval, CancellationToken.None);
         }
+
+        world.Count("cluster.progress-excused");
+        return false;
     }
-
-    private ProgressWatch WatchOf(string problem) => new(
-        _world, Check, _plan.LivenessLimit + (_plan.ElectionTimeout * ElectionsMax),
-        () => $"{problem}; {_outage.Faults.Describe(Faulty)}; {_cluster.Describe()}");
-
-    private bool HasMajority() => _cluster.Commits.Membership is not null && _cluster.HasMajority(node => !_faulty.Contains(node));
 }

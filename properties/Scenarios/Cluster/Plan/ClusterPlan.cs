@@ -164,6 +164,13 @@ public sealed record ClusterPlan
     /// <summary>Faults of a minority that outlast the safety phase; null for none.</summary>
     public PlannedOutage? Outage { get; init; }
 
+    /// <summary>The requests during which the members must catch up: those of the outage's majority first, and then all.</summary>
+    public RecoveryLoad RecoveryLoad { get; init; }
+
+    /// <summary>How much data the first client writes during its setup, so that snapshots are large.</summary>
+    [ShrinksToLeast]
+    public int InitialStateBytes { get; init; }
+
     internal bool UsesSecondPort => NodesMove || Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);
 
     internal bool Sets(string option) => Options.Any(planned => planned.Name == option);

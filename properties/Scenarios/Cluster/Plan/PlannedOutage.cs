@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -11,11 +12,33 @@ namespace SimGraph.Properties.Cluster.Plan;
 public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int Ordinal, int Operations)
 {
     private const int OrdinalBound = 840;
+    private const int LinkBits = 30;
 
     private static readonly MachineFaultKind[] Kinds =
     [
         Crash, PowerLoss, Pause, CutOff, CutFromPeers, OneWayCut, Clog, DiskStall, Stop, DiskFull, FailingDevice, ResetConnections, Starve,
     ];
+
+    /// <summary>
+    /// A partial partition: one bit for each direction of each link of the affected nodes, which cuts it. The majority stays connected, and
+    /// clients reach every node.
+    /// </summary>
+    public int CutLinks { get; init; }
+
+    /// <summary>Whether an affected leader may stay in office without serving clients: it is only slow, or recovers in between.</summary>
+    internal bool MayKeepLeader => Faults.Duration > TimeSpan.Zero || Faults.Kinds is [Clog or DiskStall or Starve, ..];
+
+    /// <summary>Draws one of the weakest conditions for progress: only a bare quorum runs, or only a bare quorum is connected.</summary>
+    internal static PlannedOutage DrawBareQuorum(Func<string, int, int> draw)
+    {
+        FaultTarget first = draw("bare-quorum.first", 2) == 0 ? FaultTarget.Leader : FaultTarget.Numbered;
+        var outage = new PlannedOutage(new LastingFaults(), first, draw("bare-quorum.ordinal", OrdinalBound), Operations: 2);
+
+        // A quarter of the directions is cut, which breaks almost half of the links.
+        return draw("bare-quorum.partition", 2) == 1
+            ? outage with { CutLinks = draw("bare-quorum.links", 1 << LinkBits) & draw("bare-quorum.links", 1 << LinkBits) }
+            : outage with { Faults = new LastingFaults { Kinds = [PowerLoss] } };
+    }
 
     /// <summary>Draws an outage for a quarter of the runs: one fault that never ends, or a cycle of up to four.</summary>
     internal static PlannedOutage? Draw(Func<string, int, int> draw, TimeSpan electionTimeout)
@@ -36,5 +59,16 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
         };
         FaultTarget first = draw("outage.first", 2) == 0 ? FaultTarget.Leader : FaultTarget.Follower;
         return new PlannedOutage(faults, first, draw("outage.ordinal", OrdinalBound), 2 << draw("outage.operations", 4));
+    }
+
+    /// <summary>The faults that <see cref="CutLinks"/> selects.</summary>
+    internal IEnumerable<Fault> CutsOf(IReadOnlyList<Machine> faulty, IReadOnlyList<Machine> all)
+    {
+        IEnumerable<Fault> cuts =
+            from sender in all
+            from receiver in all
+            where sender != receiver && (faulty.Contains(sender) || faulty.Contains(receiver))
+            select new Fault(OneWayCut, [sender], Duration: null) { Others = [receiver] };
+        return cuts.Where((_, link) => ((CutLinks >> (link % LinkBits)) & 1) == 1);
     }
 }

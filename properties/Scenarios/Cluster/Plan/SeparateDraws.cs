@@ -19,11 +19,21 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private const int LargeBytesMax = (1024 - 4) * 1024;
     private const int LargePercentBytes = 4 * 1024 * 1024;
 
-    public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
-        : draw("state-stalls", 20) == 0 ? new StarvationDraws(profile, draw).Alone(plan)
+    public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan : AddRecovery(AddSafetyPhase(plan));
+
+    private ClusterPlan AddSafetyPhase(ClusterPlan plan) =>
+        draw("state-stalls", 20) == 0 ? new StarvationDraws(profile, draw).Alone(plan)
         : draw("starve.pairs", 6) == 1 ? new StarvationDraws(profile, draw).InPairs(AddOptions(plan))
         : draw("divergent-logs", 12) == 1 ? DivergentLogs.Draw(plan, draw)
+        : draw("slow-links", 20) == 1 ? SlowLinks.Draw(plan, draw)
         : AddUsage(AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))))));
+
+    /// <summary>A third of the runs have each load. A third of those without an outage must recover with a bare quorum.</summary>
+    private ClusterPlan AddRecovery(ClusterPlan plan) => plan with
+    {
+        Outage = plan.Outage ?? (draw("bare-quorum", 3) == 1 ? PlannedOutage.DrawBareQuorum(draw) : null),
+        RecoveryLoad = plan.RecoveryLoad == RecoveryLoad.Clients ? (RecoveryLoad)draw("recovery-load", 3) : plan.RecoveryLoad,
+    };
 
     /// <summary>Whether the run has maneuvers and no other faults. No faults are added to such a run.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;

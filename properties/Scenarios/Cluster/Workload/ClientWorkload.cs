@@ -18,6 +18,7 @@ namespace SimGraph.Properties.Cluster.Workload;
 internal sealed partial class ClientWorkload(World world, Machine machine, int number, WorkloadOptions options, WorkloadHistory history)
     : IAsyncDisposable
 {
+    private const int InitialNodeBytes = 4096;
     private static readonly TimeSpan SetUpPollInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan HoldPollInterval = TimeSpan.FromMilliseconds(500);
     private readonly AsyncSignal _resumed = new();
@@ -124,6 +125,12 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             Array.Fill(create, new CreateNode(LabelSet.Of("counter"), PropertyMap.Empty));
             GraphOutcome counters = await UntilDoneAsync(new GraphCommand(create), stop);
             history.CounterNodes = [.. counters.Results.Select(result => result.Element)];
+        }
+
+        for (int written = 0; written < options.InitialStateBytes; written += InitialNodeBytes)
+        {
+            PropertyMap data = PropertyMap.Of((WorkloadHistory.LoadKey, PropertyValue.FromBytes(new byte[InitialNodeBytes])));
+            await UntilDoneAsync(new GraphCommand(new CreateNode(LabelSet.Of("data"), data)), stop);
         }
 
         GraphOutcome root = await UntilDoneAsync(new GraphCommand(new CreateNode(LabelSet.Of("root"), PropertyMap.Empty)), stop);

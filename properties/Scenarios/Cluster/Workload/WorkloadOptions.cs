@@ -13,8 +13,10 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// <param name="Acknowledgements">The levels that its writes request; null for the default.</param>
 /// <param name="Sizes">The size of its commands; null for small ones.</param>
 /// <param name="WorksInBursts">Whether its pauses end together with those of the other clients of its process.</param>
+/// <param name="InitialStateBytes">How much data it writes during its setup.</param>
 internal sealed record WorkloadOptions(
     ClientOptions Client, TimeSpan OperationTimeout, TimeSpan ThinkTimeMax, int ReadPercent, int LeaseReadPercent, int OperationsMax,
     AcknowledgementPlan? Acknowledgements,
     SizePlan? Sizes = null,
-    bool WorksInBursts = false);
+    bool WorksInBursts = false,
+    int InitialStateBytes = 0);
