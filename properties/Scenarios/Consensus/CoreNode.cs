@@ -56,8 +56,11 @@ internal sealed class CoreNode(NodeId id)
 
     public ulong CompactedTo { get; private set; }
 
-    /// <summary>Context of each unanswered read, with the commit index that it must not be older than.</summary>
-    public SortedDictionary<ulong, ulong> PendingReads { get; } = [];
+    public FollowerPromises Promises { get; } = new();
+
+    public LeaderEvidence Evidence { get; } = new();
+
+    public IReadOnlyList<PendingRead> PendingReads => Evidence.Reads;
 
     /// <summary>The log as handed out, durable or not.</summary>
     public List<LogEntry> Handed { get; } = [];
@@ -110,6 +113,7 @@ internal sealed class CoreNode(NodeId id)
         AppliedMembership = _snapshotMembership;
         SeenCommit = Snapshot.Index;
         SeenTerm = DurableHard.Term;
+        Promises.OnStart(options, DurableHard);
         Core = new ConsensusCore(
             options,
             new ConsensusState { Hard = DurableHard, Start = Snapshot, Membership = _snapshotMembership,
@@ -118,12 +122,18 @@ internal sealed class CoreNode(NodeId id)
 
     public void Receive(ConsensusMessage message, ulong incarnation = 0)
     {
-        if (Core is not null && message.Kind == MessageKind.InstallSnapshot)
+        if (Core is null)
+        {
+            return;
+        }
+
+        if (message.Kind == MessageKind.InstallSnapshot)
         {
             _offered[message.Snapshot] = message.SnapshotMembership;
         }
 
-        Core?.Step(message, incarnation);
+        Evidence.OnReceive(Core, message, incarnation);
+        Promises.Step(Core, message, incarnation);
     }
 
     /// <summary>Passes the current clock reading to the core.</summary>
@@ -147,19 +157,24 @@ internal sealed class CoreNode(NodeId id)
 
     public void Crash()
     {
+        Promises.OnCrash(Core);
+        Evidence.OnCrash();
         Core = null;
         _offered.Clear();
         Taken = null;
         Stage = 0;
-        PendingReads.Clear();
     }
 
-    public void RequestRead(ulong context, ulong committedIndex)
+    /// <summary>Returns whether the core accepts the read.</summary>
+    public bool RequestRead(ulong context, ulong committedIndex)
     {
-        if (Core!.TryRequestRead(context))
+        bool isAccepted = Core!.TryRequestRead(context);
+        if (isAccepted)
         {
-            PendingReads.Add(context, committedIndex);
+            Evidence.OnRead(this, context, committedIndex);
         }
+
+        return isAccepted;
     }
 
     /// <summary>Runs the next stage of processing a Ready.</summary>
@@ -199,6 +214,7 @@ internal sealed class CoreNode(NodeId id)
     public Ready Take()
     {
         Taken = Core!.TakeReady();
+        Evidence.OnTaken(Core, Taken);
         Stage = 1;
         if (Taken.Snapshot is not null)
         {

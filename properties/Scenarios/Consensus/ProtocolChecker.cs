@@ -86,12 +86,18 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
         }
 
         CheckCommitIndex(node, core);
+        if (node.Promises.Check(core) is { } broken)
+        {
+            Fail(broken.What, $"n{node.Id} {broken.Detail}", broken.Rule);
+        }
     }
 
     /// <summary>Called after a Ready is taken.</summary>
     public void OnTaken(CoreNode node, ulong lastBefore)
     {
         Ready ready = node.Taken!;
+        CheckVoteIsKept(node, ready);
+        CheckMatches(node);
         for (int i = 0; i < ready.Committed.Count; i++)
         {
             Require(
@@ -171,43 +177,7 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
             node.Apply(entry);
         }
 
-        for (int i = 0; i < ready.Reads.Count; i++)
-        {
-            Require(
-                node.PendingReads.Remove(ready.Reads[i].Context, out ulong required), node, "a read is confirmed that nobody waits for");
-            if (ready.Reads[i].Index < required)
-            {
-                Fail("a stale read", $"n{node.Id} confirms a read at entry {ready.Reads[i].Index}, which began after "
-                    + $"{DescribeCommitted(required)}",
-                    "a leader confirms a read only after it has committed an entry of its own "
-                    + "term, and a majority has answered a heartbeat that was sent after the read began.");
-            }
-
-            ReadsConfirmed++;
-        }
-
-        for (int i = 0; i < ready.FailedReads.Count; i++)
-        {
-            Require(node.PendingReads.Remove(ready.FailedReads[i]), node, "a read fails that nobody waits for");
-            ReadsFailed++;
-        }
-    }
-
-    /// <summary>Called when a lease read is granted.</summary>
-    public void OnLeaseRead(CoreNode node, ulong index)
-    {
-        LeaseReads++;
-        if (index < CommittedIndex)
-        {
-            Fail("a stale lease read", $"n{node.Id} reads by lease at entry {index}, before {DescribeCommitted(CommittedIndex)}");
-        }
-
-        if (node.Core!.Term < _newestLeaderTerm)
-        {
-            Fail(
-                "a lease outlives the election of another leader",
-                $"n{node.Id} reads by lease, although n{_leaders[_newestLeaderTerm]} is the leader of term {_newestLeaderTerm}");
-        }
+        CheckReads(node, ready);
     }
 
     /// <summary>The committed membership at an index, or null if there is none.</summary>
@@ -227,6 +197,31 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
     /// <summary>Called when a node has no more work.</summary>
     public void OnIdle(CoreNode node) =>
         Require(node.Core!.Role == ConsensusRole.Leader || node.PendingReads.Count == 0, node, "a read was forgotten at a step-down");
+
+    private void CheckVoteIsKept(CoreNode node, Ready ready)
+    {
+        if (ready.Hard is { } hard && hard.Term == node.DurableHard.Term && node.DurableHard.Vote is { } vote && hard.Vote != vote)
+        {
+            Fail(
+                "a vote is withdrawn", $"n{node.Id} writes {RaftText.Of(hard)}, after it has voted for n{vote}",
+                "a node keeps its vote until its term ends.");
+        }
+    }
+
+    private void CheckMatches(CoreNode node)
+    {
+        foreach (CoreNode follower in node.Core!.Role == ConsensusRole.Leader ? nodes : [])
+        {
+            ulong acknowledged = node.Evidence.AcknowledgedBy(follower.Id);
+            if (node.Core.MatchOf(follower.Id) is { } match && match > acknowledged)
+            {
+                Fail(
+                    "a leader counts entries that a follower has not acknowledged",
+                    $"n{node.Id} counts n{follower.Id} up to entry {match}, but has its acknowledgement only up to entry {acknowledged}",
+                    "only an acknowledgement of the present term shows that a follower holds the leader's entries.");
+            }
+        }
+    }
 
     private void CheckCommitIndex(CoreNode node, ConsensusCore core)
     {

@@ -224,6 +224,9 @@ public sealed partial class ConsensusCore
             case MessageKind.PreVoteRequest:
                 OnPreVoteRequest(message);
                 break;
+            case MessageKind.VoteRequest when WouldBreakLease(message):
+                SendVote(MessageKind.VoteResponse, message.From, Term, granted: false);
+                break;
             case MessageKind.VoteRequest:
                 OnVoteRequest(message);
                 break;

@@ -24,7 +24,7 @@ public sealed class ClosureSearchTests
         var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 2) { HasRead = true, HasSnapshots = true }, int.MaxValue);
         Assert.True(Run(search).IsComplete);
         CoreNode[] states = [.. search.StatesByHistory.SelectMany(static nodes => nodes.SelectMany(static node => node)).Distinct()];
-        Assert.Contains(states, static node => node.PendingReads.ContainsValue(2));
+        Assert.Contains(states, static node => node.PendingReads.Any(static read => read.Required == 2));
         Assert.Contains(states, static node => node.Snapshot.Index == 2 && node.Core!.Role == ConsensusRole.Follower);
     }
 

@@ -50,7 +50,7 @@ public sealed class ConsensusProtocolTests
             }
             catch (ProtocolViolationException violation)
             {
-                Assert.Matches("^a stale lease read|^a lease outlives the election of another leader", violation.Message);
+                Assert.Matches("^a stale lease read|^a lease outlives", violation.Message);
                 stale++;
             }
 

@@ -10,16 +10,7 @@ internal sealed partial class ConsensusScenario
     /// <summary>Changes the disk of a node before each `restart`.</summary>
     public Action<CoreNode>? DamageDisk { get; init; }
 
-    private void Read(CoreNode node, ulong context)
-    {
-        bool isRequested = node.Core!.TryRequestRead(context);
-        if (isRequested && _checker is not null)
-        {
-            node.PendingReads.Add(context, _checker.CommittedIndex);
-        }
-
-        Print($"requested: {isRequested}");
-    }
+    private void Read(CoreNode node, ulong context) => Print($"requested: {node.RequestRead(context, _checker?.CommittedIndex ?? 0)}");
 
     private bool WorkChecked(CoreNode node, ProtocolChecker checker)
     {

@@ -54,6 +54,7 @@ internal sealed partial class ConsensusScenario
             "remove" => MembershipChange.Remove(id),
             _ => throw new InvalidOperationException($"no such change: {words[2]}"),
         };
+        change = change with { IsForced = words.Contains("force") };
         MembershipDecision decision = Node(words[1]).Core!.TryChangeMembership(change, out LogPosition at);
         Print($"{words[2]} {id}: {decision}{(decision == MembershipDecision.Begun ? $" {Show(at)}" : string.Empty)}");
     }

@@ -21,7 +21,7 @@
 // drop [KIND]: Discards the messages in transit.
 // hold I, release: Holds back the messages in transit from I, and releases them.
 // cut I [J], heal: Cuts and restores links. Messages sent over a cut link are lost.
-// propose I TEXT, read I CONTEXT, lease-read I, transfer I J, change I add|promote|remove J [priority=P]: Submits a request to I.
+// propose I TEXT, read I CONTEXT, lease-read I, transfer I J, change I add|promote|remove J [priority=P] [force]: Submits a request to I.
 // crash I, restart I, compact I INDEX: Crashes I, restarts it, or compacts its log.
 // status, logs, members, identities: Prints each member's role, log, membership, or known data folders and cluster UID.
 // quiet COMMAND: Runs the command without printing its output.

@@ -208,8 +208,8 @@ internal sealed class RoundCluster
     {
         string verb = change.Kind == MembershipChangeKind.AddLearner ? "add"
             : change.Kind == MembershipChangeKind.Promote ? "promote" : "remove";
-        Script?.Add($"change {leader.Id} {verb} {change.Member.Id}");
-        if (leader.Core!.TryChangeMembership(change, out LogPosition position) != MembershipDecision.Begun)
+        Script?.Add($"change {leader.Id} {verb} {change.Member.Id} force");
+        if (leader.Core!.TryChangeMembership(change with { IsForced = true }, out LogPosition position) != MembershipDecision.Begun)
         {
             return false;
         }

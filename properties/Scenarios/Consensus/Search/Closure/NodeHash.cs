@@ -39,7 +39,7 @@ internal static class NodeHash
     public static ulong Of(CoreNode node)
     {
         ulong hash = Append(Append(Compiled<ConsensusCore>.Hash(node.Core!), NodeDriver.HasLiveLeader(node.Core!) ? 1UL : 0), View(node));
-        foreach (ulong required in node.PendingReads.Count == 0 ? [] : node.PendingReads.Select(static read => read.Value))
+        foreach (ulong required in node.PendingReads.Count == 0 ? [] : node.PendingReads.Select(static read => read.Required))
         {
             hash = Append(hash, required);
         }
