@@ -27,6 +27,23 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
+    public void Large_appends_fill_the_window_sooner()
+    {
+        ConsensusCore core = Leader(3, out _);
+        int sent = 0;
+        for (int i = 0; i < 4; i++)
+        {
+            Assert.True(core.TryPropose(LogEntryKind.Command, new byte[256 * 1024], out LogPosition position));
+            sent += Run(core).Messages.Count(m => m.To == Two && m.Entries.Count > 0);
+            core.Step(From(Three, MessageKind.AppendResponse, core.Term) with { Previous = position });
+        }
+
+        Assert.Equal(2, sent);
+        core.Step(From(Two, MessageKind.AppendResponse, core.Term) with { Previous = new LogPosition(2, 0) });
+        Assert.Single(Run(core).Messages, m => m.To == Two && m.Entries.Count > 0);
+    }
+
+    [Fact]
     public void An_append_respects_its_limits_but_always_carries_an_entry()
     {
         ConsensusCore core = Leader(3, out CountingProbes _);
