@@ -16,7 +16,7 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
 
     public bool IsVerbose => reporting.IsVerbose;
 
-    /// <summary>The exit code and the summary are those of the first campaign, unless only a later one has a violation.</summary>
+    /// <summary>The exit code and the summary are those of the first campaign with a violation, or else of the last one.</summary>
     public int ExitCode => _decisive!.ExitCode;
 
     /// <param name="scenario">The scenario.</param>
@@ -34,7 +34,7 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
         Finding[] known =
             [.. report.Accepted.Select(group => FindingOf(group.First)), .. report.Races.Select(static seen => Finding.Of(seen.Race))];
         report = report with { Races = [.. report.Races.Where(seen => !IsAccepted(Finding.Of(seen.Race)))] };
-        if (_decisive is null || (_decisive.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted)))
+        if (_decisive is not { Violations.Count: > 0 })
         {
             _decisive = report;
             files.Publish(RunSummary.Option, RunSummary.Of(report, options).ToJson);
@@ -72,7 +72,10 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
             : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
         IEnumerable<string> schedules = report.Schedules?.Sentences() ?? [];
         string[] gaps = [.. RunGaps.Sentences(report.Counters).Except(_results.Gaps)];
-        ResultRow[] rows = [.. _results.Rows, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
+
+        // An earlier campaign that was too short for a conclusion no longer decides the result.
+        IEnumerable<ResultRow> earlier = _results.Rows.Select(row => ReferenceEquals(report, _decisive) ? row with { Failures = [] } : row);
+        ResultRow[] rows = [.. earlier, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
         return new SearchResults(rows, _results.Elapsed + report.WallTime)
         {
             Gaps = [.. _results.Gaps, .. gaps],

@@ -15,8 +15,8 @@ internal static class RunCommand
     public const string Name = ChildTool.Run;
 
     private const string Description =
-        "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario and --seeds, `cluster` gets nine tenths "
-        + "of the time, and `consensus` the rest.";
+        "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario and --seeds, `consensus` gets the first "
+        + "tenth of the time, and `cluster` the rest.";
 
     public static Example[] Examples { get; } =
     [
@@ -38,17 +38,22 @@ internal static class RunCommand
             IScenario scenario = what.Of(parsed).Wanted;
             var varied = Variant.Parse(parsed.GetRequiredValue(variant));
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
-            IScenario? second = what.IsDefault(parsed) && options.Seeds is null
-                ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Second) : null;
+            IScenario? cheapest = what.IsDefault(parsed) && options.Seeds is null
+                ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Cheapest) : null;
             CampaignSession session = campaign.Open(parsed, files, terminal);
-            CampaignReport first =
-                Run(scenario, varied, second is null ? options : Share(options, DefaultMix.MainShare), session, terminal);
-            if (second is not null && !terminal.Interrupted.IsCancellationRequested && (first.Violations is [] || options.KeepGoing))
+            if (cheapest is not null)
             {
+                CampaignReport first = Run(cheapest, Variant.Plain, Share(options, DefaultMix.CheapestShare), session, terminal);
+                if (first.Interrupted || (first.Violations is not [] && !options.KeepGoing))
+                {
+                    return session.ExitCode;
+                }
+
                 terminal.Out.WriteLine();
-                Run(second, Variant.Plain, Share(options, DefaultMix.SecondShare), session, terminal);
+                options = Share(options, DefaultMix.MainShare);
             }
 
+            Run(scenario, varied, options, session, terminal);
             return session.ExitCode;
         });
         return command;

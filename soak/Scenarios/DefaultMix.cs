@@ -6,13 +6,13 @@ internal static class DefaultMix
     public const string Main = "cluster";
 
     /// <summary>The consensus cores alone complete fifty times as many runs, and reach rare orders of elections and changes.</summary>
-    public const string Second = "consensus";
+    public const string Cheapest = "consensus";
 
-    public const double SecondShare = 0.1;
-    public const double MainShare = 1 - SecondShare;
+    public const double CheapestShare = 0.1;
+    public const double MainShare = 1 - CheapestShare;
 
     /// <summary>Divides the time among scenarios equally, except that the main one alone stands for the mix.</summary>
     public static (string Scenario, double Share)[] SharesOf(IReadOnlyList<string> scenarios) => scenarios is [Main]
-        ? [(Main, MainShare), (Second, SecondShare)]
+        ? [(Cheapest, CheapestShare), (Main, MainShare)]
         : [.. scenarios.Select(scenario => (scenario, 1.0 / scenarios.Count))];
 }

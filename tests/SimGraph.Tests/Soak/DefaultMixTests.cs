@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Results;
@@ -10,12 +11,12 @@ public sealed class DefaultMixTests
 {
     [Theory]
     [InlineData("", "", 0, "cluster", true)]
-    [InlineData("consensus", "", 2, "consensus", true)]
-    [InlineData("cluster", "", 2, "cluster", false)]
-    [InlineData("cluster", "--keep-going", 2, "cluster", true)]
+    [InlineData("consensus", "", 2, "consensus", false)]
+    [InlineData("cluster", "", 2, "cluster", true)]
+    [InlineData("consensus", "--keep-going", 2, "consensus", true)]
     [InlineData("consensus", "--scenario cluster", 0, "cluster", false)]
     [InlineData("consensus", "--seeds 2", 0, "cluster", false)]
-    public void Without_a_scenario_the_consensus_cores_follow_the_cluster(
+    public void Without_a_scenario_the_consensus_cores_run_before_the_cluster(
         string failing, string options, int exitCode, string summarized, bool runsBoth)
     {
         using var folder = new TemporaryFolder();
@@ -31,7 +32,7 @@ public sealed class DefaultMixTests
 
         Assert.Equal((exitCode, string.Empty), (run.ExitCode, run.Error));
         Assert.Equal((summarized, exitCode), (RunSummary.TryRead(summary)?.Scenario, RunSummary.TryRead(summary)?.ExitCode));
-        Assert.Equal(runsBoth, run.Out.Contains("consensus, profile swarm", StringComparison.Ordinal));
+        Assert.Equal(runsBoth, Regex.IsMatch(run.Out, "consensus, profile swarm.*cluster, profile swarm", RegexOptions.Singleline));
 
         IScenario Scenario(string name) => new ExplorationScenario(name, (world, _) =>
         {

@@ -111,7 +111,7 @@ public sealed class ResultFileTests : IDisposable
 
         Assert.Equal(0, run.ExitCode);
         Assert.All(Formats.Append("summary"), format => Assert.DoesNotContain("did not finish", Read(format), StringComparison.Ordinal));
-        Assert.Equal(["cluster", "consensus"], seen.Keys);
+        Assert.Equal(["consensus", "cluster"], seen.Keys);
         Assert.All(seen.Values, static texts => AssertAllSay("was killed", format => texts[format]));
         Assert.All(seen.Values, static texts => Assert.Equal(7, (int)JsonNode.Parse(texts["summary"])!["exitCode"]!));
     }
