@@ -2,6 +2,8 @@ using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Causes;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
@@ -11,10 +13,8 @@ namespace SimGraph.Properties.Consensus;
 /// <summary>
 /// Runs consensus cores without disks, sockets or tasks, which allows many more elections and membership changes per second.
 /// </summary>
-public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProtocolSource
+public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProtocolSource, IScriptedScenario
 {
-    internal const int HealingRoundsMax = 300;
-
     public override string Name => "consensus";
 
     public override string Description => "consensus cores alone, with membership changes, learners, leases, transfers and drifting clocks";
@@ -36,16 +36,18 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     public override ScenarioOutcome Run(ScenarioRequest request, ConsensusPlan plan)
     {
         ArgumentNullException.ThrowIfNull(request);
-        if (request.TraceListener is not { } listener)
-        {
-            return base.Run(request, plan);
-        }
-
-        var trace = new CoreTrace(listener);
-        return Run(
-            request.ToWorldOptions() with { TraceListener = trace.Forward }, plan,
-            (world, harness) => PlayAsync(world, harness, plan, trace));
+        ArgumentNullException.ThrowIfNull(plan);
+        CoreTrace? trace = request.TraceListener is { } listener ? new CoreTrace(listener) : null;
+        List<CoreStep>? played = plan.RecordsSteps ? [] : null;
+        WorldOptions options = request.ToWorldOptions() with { TraceListener = trace is null ? null : trace.Forward };
+        return Run(options, plan, (world, harness) => PlayAsync(world, harness, plan, trace, played)) with { Details = played };
     }
+
+    ShrinkReport? IShrinkingScenario.Shrink(ShrinkLoop loop, CancellationToken cancellation) => loop.Run(new ScriptPasses(), cancellation);
+
+    bool IScriptedScenario.HasScript(object plan) => ((ConsensusPlan)plan).Listed is not null;
+
+    IEnumerable<PlanElement> IScriptedScenario.ElementsOf(object plan) => ScriptElements.Of((ConsensusPlan)plan);
 
     protected override ConsensusPlan Draw(PlanChoices choices, string profile) => new(
         choices.Draw("schedule", int.MaxValue),
@@ -59,37 +61,72 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         ShortAppendPercent = choices.Draw("short-appends", 5) == 1 ? 20 : 0,
     };
 
-    protected override WorldOptions Configure(WorldOptions options, ConsensusPlan plan) => options with { ChancePoints = true };
+    // A script must leave nothing to chance. The step Shorten has the effect of the core's only chance point.
+    protected override WorldOptions Configure(WorldOptions options, ConsensusPlan plan) => options with { ChancePoints = false };
 
-    protected override Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan) => PlayAsync(world, harness, plan, trace: null);
+    protected override Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan) =>
+        PlayAsync(world, harness, plan, trace: null, played: null);
 
-    private static Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan, CoreTrace? trace)
+    private static async Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan, CoreTrace? trace, List<CoreStep>? played)
     {
-        CoreClocks? clocks = plan.HasLeases ? new CoreClocks(plan.DriftPercent / 100.0, Spread: plan.DriftPercent / 100.0) : null;
-        var cluster = new CoreCluster(plan.Schedule, Math.Max(1, plan.Founders), harness.Probes, clocks, trace, plan.LosesDisks)
-        {
-            ReactionPercent = plan.ReactionPercent,
-            ShortAppendPercent = plan.ShortAppendPercent,
-        };
+        var cluster = new CoreCluster(plan, harness.Probes, plan.Clocks, trace) { Played = played };
         try
         {
-            // The cores have their own network, whose losses the world does not see.
-            world.CountFault("consensus.unreliable-network");
-            cluster.RunWithFaults(plan.Steps);
-            world.Trace.Emit(TraceKind.Phase, machine: null, (long)cluster.Checker.CommittedIndex, cluster.Checker.ReadsConfirmed, "heal");
-            cluster.RunUntilHealed(HealingRoundsMax);
+            foreach (CoreStep step in plan.Listed ?? new CoreSchedule(plan, cluster).Steps())
+            {
+                if (!world.Scheduler.TryBeginStep())
+                {
+                    await Task.Yield();
+                }
+
+                trace?.Step = world.Scheduler.Steps;
+                if (step.IsRecovery)
+                {
+                    world.Trace.Emit(
+                        TraceKind.Phase, machine: null, (long)cluster.Checker.CommittedIndex, cluster.Checker.ReadsConfirmed, "heal");
+                }
+
+                bool isOmitted = world.Options.Variation?.OmitsFaultsIn(world.Scheduler.Steps) is true
+                    && CoreStepText.FaultOf(step.Kind) is not null;
+                cluster.Play(isOmitted ? ScriptElements.Omitted(step) : step);
+            }
         }
         catch (ProtocolViolationException broken)
         {
+            trace?.ShowLastInput();
             world.Fail(broken.Violation);
+        }
+        catch (InvariantViolationException)
+        {
+            trace?.ShowLastInput();
+            throw;
+        }
+        finally
+        {
+            Count(world, cluster);
+        }
+    }
+
+    private static void Count(World world, CoreCluster cluster)
+    {
+        foreach (CoreStepKind kind in Enum.GetValues<CoreStepKind>())
+        {
+            if (CoreStepText.FaultOf(kind) is { } fault && cluster.CountOf(kind) > 0)
+            {
+                world.CountFaults(fault, cluster.CountOf(kind));
+            }
+        }
+
+        if (cluster.HasDelayed)
+        {
+            world.CountFault(ScriptElements.Delays);
         }
 
         world.Count("cluster.commits", (long)cluster.Checker.CommittedIndex);
         world.Count("consensus.membership-changes", cluster.Checker.MembershipChanges);
-        world.Count("consensus.disks-lost", cluster.DisksLost);
+        world.Count("consensus.disks-lost", cluster.CountOf(CoreStepKind.LoseDisk));
         world.Count("consensus.reads", cluster.Checker.ReadsConfirmed);
         world.Count("consensus.reads-failed", cluster.Checker.ReadsFailed);
         world.Count("consensus.reads-by-lease", cluster.Checker.LeaseReads);
-        return Task.CompletedTask;
     }
 }

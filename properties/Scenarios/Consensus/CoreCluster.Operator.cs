@@ -9,66 +9,89 @@ namespace SimGraph.Properties.Consensus;
 internal sealed partial class CoreCluster
 {
     private ulong _folders;
-    private CoreNode? _replacement;
+    private ulong _lastIndexAtLoss;
 
-    public int DisksLost { get; private set; }
+    /// <summary>A member whose recorded data folder is lost.</summary>
+    public CoreNode? WithoutDisk(Membership membership) =>
+        Array.Find(Nodes, node => membership.Find(node.Id) is { } member && !node.Is(member));
 
     private static bool RecordsVoters(Membership membership) => membership.Voters.All(static voter => voter.Incarnation != 0);
 
     private static bool KnowsFolders(CoreNode node) =>
         node.AppliedMembership is { } applied ? RecordsVoters(applied) : node.Recoverable().Membership.Voters.IsEmpty;
 
-    private void ChangeMembership(CoreNode leader, int target)
+    private bool Transfer(CoreNode leader, NodeId target)
     {
-        Membership now = leader.Core!.Membership;
-        if (leader.Folder != 0 && !RecordsVoters(now))
+        bool hasBegun = leader.Core!.TryTransferLeadership(target) == TransferDecision.Begun;
+        if (hasBegun)
         {
-            return;
+            _trace?.Tell(leader.Id, $"begins to transfer its leadership to n{target}", HeadlineRank.Major, TraceKind.Client);
         }
 
-        // A member without its disk is removed before any other change, which could leave too few live voters.
-        CoreNode? lost = WithoutDisk(now);
-        NodeId id = lost?.Id ?? (_replacement is { } absent && !now.Contains(absent.Id) ? absent.Id : _nodes[target].Id);
-        MembershipChange change = !now.Contains(id) ? MembershipChange.Add(new Member(id, $"n{id}", (byte)_random.Next(2)))
-            : lost is not null || now.IsVoter(id) || _random.Next(8) == 0 ? MembershipChange.Remove(id) : MembershipChange.Promote(id);
-        _trace?.Add(TraceKind.Client, leader.Id, $"is asked to change the membership: {change}");
-        if (leader.Core.TryChangeMembership(change, out _) == MembershipDecision.Begun)
-        {
-            _exposed = leader;
-        }
-
-        _checker.OnStep(leader);
+        Checker.OnStep(leader);
+        return hasBegun;
     }
 
-    private CoreNode? WithoutDisk(Membership membership) =>
-        Array.Find(_nodes, node => membership.Find(node.Id) is { } member && !node.Is(member));
+    private bool HandOver(CoreNode leader)
+    {
+        bool hasBegun = leader.Core!.TryBeginHandover();
+        if (hasBegun)
+        {
+            _trace?.Tell(leader.Id, "begins to hand over its leadership", HeadlineRank.Major, TraceKind.Client);
+        }
+
+        return hasBegun;
+    }
+
+    private bool ChangeMembership(CoreNode leader, CoreStep step)
+    {
+        NodeId id = Nodes[step.Peers.First].Id;
+        MembershipChange change = step.Kind switch
+        {
+            CoreStepKind.Add => MembershipChange.Add(new Member(id, $"n{id}", (byte)step.Number)),
+            CoreStepKind.Promote => MembershipChange.Promote(id),
+            _ => MembershipChange.Remove(id),
+        };
+
+        // While a disk is lost, a forced mistake would end the cluster. Like a real node, the leader asks for an entry that is newer.
+        CoreNode? lost = WithoutDisk(leader.Core!.Membership);
+        change = change with { IsForced = step.Number > 0 && (lost is null || (lost.Id == id && step.Kind == CoreStepKind.Remove)) };
+        MembershipDecision decision = lost is null ? MembershipDecision.Begun : leader.Core.PreviewChange(change, _lastIndexAtLoss + 1);
+        decision = decision == MembershipDecision.Begun ? leader.Core.TryChangeMembership(change, out _) : decision;
+        _probes.Sometimes(lost is not null && decision == MembershipDecision.WouldLoseQuorum, "consensus.mistaken-change-refused");
+        _trace?.Add(TraceKind.Client, leader.Id, $"is asked to change the membership: {change.Kind} n{id}: {decision}");
+        Checker.OnStep(leader);
+        return decision == MembershipDecision.Begun;
+    }
 
     /// <summary>
     /// The other voters must be a quorum of the only membership that can still decide. Every node must know the data folders of the voters,
     /// or it mistakes a node with an empty disk for a founder. A sole founder with an empty disk would form a new cluster at once.
     /// </summary>
     private bool MayLoseDisk(CoreNode victim) =>
-        _checker.IsNewestTermCommitted
-        && _checker.NewestLeader?.Core is { Role: ConsensusRole.Leader } leader && leader.MembershipIndex <= leader.CommitIndex
+        Checker.IsNewestTermCommitted
+        && Checker.NewestLeader?.Core is { Role: ConsensusRole.Leader } leader && leader.MembershipIndex <= leader.CommitIndex
         && leader.Membership.Find(victim.Id) is { Incarnation: not 0 } && WithoutDisk(leader.Membership) is null
         && (leader.Membership.Voters.Length >= 3 || !leader.Membership.IsVoter(victim.Id))
         && _options[0].Members.Voters.Length > 1
-        && Array.TrueForAll(_nodes, KnowsFolders);
+        && Array.TrueForAll(Nodes, KnowsFolders);
 
-    private void LoseDisk(int target)
+    private bool LoseDisk(CoreStep step)
     {
-        CoreNode former = _nodes[target];
-        if (former.Core is not null)
+        int slot = step.Nodes.First;
+        CoreNode former = Nodes[slot];
+        if (!MayLoseDisk(former))
         {
-            Crash(former);
+            return false;
         }
 
-        _trace?.Add(TraceKind.Note, former.Id, "loses its disk");
-        _network.RepeatLater(former);
-        _replacement = _nodes[target] = new CoreNode(former.Id) { Predecessor = former, Clock = former.Clock };
-        UseNewFolder(target);
-        Start(target);
-        DisksLost++;
+        _ = former.Core is not null && Crash(former, step.Number);
+        _lastIndexAtLoss = Nodes.Max(static node => node.Core?.Last.Index ?? node.DurableLastIndex);
+        _trace?.Fault(step);
+        Network.HoldCopies(former.Id);
+        Nodes[slot] = new CoreNode(former.Id) { Predecessor = former, Clock = former.Clock };
+        UseNewFolder(slot);
+        return Start(slot);
     }
 
     private void UseNewFolder(int target)

@@ -1,185 +1,162 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
+using Packet = (SimGraph.Cluster.Consensus.ConsensusMessage Message, ulong SenderFolder);
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>
-/// Messages in flight between consensus cores. They can be delayed, lost, duplicated, reordered, or blocked by a cut link.
-/// </summary>
-internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, CoreTrace? trace)
+/// <summary>The links between consensus cores, and the messages in flight.</summary>
+internal sealed class CoreNetwork(CoreNode[] nodes, ProtocolChecker checker, CoreTrace? trace)
 {
-    private const int InTransitMax = 400;
+    private const int BlockedMax = 400;
+    private const int HeldMax = 32;
 
-    private readonly List<Packet> _transit = [];
-    private readonly List<Packet> _held = [];
-    private readonly List<Packet> _stragglers = [];
-    private readonly bool[,] _cut = new bool[nodes.Length, nodes.Length];
+    private readonly List<Packet> _blocked = [];
 
-    /// <summary>See <see cref="ConsensusPlan.ShortAppendPercent"/>.</summary>
-    public int ShortAppendPercent { get; set; }
+    // The receivers that each sender cannot reach.
+    private readonly NodeSet[] _cut = new NodeSet[nodes.Length];
 
-    /// <summary>Sends up to this many of the messages in the node's Ready.</summary>
-    public void Send(CoreNode node, int messagesMax)
+    /// <summary>Whether a cut link keeps its messages until it is healed, as TCP does, instead of losing them.</summary>
+    public bool CutLinksBlock { get; init; }
+
+    public PacketList InFlight { get; } = new();
+
+    public PacketList Held { get; } = new();
+
+    public bool Connects(int one, int other) => !_cut[one].Has(other) && !_cut[other].Has(one);
+
+    /// <summary>Sends the promises, or the other messages, among the first messages of the node's Ready.</summary>
+    public void Send(CoreNode node, bool promises, int messagesMax = int.MaxValue)
     {
         Ready ready = node.Taken!;
         for (int i = 0; i < ready.Messages.Count && i < messagesMax; i++)
         {
             ConsensusMessage message = ready.Messages[i];
+            if (message.IsPromise != promises)
+            {
+                continue;
+            }
+
             if (message.Kind == MessageKind.InstallSnapshot)
             {
                 message = node.WithSnapshot(message);
             }
-            else if (ShortAppendPercent > 0 && message.Entries.Count > 0 && random.Next(100) < ShortAppendPercent)
-            {
-                message = Shorten(message);
-            }
 
             trace?.Send(message);
             checker.OnSend(node, message);
-            _transit.Add(new Packet(message, node.Folder));
-        }
-
-        while (_transit.Count > InTransitMax)
-        {
-            Lose(random.Next(_transit.Count));
+            InFlight.Add((message, node.Folder));
         }
     }
 
-    /// <summary>Delivers one message, if its link works and the faults allow it.</summary>
-    public void DeliverOne()
+    /// <summary>Plays a step that names a message. Returns false if there is no such message.</summary>
+    public bool Play(CoreStep step)
     {
-        if (_stragglers.Count > 0 && random.Next(32) == 0)
-        {
-            Deliver(_stragglers[random.Next(_stragglers.Count)]);
-        }
-
-        if (_transit.Count == 0)
-        {
-            return;
-        }
-
-        int index = random.NextDouble() < faults.Reorder ? random.Next(_transit.Count) : 0;
-        Packet packet = _transit[index];
-        bool isCut = _cut[packet.Message.From.Value - 1, packet.Message.To.Value - 1];
-        if (isCut && faults.CutLinksHold && _held.Count < InTransitMax)
-        {
-            _held.Add(packet);
-            _transit.RemoveAt(index);
-            return;
-        }
-
-        if (random.NextDouble() < faults.Loss || isCut)
-        {
-            Lose(index);
-            return;
-        }
-
-        if (random.NextDouble() >= faults.Repeat)
-        {
-            _transit.RemoveAt(index);
-        }
-
-        Deliver(packet);
-    }
-
-    /// <summary>Delivers the oldest message regardless of faults. Returns false if there is none.</summary>
-    public bool DeliverNext()
-    {
-        if (_transit.Count == 0)
+        PacketList list = step.Kind == CoreStepKind.Release ? Held : InFlight;
+        int index = list.IndexOf(step);
+        if (index < 0)
         {
             return false;
         }
 
-        Packet packet = _transit[0];
-        _transit.RemoveAt(0);
-        Deliver(packet);
+        Packet packet = list[index];
+        switch (step.Kind)
+        {
+            case CoreStepKind.Deliver:
+                list.Remove(index);
+                Transmit(packet);
+                return true;
+            case CoreStepKind.Duplicate:
+                trace?.Fault(step, HeadlineRank.Notable);
+                Transmit(packet);
+                return true;
+            case CoreStepKind.Release:
+                Deliver(packet, isLate: true);
+                return true;
+            case CoreStepKind.Lose or CoreStepKind.Hold:
+                trace?.Fault(step, HeadlineRank.Notable);
+                list.Remove(index);
+                ReportSnapshot(packet.Message, delivered: false);
+                if (step.Kind == CoreStepKind.Hold)
+                {
+                    Hold(packet);
+                }
+
+                return true;
+            case CoreStepKind.Shorten when packet.Message.Entries.Count > 0:
+                trace?.Fault(step, HeadlineRank.Notable);
+                list[index] = (WithoutLastEntry(packet.Message), packet.SenderFolder);
+                trace?.Send(list[index].Message);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    /// <summary>Lets all messages in flight arrive in order, unless their link is cut.</summary>
+    public void TransmitAll()
+    {
+        for (int i = 0; i < InFlight.Count; i++)
+        {
+            Transmit(InFlight[i]);
+        }
+
+        InFlight.Remove(0, InFlight.Count);
+    }
+
+    /// <summary>Holds back a copy of each message that is in flight from or to a node.</summary>
+    public void HoldCopies(NodeId node)
+    {
+        for (int i = 0; i < InFlight.Count; i++)
+        {
+            if (InFlight[i].Message.From == node || InFlight[i].Message.To == node)
+            {
+                Hold(InFlight[i]);
+            }
+        }
+    }
+
+    /// <summary>Restores every link. Returns false if none was cut.</summary>
+    public bool Heal()
+    {
+        if (Array.TrueForAll(_cut, static receivers => receivers.IsEmpty))
+        {
+            return false;
+        }
+
+        trace?.Add(TraceKind.Partition, node: null, text: null, headline: new Headline("all links work again", HeadlineRank.Notable));
+        Connect(NodeSet.Below(nodes.Length));
         return true;
     }
 
-    /// <summary>Copies of the messages that are in flight from or to a node keep arriving, until the next call or the faults end.</summary>
-    public void RepeatLater(CoreNode node)
+    /// <summary>Restores the links among some nodes, and delivers the messages that those have blocked.</summary>
+    public void Connect(NodeSet group)
     {
-        _stragglers.Clear();
-        _stragglers.AddRange(_transit.Where(packet => packet.Message.From == node.Id || packet.Message.To == node.Id));
+        for (int i = 0; i < _cut.Length; i++)
+        {
+            _cut[i] -= group.Has(i) ? group : default;
+        }
+
+        Packet[] blocked = [.. _blocked];
+        _blocked.Clear();
+        Array.ForEach(blocked, Transmit);
     }
 
-    /// <summary>Loses half of the messages in flight.</summary>
-    public void LoseHalf()
+    public void Cut(NodeSet senders, NodeSet receivers, bool isTwoWay, Headline? headline = null)
     {
-        for (int i = _transit.Count - 1; i >= 0; i--)
+        for (int i = 0; i < _cut.Length; i++)
         {
-            if (random.Next(2) == 0)
+            _cut[i] |= (senders.Has(i) ? receivers : isTwoWay && receivers.Has(i) ? senders : default) - NodeSet.Of(i);
+            foreach (int receiver in trace is not null && senders.Has(i) ? (receivers - NodeSet.Of(i)).Slots : [])
             {
-                Lose(i);
+                trace!.Add(
+                    TraceKind.Fault, nodes[i].Id, $"network.partition.{(isTwoWay ? "two" : "one")}-way to n{receiver + 1}",
+                    (long)(isTwoWay ? NetworkFault.PartitionTwoWay : NetworkFault.PartitionOneWay), headline);
+                headline = null;
             }
         }
     }
 
-    /// <summary>Restores every link and delivers the messages that cut links have held.</summary>
-    public void Heal()
-    {
-        if (trace is not null && _cut.Cast<bool>().Contains(true))
-        {
-            trace.Add(TraceKind.Partition, node: null, text: null);
-        }
-
-        Array.Clear(_cut);
-        _held.ForEach(Deliver);
-        _held.Clear();
-    }
-
-    /// <summary>Cuts all links of one node and heals all others.</summary>
-    public void Isolate(CoreNode node)
-    {
-        Heal();
-        trace?.Add(TraceKind.Fault, node.Id, "network.partition.isolation", (long)NetworkFault.Isolation);
-        for (int i = 0; i < nodes.Length; i++)
-        {
-            _cut[node.Id.Value - 1, i] = true;
-            _cut[i, node.Id.Value - 1] = true;
-        }
-    }
-
-    /// <summary>Redraws the cut links: none, random one-way cuts, a split into two groups, or a minority that includes a leader.</summary>
-    public void Recut(Func<CoreNode> drawLeader)
-    {
-        Heal();
-        int kind = random.Next(4);
-        if (kind == 0)
-        {
-            return;
-        }
-
-        bool[] camp = new bool[nodes.Length];
-        for (int i = 0; i < camp.Length; i++)
-        {
-            camp[i] = kind == 2 && random.Next(2) == 0;
-        }
-
-        camp[drawLeader().Id.Value - 1] = true;
-        if (kind == 3 && nodes.Length > 4)
-        {
-            camp[random.Next(nodes.Length)] = true;
-        }
-
-        for (int i = 0; i < camp.Length; i++)
-        {
-            for (int j = 0; j < camp.Length; j++)
-            {
-                _cut[i, j] = kind == 1 ? random.Next(4) == 0 : camp[i] != camp[j];
-                if (_cut[i, j] && (kind == 1 ? i != j : camp[i]))
-                {
-                    trace?.Add(
-                        TraceKind.Fault, nodes[i].Id, $"network.partition.{(kind == 1 ? "one" : "two")}-way to n{nodes[j].Id}",
-                        (long)(kind == 1 ? NetworkFault.PartitionOneWay : NetworkFault.PartitionTwoWay));
-                }
-            }
-        }
-    }
-
-    /// <summary>Raft lets a leader send any prefix of the entries, so a follower must not rely on how this leader batches them.</summary>
-    private ConsensusMessage Shorten(ConsensusMessage append) => new()
+    private static ConsensusMessage WithoutLastEntry(ConsensusMessage append) => new()
     {
         Kind = append.Kind,
         From = append.From,
@@ -187,42 +164,52 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         Term = append.Term,
         Previous = append.Previous,
         Commit = append.Commit,
-        Entries = [.. append.Entries.Take(random.Next(append.Entries.Count))],
+        Entries = [.. append.Entries.SkipLast(1)],
         Folder = append.Folder,
         Cluster = append.Cluster,
     };
 
-    private void Deliver(Packet packet)
+    private void Hold(Packet packet)
+    {
+        Held.Add(packet);
+        Held.Remove(0, Math.Max(0, Held.Count - HeldMax));
+    }
+
+    private void Transmit(Packet packet)
+    {
+        if (!_cut[packet.Message.From.Value - 1].Has(packet.Message.To.Value - 1))
+        {
+            Deliver(packet, isLate: false);
+        }
+        else if (CutLinksBlock && _blocked.Count < BlockedMax)
+        {
+            _blocked.Add(packet);
+        }
+        else
+        {
+            ReportSnapshot(packet.Message, delivered: false);
+        }
+    }
+
+    private void Deliver(Packet packet, bool isLate)
     {
         ConsensusMessage message = packet.Message;
         CoreNode receiver = nodes[message.To.Value - 1];
-        trace?.Deliver(message);
-        receiver.Receive(message, packet.SenderFolder);
-        if (message.Kind == MessageKind.InstallSnapshot)
-        {
-            nodes[message.From.Value - 1].Core?.ReportSnapshot(message.To, receiver.Core is not null);
-        }
-
+        ReportSnapshot(message, delivered: receiver.Core is not null);
         if (receiver.Core is not null)
         {
+            trace?.Deliver(message, isLate);
+            receiver.Receive(message, packet.SenderFolder);
             checker.OnStep(receiver);
+            trace?.EndDelivery();
         }
     }
 
-    private void Lose(int index)
+    private void ReportSnapshot(ConsensusMessage message, bool delivered)
     {
-        ConsensusMessage message = _transit[index].Message;
-        _transit.RemoveAt(index);
-        ConsensusCore? sender = nodes[message.From.Value - 1].Core;
         if (message.Kind == MessageKind.InstallSnapshot)
         {
-            sender?.ReportSnapshot(message.To, delivered: false);
-        }
-        else if (random.Next(4) == 0)
-        {
-            sender?.ReportUnreachable(message.To);
+            nodes[message.From.Value - 1].Core?.ReportSnapshot(message.To, delivered);
         }
     }
-
-    private readonly record struct Packet(ConsensusMessage Message, ulong SenderFolder);
 }

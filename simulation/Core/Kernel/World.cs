@@ -151,9 +151,11 @@ public sealed partial class World
         partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
 
     /// <summary>Counts an injected fault.</summary>
-    public void CountFault(string kind)
+    public void CountFault(string kind) => CountFaults(kind, 1);
+
+    internal void CountFaults(string kind, long count)
     {
-        Count(_faults, kind, 1);
+        Count(_faults, kind, count);
         Trace.Observer?.OnFault(kind);
     }
 

@@ -23,6 +23,9 @@ public sealed record TraceRecord(
     /// <summary>The stack frames of the tested code, one on each line, if they were captured.</summary>
     internal string? Stack { get; init; }
 
+    /// <summary>Null unless the scenario writes its own story.</summary>
+    internal Headline? Headline { get; init; }
+
     /// <summary>Removes what is only for display. It may differ between equal runs: ciphertext does, and so do inlined frames.</summary>
-    internal TraceRecord WithoutDetails() => this with { Text = null, Payload = null, Stack = null };
+    internal TraceRecord WithoutDetails() => this with { Text = null, Payload = null, Stack = null, Headline = null };
 }

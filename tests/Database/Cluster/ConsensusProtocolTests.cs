@@ -31,9 +31,7 @@ public sealed class ConsensusProtocolTests
     public void No_lease_read_is_stale_while_clock_drift_is_within_the_bound(int seed, byte drift)
     {
         double bound = drift / 255.0;
-        CoreCluster cluster = ClusterOf(seed & int.MaxValue, new CoreClocks(bound, Spread: bound));
-        cluster.RunWithFaults(StepsPerSchedule);
-        cluster.RunUntilHealed(ConsensusCoresScenario.HealingRoundsMax);
+        Play(seed & int.MaxValue, ClusterOf(seed & int.MaxValue, new CoreClocks(bound, Spread: bound)));
     }
 
     [Fact, Slow]
@@ -46,7 +44,7 @@ public sealed class ConsensusProtocolTests
             CoreCluster cluster = ClusterOf(seed, new CoreClocks(Bound: 0.1, Spread: 4));
             try
             {
-                cluster.RunWithFaults(StepsPerSchedule);
+                Play(seed, cluster);
             }
             catch (ProtocolViolationException violation)
             {
@@ -62,22 +60,15 @@ public sealed class ConsensusProtocolTests
         Assert.True(stale > 0, "no stale read was found, so the check may be unable to find one");
     }
 
-    [Fact]
-    public void A_schedule_is_a_pure_function_of_its_seed()
-    {
-        string first = Run();
-        Assert.Equal(first, Run());
+    private static ConsensusPlan PlanOf(int seed) => new(seed, Founders: 1 + (seed % 7), StepsPerSchedule, HasLeases: true, DriftPercent: 0);
 
-        static string Run()
+    private static CoreCluster ClusterOf(int seed, CoreClocks clocks) => new(PlanOf(seed), new CountingProbes(static () => false), clocks);
+
+    private static void Play(int seed, CoreCluster cluster)
+    {
+        foreach (CoreStep step in new CoreSchedule(PlanOf(seed), cluster).Steps())
         {
-            List<string> lines = [];
-            var trace = new CoreTrace(record => lines.Add($"{record.Kind} {record.Machine} {record.Text} {record.Payload}"));
-            new CoreCluster(32, founders: 5, new CountingProbes(static () => false), clocks: null, trace).RunWithFaults(4000);
-            Assert.NotEmpty(lines);
-            return string.Join('\n', lines);
+            cluster.Play(step);
         }
     }
-
-    private static CoreCluster ClusterOf(int seed, CoreClocks clocks) =>
-        new(seed, founders: 1 + (seed % 7), new CountingProbes(static () => false), clocks);
 }

@@ -29,4 +29,13 @@ public sealed record CauseReport(
 
     /// <summary>Whether a run without any fault has failed in the same way.</summary>
     internal bool FailsWithoutFaults { get; init; }
+
+    /// <summary>The kinds of faults that no variant could remove, so that nothing is known about their role.</summary>
+    internal IReadOnlyList<string> Unvaried { get; init; } = [];
+
+    /// <summary>Whether the plan lists every step of the run.</summary>
+    internal bool IsOfScript { get; init; }
+
+    /// <summary>Whether the report is about a shrunk run instead of the given one.</summary>
+    internal bool WasShrunk { get; init; }
 }

@@ -17,13 +17,15 @@ public sealed class CauseSearch
     private const int StepsFactor = 4;
     private const long StepsLeast = 50_000;
     private const int HalvingRunsMax = 48;
+    private const double ShrinkingShare = 0.75;
 
     private readonly IPlannedScenario _scenario;
-    private readonly FailingCase _case;
     private readonly CauseOptions _options;
     private readonly Stopwatch _clock = new();
     private readonly List<CauseNeed> _needs = [];
     private readonly SortedList<long, CauseTrial> _trials = [];
+    private FailingCase _case;
+    private UnvariedFaults _unvaried = null!;
     private SameFailure? _same;
     private CancellationToken _cancellation;
     private long _stepsMax;
@@ -64,6 +66,7 @@ public sealed class CauseSearch
 
         _clock.Start();
         _cancellation = cancellation;
+        bool wasShrunk = ShrinkToScript();
         var log = new RunLog(_case.CreateChoices());
         ScenarioOutcome outcome = _scenario.Run(
             new ScenarioRequest { Seed = _case.Seed, Choices = log, TraceListener = log.Add, Abort = cancellation }, _case.Plan);
@@ -75,20 +78,63 @@ public sealed class CauseSearch
         var run = new RecordedRun(_scenario.Name, log.Events, wanted) { Protocols = IProtocolSource.Of(_scenario) };
         _same = new SameFailure(_scenario, wanted, cancellation);
         _stepsMax = Math.Max(StepsLeast, outcome.Result.Steps * StepsFactor);
+        _unvaried = new UnvariedFaults(outcome.Result, log.Events);
         _failsWithoutFaults = outcome.Result.Faults.Count == 0;
-        PlanElement[] elements = [.. new PlanElements(_case.Plan, run, outcome.Result.Faults, log.RandomFaults).Occurred()];
-        FindRandomFaults(log.RandomFaults);
-        FindNeeds(elements.Where(static element => element.Fault is not null));
-        long? sealing = FindSealing(log.Choices);
-        FindNeeds(elements.Where(static element => element.Fault is null));
+        IEnumerable<PlanElement>? script = _scenario is IScriptedScenario own && own.HasScript(_case.Plan) ? own.ElementsOf(_case.Plan) : null;
+        long? sealing = null;
+        if (script is null)
+        {
+            sealing = Vary([.. new PlanElements(_case.Plan, run, outcome.Result.Faults, log.RandomFaults).Occurred()], log);
+        }
+        else
+        {
+            _doOtherSeedsFail = false;
+            FindNeeds(script);
+        }
+
         bool isFinished = !ShouldStop;
         return new CauseReport(
             outcome, log.Choices, _needs, [.. _trials.Values], sealing is { } number ? log.Describe(number) : null, _runs, _clock.Elapsed,
             isFinished)
         {
             Run = run,
-            FailsWithoutFaults = _failsWithoutFaults,
+            FailsWithoutFaults = _failsWithoutFaults && !_unvaried.HasUncounted,
+            Unvaried = isFinished && (!_failsWithoutFaults || _unvaried.HasUncounted) ? _unvaried.Kinds : [],
+            IsOfScript = script is not null,
+            WasShrunk = wasShrunk,
         };
+    }
+
+    /// <summary>Steps that a scenario draws while it runs can be varied only once they are listed, and few.</summary>
+    private bool ShrinkToScript()
+    {
+        if (_scenario is not IScriptedScenario scripted || scripted.HasScript(_case.Plan))
+        {
+            return false;
+        }
+
+        Progress?.Invoke("shrinking", _runs);
+        var limits = new ShrinkOptions { Time = _options.Time * ShrinkingShare, Jobs = _options.Jobs };
+        ShrinkReport? report = new Shrinker(_scenario, _case, limits).Run(_cancellation);
+        (_case, _runs) = (report?.Smallest ?? _case, report?.Candidates ?? 0);
+        return report?.Accepted > 0;
+    }
+
+    /// <summary>Returns the number of the deciding choice, if there is one.</summary>
+    private long? Vary(PlanElement[] elements, RunLog log)
+    {
+        FindRandomFaults(log.RandomFaults);
+        FindNeeds(elements.Where(static element => element.Fault is not null));
+        long? sealing = FindSealing(log.Choices);
+        FindNeeds(elements.Where(static element => element.Fault is null));
+
+        // Several elements may cause faults of one kind, so that only the removal of all removes it.
+        if (_unvaried.Kinds is not [])
+        {
+            Failing([Variant(_case.Seed, PlanEdits.Bare(_case.Plan), [])]);
+        }
+
+        return sealing;
     }
 
     /// <summary>Removes random faults by their draws. Removing their rate instead would turn other draws into other faults.</summary>
@@ -150,8 +196,17 @@ public sealed class CauseSearch
     private int FailingOthers(object plan, IReadOnlyList<RandomFault> faults) =>
         Failing([.. OtherSeeds().Select(seed => Variant(seed, plan, faults))]);
 
-    private Func<ScenarioOutcome?> Variant(ulong seed, object plan, IReadOnlyList<RandomFault> faults) =>
-        () => _same!.Find(seed, new PinnedFaults((_case with { Seed = seed }).CreateChoices(), faults), plan, _stepsMax);
+    private Func<ScenarioOutcome?> Variant(ulong seed, object plan, IReadOnlyList<RandomFault> faults) => () =>
+    {
+        var choices = new PinnedFaults((_case with { Seed = seed }).CreateChoices(), faults);
+        if (seed != _case.Seed)
+        {
+            return _same!.Find(seed, choices, plan, _stepsMax);
+        }
+
+        var request = new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = _stepsMax, Abort = _cancellation };
+        return _same!.IfSame(_unvaried.Observe(request, observed => SameFailure.TryRun(_scenario, observed, plan)));
+    };
 
     /// <summary>
     /// Finds the zero-based number of the deciding choice: before it some variant avoids the failure, after it none does.

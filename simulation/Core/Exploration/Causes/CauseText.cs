@@ -15,9 +15,14 @@ public static class CauseText
     {
         ArgumentNullException.ThrowIfNull(report);
         RecordedRun run = report.Run ?? new RecordedRun(string.Empty, [], report.Outcome.Result.Violation);
+        if (report.IsOfScript)
+        {
+            return [.. ScriptCauseText.Of(report, run.Story)];
+        }
+
         var context = new FaultContext(run);
         CauseNeed[] needed = Needed(report.Needs);
-        string[] details = [.. NeedsOf(report.Needs, needed, context), .. SealingOf(report)];
+        string[] details = [.. NeedsOf(report.Needs, needed, context), .. UnvariedOf(report), .. SealingOf(report)];
         return
         [
             .. details,
@@ -72,6 +77,9 @@ public static class CauseText
 
     private static string Others(int count) => count == 1 ? "one option or operation" : Invariant($"{count} options or operations");
 
+    private static IEnumerable<string> UnvariedOf(CauseReport report) => report.Unvaried is [] ? []
+        : [$"These faults could not be varied, because no element of the plan removes them: {string.Join(", ", report.Unvaried)}."];
+
     private static IEnumerable<string> SealingOf(CauseReport report)
     {
         if (report.IsOfThePlan)
@@ -112,10 +120,13 @@ public static class CauseText
         }
 
         string start = report.FailsWithoutFaults ? "The failure needs no fault"
+            : report.Unvaried.Count > 0 ? "The failure may need a fault that could not be varied"
             : report.IsFinished ? "The failure needs no particular fault" : "None of the faults tried so far is needed";
         string options = needed.Length == 0 ? string.Empty
-            : $", but it needs {string.Join(" and ", needed.Take(PhrasesMax).Select(static need => need.Subject))}";
-        return $"{start}{options}{Decision(report, run, context)}.";
+            : $", {(report.Unvaried is [] ? "but" : "and")} it needs "
+                + $"{string.Join(" and ", needed.Take(PhrasesMax).Select(static need => need.Subject))}";
+        string advice = report.Unvaried is [] ? Decision(report, run, context) : ": list the faults in the scenario's plan to test that";
+        return $"{start}{options}{advice}.";
     }
 
     private static string Decision(CauseReport report, RecordedRun run, FaultContext context)

@@ -100,7 +100,8 @@ internal sealed class PlanCode(TypeNames types)
 
         string margin = new(' ', indent + IndentSize);
         string end = new(' ', indent);
-        return items[0] is { } first && PlanRecords.IsRecord(first.GetType())
+        bool isScript = items.Count > 2 && items.OfType<string>().Count(static line => line.Contains(' ')) > items.Count / 2;
+        return isScript || (items[0] is { } first && PlanRecords.IsRecord(first.GetType()))
             ? $"\n{end}[\n{string.Concat(items.Cast<object?>().Select(item => $"{margin}{Write(item, indent + IndentSize)},\n"))}{end}]"
             : $"[{string.Join(", ", items.Cast<object?>().Select(item => Write(item, indent)))}]";
     }

@@ -16,7 +16,7 @@ internal static class PlanEdits
     /// </summary>
     public static IEnumerable<PlanEdit> ToFraction(object plan)
     {
-        object bare = Emptied(Plain(plan) ?? plan);
+        object bare = Bare(plan);
         foreach (int divisor in (int[])[64, 16, 4])
         {
             foreach ((object source, string what) in ((object, string)[])[(bare, "defaults"), (plan, "the same options")])
@@ -28,6 +28,9 @@ internal static class PlanEdits
             }
         }
     }
+
+    /// <summary>Returns the plan with empty lists and default options.</summary>
+    public static object Bare(object plan) => Emptied(Plain(plan) ?? plan);
 
     /// <summary>Edits that reduce the work: shorter lists, earlier events, and fewer machines, operations and seconds.</summary>
     public static IEnumerable<PlanEdit> ToLess(object plan) =>

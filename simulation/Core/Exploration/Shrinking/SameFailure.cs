@@ -16,8 +16,10 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
         Find(variant.Seed, variant.CreateChoices(), variant.Plan, stepsMax);
 
     public ScenarioOutcome? Find(ulong seed, IChoiceSource choices, object plan, long stepsMax) =>
-        TryRun(scenario, new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan)
-            is { Result.Violation: { } violation } outcome && IsSame(violation, wanted) ? outcome : null;
+        IfSame(TryRun(scenario, new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan));
+
+    public ScenarioOutcome? IfSame(ScenarioOutcome? outcome) =>
+        outcome is { Result.Violation: { } violation } && IsSame(violation, wanted) ? outcome : null;
 
     /// <summary>Runs an edited plan. Returns null if the scenario throws.</summary>
     public static ScenarioOutcome? TryRun(IPlannedScenario scenario, ScenarioRequest request, object plan)

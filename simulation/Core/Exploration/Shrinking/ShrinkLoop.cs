@@ -104,15 +104,34 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
                 tried.Add(key);
                 if (outcome is not null && IsSame(outcome) && accepts?.Invoke(candidate, outcome) != false)
                 {
-                    Keep(candidate, outcome);
-                    _accepted++;
-                    Progress?.Invoke(outcome, _candidates, _accepted);
+                    Accept(candidate, outcome);
                     return true;
                 }
             }
         }
 
         return false;
+    }
+
+    /// <summary>For runs that cost less than the start of a thread: executes a whole search on one, and accepts its result.</summary>
+    /// <param name="search">
+    /// Returns a smaller plan, or null. Its argument runs a plan, and returns the outcome if that fails in the same way before the time is up.
+    /// </param>
+    public void Search(Func<Func<object, ScenarioOutcome?>, object?> search)
+    {
+        ScenarioOutcome? RunPlan(object plan)
+        {
+            _candidates++;
+            return SameFailure.TryRun(scenario, RequestOf(Smallest), plan) is { } outcome && IsSame(outcome) ? outcome : null;
+        }
+
+        (object?, ScenarioOutcome?) Find() => search(plan => CanContinue ? RunPlan(plan) : null) is { } best ? (best, RunPlan(best)) : default;
+
+        TimeSpan left = _deadline - Min(_deadline, _clock.Elapsed);
+        if (ParallelRunner.Run<(object?, ScenarioOutcome?)>([Find], jobs: 1, left, static (_, _) => default)[0] is ({ } found, { } last))
+        {
+            Accept(Smallest with { Plan = found }, last);
+        }
     }
 
     /// <summary>Runs a case without accepting it. Returns null if the search has ended, or the scenario throws.</summary>
@@ -137,6 +156,13 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
 
     private static ScenarioRequest RequestOf(FailingCase variant) => new() { Seed = variant.Seed, Choices = variant.CreateChoices() };
+
+    private void Accept(FailingCase smaller, ScenarioOutcome outcome)
+    {
+        Keep(smaller, outcome);
+        _accepted++;
+        Progress?.Invoke(outcome, _candidates, _accepted);
+    }
 
     private void Keep(FailingCase smaller, ScenarioOutcome outcome) =>
         (Smallest, Last, FewestSteps) = (_passes.Settle(smaller, outcome), outcome, Math.Min(FewestSteps, outcome.Result.Steps));

@@ -25,6 +25,11 @@ internal static class StorySelection
             return new Story(own, 0);
         }
 
+        if (HeadlineStory.Of(events, linesMax) is { } told)
+        {
+            return told;
+        }
+
         var traffic = new Traffic(events, run.Messages);
         List<StoryItem> items = Score(run, events, traffic);
         var faults = new StoryFaults(run, items);

@@ -1,0 +1,44 @@
+using SimGraph.Cluster.Consensus;
+
+namespace SimGraph.Properties.Consensus;
+
+/// <summary>What the current leader of a recovering cluster has yet to achieve.</summary>
+/// <param name="isBusy">Whether writes never pause.</param>
+/// <param name="stableTicks">The time for which it must stay in office.</param>
+internal sealed class ProgressGoal(bool isBusy, int stableTicks)
+{
+    private ulong _term;
+    private int _ticksInOffice;
+
+    public bool IsBusy => isBusy;
+
+    public bool IsStable => _ticksInOffice > stableTicks;
+
+    /// <summary>The entry that the members must apply.</summary>
+    public ulong Index { get; set; }
+
+    /// <summary>The context of the read that must be confirmed; null until it has begun.</summary>
+    public ulong? Read { get; set; }
+
+    public bool HasWritten { get; set; }
+
+    public string Missing { get; private set; } = string.Empty;
+
+    /// <summary>Called in each tick in which there is a leader.</summary>
+    public void Follow(ConsensusCore leader)
+    {
+        if (leader.Term != _term)
+        {
+            (_term, _ticksInOffice, Index, Read, HasWritten) = (leader.Term, 0, leader.Last.Index, null, false);
+        }
+
+        _ticksInOffice++;
+    }
+
+    /// <summary>Notes why the goal is not reached, and returns false.</summary>
+    public bool Lacks(string what)
+    {
+        Missing = what;
+        return false;
+    }
+}
