@@ -1,4 +1,5 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
@@ -11,7 +12,7 @@ namespace SimGraph.Properties.Cluster;
 /// Sends the operator's commands and checks their answers. The reported membership must be committed, must not be older than the one that
 /// was committed at the time of the request, and must show the effect of the command.
 /// </summary>
-internal sealed class CheckedAdministrator(World world, IPlatform platform, ClusterPlan plan, ClusterUnderTest cluster)
+internal sealed class CheckedAdministrator(World world, IPlatform platform, ClusterPlan plan, ClusterUnderTest cluster, KeptQuorum quorum)
 {
     private static readonly NodeId Unknown = new(99);
     private readonly ClusterAdministrator _client = new(platform, cluster.Client);
@@ -28,11 +29,15 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
         _client.AddLearnerAsync(node.Id, node.Address, PriorityOf(node), stop), $"the addition of n{node.Id}",
         members => members.Find(node.Id)?.Priority == PriorityOf(node));
 
-    public Task<Membership> PromoteAsync(NodeId node, CancellationToken stop) =>
-        CheckAsync(_client.PromoteAsync(node, stop), $"the promotion of n{node}", members => members.IsVoter(node));
+    public Task<Membership> PromoteAsync(NodeId node, CancellationToken stop) => CheckAsync(
+        quorum.WatchAsync(node, isForced: false, _client.PromoteAsync(node, stop)), $"the promotion of n{node}",
+        members => members.IsVoter(node));
 
-    public Task<Membership> RemoveAsync(NodeId node, CancellationToken stop) =>
-        CountIfLateAsync(CheckAsync(_client.RemoveAsync(node, stop), $"the removal of n{node}", members => !members.Contains(node)));
+    public Task<Membership> RemoveAsync(NodeId node, CancellationToken stop) => RemoveAsync(node, force: false, stop);
+
+    public Task<Membership> RemoveAsync(NodeId node, bool force, CancellationToken stop) => CountIfLateAsync(CheckAsync(
+        quorum.WatchAsync(node, force, _client.RemoveAsync(node, force, stop)), $"the removal of n{node}",
+        members => !members.Contains(node)));
 
     public Task<Membership> MoveAsync(NodeId node, NetworkAddress address, CancellationToken stop) => CheckAsync(
         _client.MoveAsync(node, address, stop), $"the move of n{node} to {address}",
@@ -44,8 +49,10 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
         string address = node.Address.ToString();
         bool isKnown = before.Find(node.Id)?.Address == address;
         bool mayBeAddedLate = LateRemovals > 0;
+        Task<ClusterDescription> answer =
+            _client.ReplaceAsync(node.Id, isKnown ? null : node.Address, isKnown ? null : PriorityOf(node), stop);
         return CountIfLateAsync(CheckAsync(
-            _client.ReplaceAsync(node.Id, isKnown ? null : node.Address, isKnown ? null : PriorityOf(node), stop),
+            quorum.WatchAsync(node.Id, isForced: false, answer),
             $"the replacement of n{node.Id} at {address}",
             members => members.IsVoter(node.Id) && members.Find(node.Id) is { } member && member.Incarnation != node.LostFolder
                 && member.Priority == PriorityOf(node) && (mayBeAddedLate || member.Address == address)));

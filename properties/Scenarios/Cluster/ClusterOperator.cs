@@ -1,8 +1,8 @@
-// A program on its own machine that changes the cluster through the administrator's client. It acts responsibly: it destroys a disk only
-// while the other nodes can continue without it, and it removes dead members before any other change. It repeats requests whose outcome is
-// unknown.
+// A program on its own machine that changes the cluster through the administrator's client. It destroys a disk only while the other nodes
+// can continue without it, but it also asks for changes that would lose the quorum. It repeats requests whose outcome is unknown.
 
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
@@ -19,6 +19,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     private const int SingleCommandOrdinalMin = 420;
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(200);
     private readonly TimeSpan _start = world.Now;
+    private readonly KeptQuorum _quorum = new(world, cluster);
     private int _sparesUsed;
     private NodeId? _previous;
 
@@ -29,8 +30,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
-        var administrator = new CheckedAdministrator(world, platform, plan, cluster);
-        CheckedAdministrator reader = plan.SharesAdministrator ? administrator : new(world, platform, plan, cluster);
+        var administrator = new CheckedAdministrator(world, platform, plan, cluster, _quorum);
+        CheckedAdministrator reader = plan.SharesAdministrator ? administrator : new(world, platform, plan, cluster, _quorum);
         await using var watching = new TaskScope(platform.Tasks, "watching");
         watching.Run("describe", token => WatchAsync(platform, reader, token));
         try
@@ -59,7 +60,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>Promotes every live learner, and retries until that succeeds.</summary>
     public async Task PromoteAllAsync(IPlatform platform, CancellationToken stop)
     {
-        var administrator = new CheckedAdministrator(world, platform, plan, cluster);
+        var administrator = new CheckedAdministrator(world, platform, plan, cluster, _quorum);
         while (!stop.IsCancellationRequested)
         {
             try
@@ -138,9 +139,10 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         try
         {
             Membership members = await administrator.DescribeAsync(stop);
+            await NameWrongVoterAsync(platform, administrator, members, change, stop);
             if (members.Voters.FirstOrDefault(voter => NodeOf(voter).IsGone) is { } dead)
             {
-                await administrator.RemoveAsync(dead.Id, stop);
+                await administrator.RemoveAsync(dead.Id, force: change.Ordinal % 2 == 0, stop);
                 Done("removed the dead", dead);
             }
             else if (WithoutDisk is { } renewed)
@@ -149,7 +151,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             }
             else if (Moving is null)
             {
-                await ChangeAsync(administrator, members, change, stop);
+                await ChangeAsync(platform, administrator, members, change, stop);
             }
 
             await ReportMoveAsync(platform, administrator, stop);
@@ -157,11 +159,14 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
         {
             // The next change starts from the membership that the cluster reports then.
+            bool keptQuorum = exception.Message.Contains("lose the quorum", StringComparison.Ordinal);
+            platform.Probes.Sometimes(keptQuorum, ClusterProbes.MistakeRefused);
             world.Count("operator.failures");
         }
     }
 
-    private async Task ChangeAsync(CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
+    private async Task ChangeAsync(
+        IPlatform platform, CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
     {
         Member[] present = [.. members.Voters.Where(voter => !NodeOf(voter).IsAbsent)];
         Member[] choices = change.Kind == ChangeKind.Remove || present.Length == 0 ? [.. members.Voters] : present;
@@ -175,17 +180,19 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         switch (change.Kind)
         {
             case ChangeKind.Grow:
-                await GrowAsync(administrator, members, stop);
+                await GrowAsync(administrator, members, change, stop);
                 break;
             case ChangeKind.Replace when isDispensable:
                 node.Lose();
+                await NameWrongVoterAsync(platform, administrator, members, change, stop);
                 await administrator.RemoveAsync(chosen.Id, stop);
                 Done("removed the dead", chosen);
-                await GrowAsync(administrator, members, stop);
+                await GrowAsync(administrator, members, change, stop);
                 break;
             case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk when isDispensable && MayLoseDisk:
                 node.LoseDisk(chosen.Incarnation);
                 MoveIf(change.Kind == ChangeKind.MoveToNewDisk, node);
+                await NameWrongVoterAsync(platform, administrator, members, change, stop);
                 await RenewAsync(administrator, members, node, change, stop);
                 break;
             case ChangeKind.Move:
@@ -197,10 +204,12 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 Done("took off", chosen);
                 break;
             case ChangeKind.Remove when members.Voters.Length >= 2:
+                CrashIf(change.IsMistaken, members.Voters.First(voter => voter.Id != chosen.Id));
                 await administrator.RemoveAsync(chosen.Id, stop);
                 Done("removed", chosen);
                 break;
             case ChangeKind.RemoveLeader when members.Voters.Length >= 2 && cluster.Leader is { } leader && members.IsVoter(leader.Id):
+                CrashIf(change.IsMistaken, chosen);
                 await administrator.RemoveAsync(leader.Id, stop);
                 Done("removed the leader", members.Find(leader.Id)!);
                 break;
@@ -213,6 +222,37 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 break;
             default:
                 break;
+        }
+    }
+
+    /// <summary>While a voter is lost, a mistaken change first removes or replaces another one.</summary>
+    private async Task NameWrongVoterAsync(
+        IPlatform platform, CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
+    {
+        ClusterNode[] healthy = [.. members.Voters.Select(NodeOf).Where(static node => node is { IsGone: false, LostFolder: 0 })];
+        if (!change.IsMistaken || healthy.Length == members.Voters.Length || healthy.Length == 0)
+        {
+            return;
+        }
+
+        ClusterNode wrong = healthy[change.Ordinal % healthy.Length];
+        try
+        {
+            await (change.Ordinal >= SingleCommandOrdinalMin
+                ? administrator.ReplaceAsync(wrong, members, stop) : administrator.RemoveAsync(wrong.Id, stop));
+            Done("named the wrong voter", members.Find(wrong.Id)!);
+        }
+        catch (RequestRefusedException)
+        {
+            platform.Probes.Reachable(ClusterProbes.MistakeRefused);
+        }
+    }
+
+    private void CrashIf(bool condition, Member member)
+    {
+        if (condition)
+        {
+            NodeOf(member).Machine.Crash();
         }
     }
 
@@ -290,7 +330,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     }
 
     /// <summary>Promotes a waiting learner, or else adds and promotes the next spare.</summary>
-    private async Task GrowAsync(CheckedAdministrator administrator, Membership members, CancellationToken stop)
+    private async Task GrowAsync(CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
     {
         Member? learner = members.Learners.FirstOrDefault();
         if (learner is null && _sparesUsed < cluster.Spares.Count)
@@ -307,6 +347,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
 
         if (learner is not null)
         {
+            CrashIf(change.IsMistaken, learner);
             await administrator.PromoteAsync(learner.Id, stop);
             Done("promoted", learner);
         }

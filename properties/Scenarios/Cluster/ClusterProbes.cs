@@ -39,11 +39,15 @@ internal static class ClusterProbes
     /// <summary>A member's new address was committed.</summary>
     public const string MemberMoved = "cluster.member-moved";
 
+    /// <summary>The cluster refused a change that would lose the quorum.</summary>
+    public const string MistakeRefused = "cluster.mistake-refused";
+
     public static IReadOnlyList<string> Required { get; } =
     [
         ServedByMajority,
         AbsentReturned,
         MemberMoved,
+        MistakeRefused,
         LateStop,
         LargeCommand,
         Suspended,
@@ -64,6 +68,7 @@ internal static class ClusterProbes
         "raft.appends-pipelined",
         "raft.campaign-at-request",
         "raft.election-timed-out-split-vote",
+        "raft.handover-begun",
         "raft.leader-elected",
         "raft.leader-removed-itself",
         "raft.leader-stepped-down-without-quorum",

@@ -15,6 +15,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
     private ClusterUid _cluster = cluster;
     private Membership _membership = Membership.Empty;
     private ulong _membershipIndex;
+    private ulong _committedIndex;
 
     /// <summary>This node's claim for a handshake with another node.</summary>
     public FolderClaim Claim
@@ -31,12 +32,13 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
     }
 
     /// <summary>Records a new membership.</summary>
-    public void Follow(Membership membership, ulong index)
+    public void Follow(Membership membership, ulong index, ulong commitIndex = ulong.MaxValue)
     {
         lock (_gate)
         {
             _membership = membership;
             _membershipIndex = index;
+            _committedIndex = Math.Min(index, commitIndex);
         }
     }
 
@@ -61,9 +63,9 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
 
         lock (_gate)
         {
-            // A folder that a newer membership records may be the right one by now.
+            // A folder that a newer membership records may be the right one by now. Only committed indexes of two logs compare.
             return _membership.Find(peer) is { Incarnation: not 0 } member && member.Incarnation != claim.Incarnation
-                && claim.RecordedAt <= _membershipIndex
+                && claim.RecordedAt <= _committedIndex
                 ? $"the data folder of node {peer.Value} is not the one that the cluster knows: its disk was wiped, or another folder has "
                     + "replaced it; "
                     + $"to continue with this folder, run 'simgraph-server member replace --id {peer.Value}'"

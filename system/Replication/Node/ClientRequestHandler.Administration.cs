@@ -4,12 +4,16 @@
 //
 // Any answer derived from the current membership, including a refusal, is a read: it is sent only once the membership is committed and a
 // quorum has confirmed that this node still leads. An operator may shut down a machine based on it.
+//
+// Before the voters change, the leader appends an empty entry, and waits until a quorum of the future voters holds it. Recent heartbeats
+// would not do: an operator often sends the command just after a node has failed.
 
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
@@ -19,6 +23,7 @@ internal sealed partial class ClientRequestHandler
     private const string InProgressText = "the previous change, or a transfer, is still in progress";
 
     private PendingTransfer? _transfer;
+    private PendingChange? _change;
 
     /// <summary>Begins the requested operation, or replies with the reason why it cannot.</summary>
     public void Administer(in ReplicaEvent input)
@@ -54,17 +59,35 @@ internal sealed partial class ClientRequestHandler
                 Change(input, MembershipChange.Add(new Member(node, request.Address, request.Priority)));
                 break;
             case AdministrationKind.Move:
-                Change(input, MembershipChange.Move(node, request.Address));
+                bool skipsCheck = request.IsForced || IsKnownAt(node, NetworkAddress.Parse(request.Address));
+                Change(input, MembershipChange.Move(node, request.Address) with { IsForced = skipsCheck });
                 break;
             case AdministrationKind.Promote:
-                Change(input, MembershipChange.Promote(node));
+                Change(input, MembershipChange.Promote(node) with { IsForced = request.IsForced });
                 break;
             case AdministrationKind.Remove:
-                Change(input, MembershipChange.Remove(node));
+                Change(input, MembershipChange.Remove(node) with { IsForced = request.IsForced });
                 break;
             default:
                 Transfer(input, node);
                 break;
+        }
+    }
+
+    /// <summary>Begins or refuses the waiting change, once its voters have answered or have had the time to.</summary>
+    public void ContinueChange()
+    {
+        if (_change is not { } waiting)
+        {
+            return;
+        }
+
+        MembershipDecision decision = core.Term == waiting.Entry.Term
+            ? core.PreviewChange(waiting.Change, waiting.Entry.Index) : MembershipDecision.NotLeader;
+        if (decision != MembershipDecision.QuorumUnconfirmed || clock.Elapsed() >= waiting.Deadline)
+        {
+            _change = null;
+            Conclude(waiting.Request, waiting.Change, decision);
         }
     }
 
@@ -107,10 +130,27 @@ internal sealed partial class ClientRequestHandler
         }
     }
 
+    private bool IsKnownAt(NodeId node, NetworkAddress address) =>
+        node == options.Self ? address == options.Address : address == peers.ClaimedBy(node) || address == peers.AddressForClients(node);
+
     private void Change(in ReplicaEvent input, in MembershipChange change)
     {
-        MembershipDecision decision = core.TryChangeMembership(change with { IsForced = true }, out LogPosition position);
-        switch (decision)
+        MembershipDecision decision = _change is null && !core.IsHandingOver
+            ? core.PreviewChange(change, core.Last.Index + 1) : MembershipDecision.NotYet;
+        if (decision == MembershipDecision.QuorumUnconfirmed && core.TryPropose(LogEntryKind.NoOperation, default, out LogPosition entry))
+        {
+            _change = new PendingChange(input, change, entry, clock.Elapsed() + options.ElectionTimeout);
+        }
+        else
+        {
+            Conclude(input, change, decision);
+        }
+    }
+
+    private void Conclude(in ReplicaEvent input, in MembershipChange change, MembershipDecision preview)
+    {
+        LogPosition position = default;
+        switch (preview == MembershipDecision.Begun ? core.TryChangeMembership(change, out position) : preview)
         {
             case MembershipDecision.Begun:
                 writes.Add(new PendingWrite(position, input.Client!, input.RequestId));
@@ -127,6 +167,12 @@ internal sealed partial class ClientRequestHandler
                 string progress = $"it is known to hold entry {held} of {core.Last.Index}";
                 Reply(input, ResponseStatus.Busy, $"node {change.Member.Id} has not caught up: {progress}");
                 break;
+            case MembershipDecision.QuorumUnconfirmed:
+                Reply(input, ResponseStatus.Busy, "too few of the voters that would remain have acknowledged a new entry");
+                break;
+            case MembershipDecision.WouldLoseQuorum:
+                AnswerConfirmed(input, ResponseStatus.Refused, ExplainLostQuorum(change));
+                break;
             case MembershipDecision.Unknown:
                 AnswerConfirmed(input, ResponseStatus.Refused, $"node {change.Member.Id} is not a member: add it first");
                 break;
@@ -137,6 +183,20 @@ internal sealed partial class ClientRequestHandler
                 AnswerConfirmed(input, ResponseStatus.Refused, "there is no room for another member");
                 break;
         }
+    }
+
+    private string ExplainLostQuorum(MembershipChange change)
+    {
+        NodeId subject = change.Member.Id;
+        IEnumerable<string> reasons = core.Membership.Voters.Where(voter => voter.Id != subject && core.IsSilent(voter.Id))
+            .Select(static voter => $"node {voter.Id} does not answer");
+        if (change.Kind == MembershipChangeKind.Move)
+        {
+            reasons = reasons.Append($"node {subject} has not been seen at {change.Member.Address}");
+        }
+
+        return $"this change of node {subject} would lose the quorum: {string.Join(", ", reasons)}. Start, replace or remove such a node "
+            + "first. With --force, the cluster may serve nothing until that node returns";
     }
 
     private void Transfer(in ReplicaEvent input, NodeId target)
@@ -162,8 +222,14 @@ internal sealed partial class ClientRequestHandler
         }
     }
 
-    private void AbandonTransfer()
+    private void AbandonAdministration()
     {
+        if (_change is { } waiting)
+        {
+            _change = null;
+            RefuseStopping(waiting.Request);
+        }
+
         _transfer?.Client.Reply(_transfer.RequestId, ResponseStatus.OutcomeUnknown, Hint());
         _transfer = null;
     }

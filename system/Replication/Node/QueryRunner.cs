@@ -21,6 +21,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
     private int _running;
     private int _open;
     private long _openBytes;
+    private ulong _completed;
     private Exception? _failure;
 
     /// <summary>Number and total size of the unanswered queries.</summary>
@@ -31,6 +32,18 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
             lock (_gate)
             {
                 return (_open, _openBytes);
+            }
+        }
+    }
+
+    /// <summary>The number of queries that have ended.</summary>
+    public ulong Completed
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _completed;
             }
         }
     }
@@ -124,6 +137,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
     {
         lock (_gate)
         {
+            _completed++;
             _open--;
             _openBytes -= read.Query.Length;
         }

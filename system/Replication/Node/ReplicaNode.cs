@@ -2,8 +2,8 @@
 //
 // Lifecycle: Start once, Stop any number of times from anywhere, even before or during Start; a stopped node stays stopped. Both run under
 // one lock, and Stop first cancels a Start in progress. One object holds everything that Start opened, so that a failed Start and a Stop
-// close the same things in the same order: new requests are refused, the loop ends and answers pending ones, clients receive their
-// responses, peers are disconnected, and the log is flushed last.
+// close the same things in the same order: a leader hands over, new requests are refused, the loop ends and answers pending ones, clients
+// receive their responses, peers are disconnected, and the log is flushed last.
 //
 // Fault model: ReplicaLoop lists the internal failures that end a node. After one, nothing more is acknowledged, Completion faults, and
 // StopAsync must still be called to release the remaining resources.
@@ -150,8 +150,8 @@ public sealed class ReplicaNode
     }
 
     /// <summary>
-    /// Refuses new requests, answers pending ones, ends every task, flushes the log and closes every handle. Idempotent, and safe to call
-    /// at any time from anywhere except the node's own observer. All callers wait for the same shutdown.
+    /// Hands the leadership over, refuses new requests, answers pending ones, ends every task, flushes the log and closes every handle.
+    /// Idempotent, and safe to call at any time from anywhere except the node's own observer. All callers wait for the same shutdown.
     /// </summary>
     /// <exception cref="StopTimeoutException">
     /// The shutdown did not finish within <see cref="ReplicaOptions.StopBound"/>; a later call waits again.

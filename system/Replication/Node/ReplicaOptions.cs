@@ -195,6 +195,15 @@ public sealed record ReplicaOptions
     /// </summary>
     internal TimeSpan CloseBound => ((Discovery is null ? 7 : 9) * StopLimit) + DrainLimit;
 
+    /// <summary>How long a stopping leader waits for a successor. It is a part of the <see cref="StopLimit"/> of the loop.</summary>
+    internal TimeSpan HandoverLimit => (ElectionTimeout < StopLimit ? ElectionTimeout : StopLimit) / 2;
+
+    /// <summary>
+    /// How long the state may complete none of its work before a leader hands over. Disks are no faster with a short election timeout, so
+    /// there is a minimum.
+    /// </summary>
+    internal TimeSpan HangLimit => TimeSpan.FromSeconds(Math.Max(5, 3 * ElectionTimeout.TotalSeconds));
+
     internal const int HeartbeatTicks = 2;
 
     // The log and the tree time out before the node does, so that the node can report which of them is stuck.

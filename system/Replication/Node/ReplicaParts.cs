@@ -24,6 +24,8 @@ internal sealed record ReplicaParts
 
     public required QuietTicks Ticks { get; init; }
 
+    public required StopHandover Stop { get; init; }
+
     public required ConsensusCore Core { get; init; }
 
     public required ReplicatedStateMachine Machine { get; init; }

@@ -73,7 +73,8 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
             scope.Run($"fault-{++line}", token => InjectAsync(fault, cluster.Resolve(fault).Machine, token));
             if (plan is { KeepsLeader: true, Changes: [], Priorities: 0, ChancePoints: false, Limits: null, Sizes: null })
             {
-                scope.Run($"leader-{line}", token => new StableLeader(world, harness.Clock, cluster).WatchAsync(fault.Duration, token));
+                TimeSpan tolerated = cluster.Resolve(fault).ToleratedPartOf(fault.Duration);
+                scope.Run($"leader-{line}", token => new StableLeader(world, harness.Clock, cluster).WatchAsync(tolerated, token));
             }
         }
     }

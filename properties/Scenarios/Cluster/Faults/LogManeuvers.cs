@@ -53,6 +53,8 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
                     await FollowerStopsWhileItWritesAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.StateStalls or ManeuverKind.LeaderStopsWhileStateStalls =>
                     await StarveAsync(leader.Machine, maneuver, cancellationToken),
+                ManeuverKind.LeaderStops or ManeuverKind.LeaderStopsAsFollowerFails =>
+                    await new HandoverManeuver(world, harness.Clock, cluster, faults).PlayAsync(leader, maneuver, cancellationToken),
                 _ => throw new InvalidOperationException($"no such maneuver: {maneuver.Kind}"),
             };
             if (isDone)
@@ -198,7 +200,8 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     {
         Fault fault = faults.Translate(MachineFaultKind.Starve, leader, maneuver.Duration, (int)StarvationTarget.Reads);
         await faults.PlayAsync(fault, cancellationToken);
-        await new StableLeader(world, harness.Clock, cluster).WatchAsync(maneuver.Duration, cancellationToken);
+        TimeSpan tolerated = cluster.NodeOf(leader).ToleratedPartOf(maneuver.Duration);
+        await new StableLeader(world, harness.Clock, cluster).WatchAsync(tolerated, cancellationToken);
         if (maneuver.Kind == ManeuverKind.LeaderStopsWhileStateStalls)
         {
             await faults.PlayAsync(new(MachineFaultKind.Stop, [leader], maneuver.Duration), cancellationToken);

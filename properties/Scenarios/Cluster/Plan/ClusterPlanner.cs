@@ -40,7 +40,10 @@ public sealed class ClusterPlanner
     public ClusterPlan Draw()
     {
         ClusterPlan shape = DrawShape(_profile == Profiles.Swarm ? ShapeMix.Measured : ShapeMix.Broad);
-        return new SeparateDraws(_profile, Draw).AddTo(AddFinding(Complete(shape)));
+        ClusterPlan plan = AddFinding(Complete(shape));
+        return _profile != Profiles.Performance && Draw("handover", 25) == 1
+            ? new StarvationDraws(_profile, Draw).WithHandover(plan)
+            : AddMistakes(new SeparateDraws(_profile, Draw).AddTo(plan));
     }
 
     /// <summary>Draws a plan without discovery or moving nodes. The caller changes its shape before the faults are drawn.</summary>
@@ -52,6 +55,9 @@ public sealed class ClusterPlanner
 
     private ClusterPlan Complete(ClusterPlan shape) =>
         _profile == Profiles.Performance ? shape with { LateJoinAt = TimeSpan.Zero } : AddFaults(AddRenewal(AddOperator(shape)));
+
+    private ClusterPlan AddMistakes(ClusterPlan plan) =>
+        plan with { Changes = [.. plan.Changes.Select(change => change with { IsMistaken = Draw("operator.mistake", 3) == 1 })] };
 
     private ClusterPlan DrawShape(ShapeMix mix)
     {

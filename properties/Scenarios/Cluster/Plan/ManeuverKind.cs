@@ -32,4 +32,10 @@ public enum ManeuverKind
 
     /// <summary>No longer drawn. In an existing plan, it acts like <see cref="StateStalls"/>, and then stops the leader.</summary>
     LeaderStopsWhileStateStalls,
+
+    /// <summary>Stop the leader gracefully. A successor must commit an entry before an election timeout has passed.</summary>
+    LeaderStops,
+
+    /// <summary>Like <see cref="LeaderStops"/>, but the follower with the longest log loses its power at the same moment.</summary>
+    LeaderStopsAsFollowerFails,
 }

@@ -11,6 +11,13 @@ public sealed record PlannedChange(TimeSpan At, ChangeKind Kind, int Ordinal)
     /// <summary>Whether it selects the member of the previous change instead, if that is a voter.</summary>
     public bool IsFollowUp { get; init; }
 
+    /// <summary>
+    /// Whether the operator risks the quorum. It removes or replaces a healthy voter instead of a lost one, removes a voter just after
+    /// another has crashed, or promotes a learner that has just crashed.
+    /// </summary>
+    public bool IsMistaken { get; init; }
+
     public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} #{Ordinal}{(IsFollowUp ? " or the previous member" : "")}");
+        CultureInfo.InvariantCulture,
+        $"{At.TotalSeconds:0.000}s {Kind} #{Ordinal}{(IsFollowUp ? " or the previous member" : "")}{(IsMistaken ? ", mistaken" : "")}");
 }

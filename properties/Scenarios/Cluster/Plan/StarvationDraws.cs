@@ -34,6 +34,10 @@ internal sealed class StarvationDraws(string profile, Func<string, int, int> dra
         (Crash, true), (Crash, true), (Stop, true), (Stop, true), (CutFromPeers, true),
     ];
 
+    // The check of progress cannot prolong a starvation, so a hang must outlast that check by itself. Healing ends it.
+    private static readonly TimeSpan HangDuration = TimeSpan.FromHours(1);
+    private static readonly TimeSpan HangWatchTime = TimeSpan.FromSeconds(8);
+
     private readonly FaultDraws _faults = new(profile, draw);
 
     /// <summary>Adds starvations to the other faults of a plan.</summary>
@@ -90,7 +94,7 @@ internal sealed class StarvationDraws(string profile, Func<string, int, int> dra
         };
     }
 
-    /// <summary>Returns a plan whose only fault is that the leader's state lags. That must not cause an election.</summary>
+    /// <summary>Returns a plan whose only fault is that the leader's state lags. It must keep leading until that counts as a hang.</summary>
     public ClusterPlan Alone(ClusterPlan plan)
     {
         TimeSpan at = plan.ElectionTimeout * 6;
@@ -105,6 +109,31 @@ internal sealed class StarvationDraws(string profile, Func<string, int, int> dra
             Priorities = 0,
             ClockDriftPartsPerMillionMax = 0,
             Faults = [new PlannedFault(at, Starve, FaultTarget.Leader, 0, duration, (int)StarvationTarget.Reads)],
+        };
+    }
+
+    /// <summary>Returns a plan whose only fault is a leader that must hand over, because its reads hang or because it stops.</summary>
+    public ClusterPlan WithHandover(ClusterPlan plan)
+    {
+        var defaults = new ClusterPlan();
+        TimeSpan at = (defaults.ElectionTimeout * 6) + TimeSpan.FromMilliseconds(draw("handover.at", 1_000));
+        bool hangs = draw("handover.hangs", 2) == 0;
+        bool followerFails = draw("handover.follower-fails", 2) == 0 && !hangs;
+        ManeuverKind stop = followerFails ? ManeuverKind.LeaderStopsAsFollowerFails : ManeuverKind.LeaderStops;
+        return WithoutFaults(plan) with
+        {
+            Nodes = followerFails ? 5 : 3,
+            HeartbeatInterval = defaults.HeartbeatInterval,
+            ElectionTimeout = defaults.ElectionTimeout,
+            AppendBytesMax = defaults.AppendBytesMax,
+            SafetyTime = at + (hangs ? HangWatchTime : defaults.ElectionTimeout),
+            ChancePoints = false,
+            Finding = null,
+            Changes = [],
+            Spares = 0,
+            Priorities = 0,
+            Faults = hangs ? [new PlannedFault(at, Starve, FaultTarget.Leader, 0, HangDuration, (int)StarvationTarget.Reads)] : [],
+            Maneuvers = hangs ? [] : [new PlannedManeuver(at, stop, defaults.ElectionTimeout)],
         };
     }
 
