@@ -45,6 +45,8 @@ internal static class ClusterProbes
     public static IReadOnlyList<string> Required { get; } =
     [
         ServedByMajority,
+        Checkers.MajorityProgress.CaughtUpWithoutWrites,
+        Checkers.MajorityProgress.CaughtUpDuringWrites,
         AbsentReturned,
         MemberMoved,
         MistakeRefused,
@@ -87,6 +89,7 @@ internal static class ClusterProbes
         "repl.client-connection-retired",
         "repl.cut-crowded-log",
         "repl.duplicate-connection-replaced",
+        "repl.log-kept-for-follower",
         "repl.not-acknowledged-by-all",
         "repl.outbox-full",
         "repl.peer-connection-retired",

@@ -19,4 +19,13 @@ public sealed class FolderGuardTests
         Assert.Equal(isRefused, guard.Refuse(peer, new FolderClaim(default, Incarnation: 21, recordedAt, PredatesUid: false)) is not null);
         Assert.Null(guard.Refuse(peer, new FolderClaim(default, Incarnation: 20, recordedAt, PredatesUid: false)));
     }
+
+    [Fact]
+    public void An_uncommitted_membership_does_not_refuse_a_folder_that_another_log_records()
+    {
+        var peer = new NodeId(2);
+        var guard = new FolderGuard(new NodeId(1), "c", incarnation: 10, cluster: default);
+        guard.Follow(new Membership([new Member(peer, "n2:1", 0) { Incarnation = 20 }], []), index: 100, commitIndex: 50);
+        Assert.Null(guard.Refuse(peer, new FolderClaim(default, Incarnation: 21, RecordedAt: 60, PredatesUid: false)));
+    }
 }

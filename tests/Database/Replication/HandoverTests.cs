@@ -85,6 +85,9 @@ public sealed class HandoverTests
     public void A_leader_stays_if_all_replicas_stall() => Run(3, async (cluster, leader) =>
     {
         ulong term = cluster.Nodes[leader].Status.Term;
+        ElementId stored = default;
+        await cluster.UseAsync(async (client, _) =>
+            stored = ((ElementsAnswer)await client.ReadAsync(new FindByLabel("L", Limit: 1), CancellationToken.None)).Elements[0]);
         foreach (Machine machine in cluster.Machines.Values)
         {
             HangReads(machine, 3 * HangLimit);
@@ -92,7 +95,7 @@ public sealed class HandoverTests
 
         TimeSpan began = cluster.World.Now;
         await cluster.UseAsync(
-            (client, _) => client.WriteAsync(new GraphCommand(new DeleteNode(new ElementId(1))), CancellationToken.None),
+            (client, _) => client.WriteAsync(new GraphCommand(new DeleteNode(stored)), CancellationToken.None),
             static options => options with { OperationLimit = 5 * HangLimit });
         Assert.True(cluster.World.Now - began >= 3 * HangLimit, "the write did not stall");
         Assert.Equal(term, cluster.Nodes[leader].Status.Term);

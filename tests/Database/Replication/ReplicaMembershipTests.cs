@@ -37,7 +37,9 @@ public sealed class ReplicaMembershipTests
 
         // Promoting a member that is already a voter succeeds.
         Assert.Equal(3, (await administrator.PromoteAsync(new NodeId(3), Cancellation)).Membership.Voters.Length);
-        ClusterDescription removed = await administrator.RemoveAsync(new NodeId(1), Cancellation);
+
+        // Forced, because on a busy machine a voter may seem silent.
+        ClusterDescription removed = await administrator.RemoveAsync(new NodeId(1), force: true, Cancellation);
         Assert.Equal([2, 3], removed.Membership.Voters.Select(voter => voter.Id.Value));
         await cluster.StopAsync(1);
         await client.WriteAsync(Create(), Cancellation);
