@@ -73,17 +73,8 @@ internal sealed class LsmRecovery(LsmOptions options)
                 return true;
             }
 
-            // A damaged last manifest record looks exactly like a torn write. The tree then reports a lower durable sequence, which its
-            // owner can detect.
-            int index = expected.IndexOf(tree.DurableSequence);
-            if (index < 0)
-            {
-                throw new StorageViolationException(
-                    "lsm.rot-unnoticed", $"the tree holds everything up to sequence {tree.DurableSequence}, which no batch had");
-            }
-
-            await TreeInspector.CheckAsync(tree, expected.History[index].Content, null, stop);
-            return tree.DurableSequence < expected.Certain;
+            await TreeInspector.CheckAsync(tree, expected.Find(tree.DurableSequence).Content, null, stop);
+            return false;
         }
         catch (LsmCorruptException)
         {

@@ -211,8 +211,9 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         {
             await tree.MakeRoomAsync(BatchBytes, stop);
         }
-        catch (LsmStalledException)
+        catch (LsmStalledException exception)
         {
+            CheckStall(tree, exception);
             return;
         }
         catch (LsmFailedException)
