@@ -97,7 +97,8 @@ public sealed class AuditLog
             }
 
             Invariant.Check(folder.TryBeginAt(content.Anchor), "the folder has no readers yet");
-            return await new AuditScanner(folder, visit: null).ScanAsync(after: 0, cancellationToken);
+            AuditVerification found = await new AuditScanner(folder, visit: null).ScanAsync(after: 0, cancellationToken);
+            return found with { FirstBad = found.FirstBad ?? AuditSeal.FindLoss(directory, content.Seal, found.LastSequence + 1, null) };
         }
         catch (AuditCorruptException exception)
         {

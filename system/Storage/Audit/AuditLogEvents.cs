@@ -40,4 +40,8 @@ internal static partial class AuditLogEvents
     [LoggerMessage(EventId = 2110, Level = LogLevel.Warning,
         Message = "The wall clock moved by {Jump} relative to the monotonic clock; age-based retention is suspended for {SettleTime}")]
     public static partial void LogClockJumped(ILogger logger, TimeSpan jump, TimeSpan settleTime);
+
+    [LoggerMessage(EventId = 2111, Level = LogLevel.Warning,
+        Message = "Audit log '{Directory}' is complete, but not sealed: damage of its last batch would look like a torn write")]
+    public static partial void LogNotSealed(ILogger logger, Exception exception, string directory);
 }

@@ -67,7 +67,7 @@ public sealed class HttpServerTests : IDisposable
 
         string data = Path.Combine(_directory, "data");
         await ServerCommandLine.AssertRunsAsync(0, "whole, from event 1 to event 1,", "verify-audit", "--data", data);
-        string file = Directory.GetFiles(Path.Combine(data, "audit"))[0];
+        string file = Directory.GetFiles(Path.Combine(data, "audit"), "*.jsonl")[0];
         await File.WriteAllTextAsync(
             file, (await File.ReadAllTextAsync(file, Cancellation)).Replace("http.post", "http.most", StringComparison.Ordinal),
             Cancellation);

@@ -59,9 +59,6 @@ internal sealed record AuditExpectation(ImmutableList<string> Certain, string? L
             Certain.AddRange(Pending.GetRange(0, count - Certain.Count)), found.Check.LastHash, [], MayRetire);
     }
 
-    /// <summary>Whether the content found is a prefix of this log, apart from events that retention removed.</summary>
-    public bool BeginsWith(AuditContent found) => IsPrefixOf(Certain.AddRange(Pending), found);
-
     private static bool IsPrefixOf(ImmutableList<string> all, AuditContent found)
     {
         if (found.Last > (ulong)all.Count)

@@ -36,17 +36,8 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
                     "audit.rot-misplaced", $"a bit of {path} was flipped, but the check blames {defect}");
         }
 
-        if (found.Last == (ulong)expected.Certain.Count)
-        {
-            _ = expected.Find(found);
-            return false;
-        }
-
-        // A damaged last batch looks exactly like a torn write, which the log truncates and reports.
-        return log.RecoveredBytesCut > 0 && expected.BeginsWith(found)
-            ? true
-            : throw new StorageViolationException(
-                "audit.rot-unnoticed", $"the log holds {found}, but it ended with event {expected.Certain.Count}");
+        _ = expected.Find(found);
+        return false;
     }
 
     public async Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
@@ -58,7 +49,8 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         if (expected.Certain.Count % 2 == 0 && newest.EndsWith(".jsonl", StringComparison.Ordinal)
             && !path.EndsWith(newest, StringComparison.Ordinal))
         {
-            // Mimics a power loss in the first line of a file: only the file's name shows where the chain must end.
+            // Mimics a power loss in the first line of a file: without a seal, only the file's name shows where the chain must end.
+            await platform.Disk.DeleteAsync($"{plan.Options.Directory}/{AuditSeal.Name}", stop);
             await using IFile file = await platform.Disk.OpenAsync($"{plan.Options.Directory}/{newest}", FileOpenMode.Existing, stop);
             await file.SetLengthAsync(1, stop);
             expected = expected.Before(int.Parse(string.Concat(newest.Where(char.IsAsciiDigit)), CultureInfo.InvariantCulture));
@@ -78,8 +70,7 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         AuditContent found = await AuditContent.ReadAsync(log, stop);
         await log.StopAsync();
 
-        // Only a hash that is kept elsewhere shows that the end of the chain is missing.
-        if (found.Check.FirstBad is null && !(path.EndsWith(newest, StringComparison.Ordinal) && expected.BeginsWith(found)))
+        if (found.Check.FirstBad is null)
         {
             _ = expected.Find(found);
         }

@@ -7,6 +7,8 @@ namespace SimGraph.Tests.Storage.Audit;
 
 public sealed class AuditDamageTests
 {
+    private const string SealPath = "audit/audit-seal.json";
+
     private static readonly AuditOptions Options = AuditSample.SmallFiles with { RetentionAge = null };
 
     /// <summary>Writes three files of three lines each, with one flush per line. Optionally compresses the first two files.</summary>
@@ -197,6 +199,7 @@ public sealed class AuditDamageTests
             await Task.WhenAll([third, .. batch]);
         }
 
+        await disk.DeleteAsync(SealPath, CancellationToken.None);
         byte[] complete = disk.Get(AuditSample.PathOf(1));
         for (int length = durable; length <= complete.Length; length++)
         {
@@ -218,6 +221,7 @@ public sealed class AuditDamageTests
     public async Task Damage_before_a_later_batch_is_refused_and_changes_nothing()
     {
         MemoryDisk filled = await FilledAsync(compress: false);
+        await filled.DeleteAsync(SealPath, CancellationToken.None);
         string path = AuditSample.PathOf(7);
         byte[] good = filled.Get(path);
         int third = good.AsSpan(0, good.Length - 1).LastIndexOf((byte)'\n') + 1;
@@ -232,6 +236,24 @@ public sealed class AuditDamageTests
             Assert.Equal(good.AsSpan(0, offset).Count((byte)'\n') + 1, refusal.Defect.Line);
             Assert.Equal(flipped, disk.Get(path));
         }
+    }
+
+    [Theory]
+    [InlineData(false, 9)]
+    [InlineData(true, 7)]
+    public async Task A_log_that_ends_before_its_seal_opens_only_without_the_seal(bool losesFile, ulong firstLost)
+    {
+        MemoryDisk disk = await FilledAsync(compress: false);
+        byte[] bytes = disk.Get(AuditSample.PathOf(7));
+        bytes[^10] ^= 1;
+        disk.Put(AuditSample.PathOf(7), losesFile ? [] : bytes);
+        Assert.Equal(firstLost, (await CheckAsync(disk))?.Sequence);
+        AuditCorruptException refusal = await Assert.ThrowsAsync<AuditCorruptException>(() => OpenedAudit.OpenAsync(disk, Options));
+        Assert.Contains($"events {firstLost} to 9 were durable", refusal.Message, StringComparison.Ordinal);
+
+        await disk.DeleteAsync(SealPath, CancellationToken.None);
+        await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, Options);
+        await log.AssertSoundAsync(firstLost - 1);
     }
 
     [Fact]
@@ -262,7 +284,7 @@ public sealed class AuditDamageTests
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, Options with { Compress = false });
         Assert.Equal(10UL, (await log.AppendAsync(10)).Sequence);
         string[] own = [AuditSample.PathOf(1), AuditSample.PathOf(4), AuditSample.PathOf(7), AuditSample.PathOf(10)];
-        Assert.Equal(["audit/audit-5.jsonl", "audit/readme.txt"], disk.Paths.Except(own));
+        Assert.Equal(["audit/audit-5.jsonl", SealPath, "audit/readme.txt"], disk.Paths.Except(own));
     }
 
     [Property(MaxTest = 300)]

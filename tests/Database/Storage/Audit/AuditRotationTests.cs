@@ -105,7 +105,8 @@ public sealed class AuditRotationTests
         }
 
         Assert.Equal(
-            Enumerable.Range(0, 30).Select(i => AuditSample.PathOf(((ulong)i * 2) + 1, compressed: i < 29)), disk.Paths);
+            Enumerable.Range(0, 30).Select(i => AuditSample.PathOf(((ulong)i * 2) + 1, compressed: i < 29)),
+            disk.Paths.Except([$"audit/{AuditSeal.Name}"]));
     }
 
     [Fact]
