@@ -34,6 +34,15 @@ public sealed class FanoutRaces
         await Race.RunAsync(() => feed.Add(Entry(1)), () => Assert.True(feed.Last is { Index: 0, Term: 0 } or { Index: 1, Term: 1 }));
     });
 
+    [Fact]
+    public void TransferBacklog_is_read_and_ended_while_entries_arrive() => Race.Explore([typeof(TransferBacklog)], async () =>
+    {
+        var backlog = new TransferBacklog(bytesMax: 1 << 20);
+        backlog.Begin();
+        await Race.RunAsync(() => backlog.Add(Entry(1)), () => Assert.InRange(backlog.Read(1, 100).Count, 0, 1), backlog.End);
+        Assert.Empty(backlog.Read(1, 100));
+    });
+
     [Fact, Slow]
     public void ForwardRequestHandler_accepts_a_ticket_again_after_its_reply() =>
         Race.Explore([typeof(ForwardRequestHandler)], async () =>

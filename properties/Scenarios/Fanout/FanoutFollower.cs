@@ -34,6 +34,12 @@ internal sealed class FanoutFollower(
     /// <summary>The reader's latest results: for each writer, the index of the state and the counter's value.</summary>
     public IReadOnlyList<(ulong At, long Value)> Answers { get; private set; } = [];
 
+    /// <summary>The number of states that all processes of this machine have installed.</summary>
+    public int StatesInstalled { get; private set; }
+
+    /// <summary>The members' newest entry at the moment when the last state was installed.</summary>
+    public ulong NewestAtInstall { get; private set; }
+
     public string Describe() => machine.IsOn ? $"{machine.Name}: {Replica?.Status.ToString() ?? "starting"}" : $"{machine.Name}: off";
 
     public void Boot()
@@ -129,6 +135,13 @@ internal sealed class FanoutFollower(
         checker.Reached(machine.Name, state, isMember: false, how);
     }
 
+    private void Installed(ReplicatedStateMachine state)
+    {
+        StatesInstalled++;
+        NewestAtInstall = checker.Newest;
+        Reached(state, "installing a state that it has received in chunks");
+    }
+
     private sealed class Observer(FanoutFollower follower) : IReadReplicaObserver
     {
         public void Started(ReplicatedStateMachine state) => follower.Reached(state, "recovering the state from its disk");
@@ -143,8 +156,7 @@ internal sealed class FanoutFollower(
             follower.Reached(state, "applying an entry that it has received");
         }
 
-        public void StateInstalled(LogPosition position, ReplicatedStateMachine state) =>
-            follower.Reached(state, "installing a state that it has received in chunks");
+        public void StateInstalled(LogPosition position, ReplicatedStateMachine state) => follower.Installed(state);
     }
 
     private void Fail(ulong index) => world.Fail(

@@ -26,8 +26,18 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     public FanoutPlan Draw()
     {
         FanoutPlan shape = DrawShape();
-        return profile == Profiles.Performance ? shape : AddFullDisks(AddStalls(AddFaults(shape)));
+        return profile == Profiles.Performance ? shape : AddFullDisks(AddStalls(AddSlowTransfers(AddFaults(shape))));
     }
+
+    /// <summary>In one run of eight, a late replica's state transfer outlasts both the members' logs and its own buffer.</summary>
+    private FanoutPlan AddSlowTransfers(FanoutPlan plan) => Draw("slow-transfers", 8) != 1 ? plan : plan with
+    {
+        LateReplicaAt = plan.SafetyTime * LateShare,
+        Companions = Math.Max(plan.Companions, 50),
+        ChunkBytes = Chunks.Min(),
+        FlushEntries = Flushes.Min(),
+        PendingMax = Pendings.Min(),
+    };
 
     // With slow disks, a write could exceed the timeout at any time, even during a stop.
     private FanoutPlan AddFullDisks(FanoutPlan plan) => plan.Disk.StallPartsPerMillion > 0 || Draw("stalls", 5) != 1 ? plan : plan with

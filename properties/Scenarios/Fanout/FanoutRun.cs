@@ -24,7 +24,10 @@ internal sealed class FanoutRun : SupervisedRun
     private const string GoneName = "gone";
     private const int CentrePort = 9190;
     private const int ClosedPort = 9191;
-    private const int FastChunkBytes = 4096;
+
+    // The end of the faults and the start of an outage can each make one transfer useless.
+    private const int StatesMax = 3;
+
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly FanoutPlan _plan;
@@ -116,11 +119,35 @@ internal sealed class FanoutRun : SupervisedRun
         Machine[] faulty = _plan.Outage?.Among(spare) ?? [];
         await DespiteAsync(_plan.Outage?.Faults, faulty, async () =>
         {
+            await CatchUpDuringWritesAsync([.. _followers.Where(follower => !faulty.Contains(follower.Machine))]);
             await EndWritersAsync();
             await CatchUpAsync(except: faulty.FirstOrDefault());
         });
         await ConvergeAsync();
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
+    }
+
+    /// <summary>A replica must get the entries that were written during its state transfer, although the writers never pause.</summary>
+    private async Task CatchUpDuringWritesAsync(FanoutFollower[] followers)
+    {
+        ulong newest = _checker.Newest;
+        foreach (FanoutFollower follower in followers)
+        {
+            int before = follower.StatesInstalled;
+            bool Repeats() => follower.StatesInstalled - before > StatesMax;
+            await UntilAsync(
+                () => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats(),
+                "fanout.no-convergence",
+                () => $"{follower.Machine.Name} does not catch up while the writers continue");
+            if (Repeats())
+            {
+                World.Fail(
+                    ViolationClass.Liveness,
+                    "fanout.repeats-transfers",
+                    $"{follower.Machine.Name} has installed {follower.StatesInstalled - before} states in a row without catching up",
+                    "a member keeps the entries after a state that it sends, until the replica has fetched them.");
+            }
+        }
     }
 
     private async Task EndWritersAsync()
@@ -214,14 +241,11 @@ internal sealed class FanoutRun : SupervisedRun
                 () => Health.HasMajority(writer.Machine, members)));
         }
 
-        // If a transfer is so slow that its replica needs the next one at once, other replicas may never get its place.
-        bool mayCompete = _plan.Limits.TransfersMax < _followers.Count
-            && Math.Min(_plan.ChunkBytes, _plan.Limits.RequestedBytes) < FastChunkBytes;
         foreach (FanoutFollower follower in _followers)
         {
             RequireProgress(new ProgressGoal(
                 "fanout.no-convergence", $"{follower.Machine.Name} applies none of the entries that it lacks",
-                () => mayCompete ? _followers.Sum(static any => (long)any.AppliedIndex) : (long)follower.AppliedIndex,
+                () => (long)follower.AppliedIndex,
                 () => follower.AppliedIndex < _checker.Newest && Health.HasMajority(follower.Machine, members)));
         }
     }

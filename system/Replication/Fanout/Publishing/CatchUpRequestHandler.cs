@@ -12,10 +12,15 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Serves catch-ups. Requests may be added by any task.</summary>
-internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions options, ReplicaNode node, Mailbox<Message> replies)
+internal sealed class CatchUpRequestHandler(
+    IPlatform platform, PublisherOptions options, ReplicaNode node, TransferBacklog backlog, Mailbox<Message> replies)
 {
+    // The backlog outlasts a transfer by this many beats, in which the replica installs the state and learns what it still lacks.
+    private const int BacklogBeats = 10;
+
     private readonly Mailbox<CatchUpJob> _jobs = new(options.RequestsMax);
     private readonly List<StateTransfer> _transfers = [];
+    private TimeSpan _backlogNeededUntil;
 
     /// <summary>Adds a request. False when there are too many.</summary>
     public bool TryAdd(CatchUpJob job) => _jobs.TryPost(job);
@@ -38,6 +43,7 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
         }
         finally
         {
+            backlog.End();
             foreach (StateTransfer transfer in _transfers)
             {
                 await transfer.DisposeAsync();
@@ -70,12 +76,22 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
 
     private async Task CatchUpAsync(CatchUpJob job, CancellationToken cancellationToken)
     {
-        // A complete transfer remains only in case its last chunk is lost. If it kept its place, a replica that often needs the state
-        // would exclude all others.
+        int bytesMax = Math.Min(options.CatchUpBytes, job.BytesMax);
+        if (backlog.Read(job.FromIndex, bytesMax) is [_, ..] kept)
+        {
+            KeepBacklog();
+            await ReplyAsync(job, new EntriesMessage(job.Request, kept).Encode(), cancellationToken);
+            return;
+        }
+
+        // The inspection may freeze a state, and the backlog must not miss the entry after it. Otherwise the next beat ends the backlog.
+        backlog.Begin();
+
+        // A complete transfer remains only in case its last chunk is lost. If it kept its place, other replicas would wait until it
+        // has been idle for long enough.
         bool isFull = _transfers.Count >= options.TransfersMax;
         StateTransfer? replaced = isFull ? _transfers.Find(static transfer => transfer.IsComplete) : null;
-        var inspection = new CatchUpInspection(
-            job.FromIndex, Math.Min(options.CatchUpBytes, job.BytesMax), mayFreeze: !isFull || replaced is not null);
+        var inspection = new CatchUpInspection(job.FromIndex, bytesMax, mayFreeze: !isFull || replaced is not null);
         if (!await node.InspectAsync(inspection, cancellationToken))
         {
             return;
@@ -104,6 +120,7 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
     private async Task SendChunkAsync(CatchUpJob job, StateTransfer transfer, CancellationToken cancellationToken)
     {
         transfer.AskedAt = platform.Clock.Elapsed();
+        KeepBacklog();
         byte[]? chunk;
         try
         {
@@ -146,8 +163,16 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
         return null;
     }
 
+    private void KeepBacklog() =>
+        _backlogNeededUntil = platform.Clock.Elapsed() + options.TransferIdleLimit + (BacklogBeats * options.BeatInterval);
+
     private async Task EndIdleAsync()
     {
+        if (platform.Clock.Elapsed() > _backlogNeededUntil)
+        {
+            backlog.End();
+        }
+
         TimeSpan oldest = platform.Clock.Elapsed() - options.TransferIdleLimit;
         for (int i = _transfers.Count - 1; i >= 0; i--)
         {

@@ -137,7 +137,7 @@ public sealed class CommittedPublisher
             publishers.Add(link);
         }
 
-        var catchUps = new CatchUpRequestHandler(_platform, _options, node, _replies);
+        var catchUps = new CatchUpRequestHandler(_platform, _options, node, _feed.Backlog, _replies);
         var control = new ControlRequestHandler(_platform, router, node, _feed, _monitor, catchUps, _replies, _counters);
         int self = node.Status.Self.Value;
         _scope.Run("publish", token => new PublishLoop(_feed, publishers, self, _options.Topic).RunAsync(token));

@@ -33,8 +33,12 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
     /// <summary>Number of entries dropped because the queue was full.</summary>
     public long Overruns => Interlocked.Read(ref _overruns);
 
+    /// <summary>The entries for replicas that receive a state.</summary>
+    public TransferBacklog Backlog { get; } = new(BytesMax);
+
     public void Add(LogEntry entry)
     {
+        Backlog.Add(entry);
         var position = new LogPosition(entry.Index, entry.Term);
         if (!_items.TryPost(new FeedItem(entry, position)) && !_items.IsClosed)
         {
