@@ -33,11 +33,13 @@ public sealed class DiscoveryRaces
                 () =>
                 {
                     table.UpdateSelf(MemberRole.Primary, term: 1, priority: 1);
+                    table.RaiseEpoch(2);
                     table.Take(fence, TimeSpan.Zero);
                 });
             Action[] reads =
             [
                 table.Tick,
+                () => Assert.Null(table.TakeDueClaim()),
                 () => Assert.Equal(Self, table.Own.Node),
                 () => Assert.NotEmpty(table.Snapshot().All),
                 () => Assert.NotEqual("", table.FencedBecause),

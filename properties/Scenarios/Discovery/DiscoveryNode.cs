@@ -27,7 +27,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
 
     public Machine Machine => machine;
 
-    /// <summary>A wiped node needs a new identity.</summary>
+    /// <summary>An operator may give a wiped node a new identity.</summary>
     public NodeId Id { get; set; } = id;
 
     /// <summary>Whether other nodes use this one as a seed.</summary>

@@ -63,6 +63,9 @@ public sealed record DiscoveryPlan
     /// <summary>Whether programs list the members, wait for one to die, and forget it.</summary>
     public bool HasQueries { get; init; }
 
+    /// <summary>Whether fenced nodes must recover by themselves. Otherwise an operator restarts them, and renames wiped ones.</summary>
+    public bool IsUnattended { get; init; }
+
     internal int MembersMax => HasFullTables ? Nodes : new MemberTableOptions().MembersMax;
 
     internal MemberTableOptions Table =>

@@ -58,6 +58,7 @@ public sealed class DiscoveryPlanner
     private DiscoveryPlan AddFaults(DiscoveryPlan plan) => plan with
     {
         Options = Draw("options", 3) == 1 ? [.. DiscoveryOptionRanges.Table.Draw(Draw), .. DiscoveryOptionRanges.Service.Draw(Draw)] : [],
+        IsUnattended = Draw("unattended", 2) == 1,
         HasQueries = Draw("queries", 3) == 1,
         ChancePoints = _faults.Enabled("chance-points"),
         ClockOffsetMax = TimeSpan.FromSeconds(_faults.Enabled("clock-offset") ? Draw("clock-offset-length", 100_000) : 0),

@@ -1,6 +1,6 @@
 // One run of the discovery scenario. During the faults, every running service is compared with the ground truth ten times a second. Then
-// everything heals, the clones end, and an operator gives wiped nodes a new identity and restarts fenced ones. Within a timeout, every node
-// must see exactly the other nodes, healthy and at their current addresses.
+// everything heals, and the clones end. In some runs, an operator gives wiped nodes a new identity and restarts fenced ones. Within a
+// timeout, every node must see exactly the other nodes, healthy and at their current addresses.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
@@ -83,7 +83,10 @@ internal sealed class DiscoveryRun : PhasedRun
     {
         await using var watching = new TaskScope(Harness.Tasks, "watch");
         watching.Run("look", CheckNodesAsync);
-        watching.Run("operate", OperateAsync);
+        if (!_plan.IsUnattended)
+        {
+            watching.Run("operate", OperateAsync);
+        }
 
         // A wiped node is fenced only when it meets a member that remembers it. Its old identity must then expire, so the limit begins
         // again with each new identity. That happens at most once for each node.

@@ -20,6 +20,7 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>, IProtocolS
     [
         "discovery.address-changed",
         "discovery.heartbeat-failed",
+        "discovery.identity-reclaimed",
         "discovery.member-came-back",
         "discovery.member-died",
         "discovery.member-forgotten",

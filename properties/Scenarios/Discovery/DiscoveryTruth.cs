@@ -30,7 +30,9 @@ internal sealed class DiscoveryTruth(World world)
         }
     }
 
-    public DiscoveryProcess? Find(MemberRecord record) => _processes.FindLast(process => process.Record.IsSameProcess(record));
+    /// <summary>A process that has reclaimed its identity has a higher epoch than at its start.</summary>
+    public DiscoveryProcess? Find(MemberRecord record) => _processes.FindLast(
+        process => process.Record.Epoch <= record.Epoch && process.Record.IsSameProcess(record with { Epoch = process.Record.Epoch }));
 
     /// <summary>Cuts a link. A cut in one direction counts for both machines, because an exchange needs both directions.</summary>
     public void Cut(Machine first, Machine second)

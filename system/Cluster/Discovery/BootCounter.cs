@@ -1,7 +1,6 @@
 // Counts this node's boots on its own disk; the count is the epoch that distinguishes them. It is incremented durably before the node sends
 // anything, so no two processes on one disk ever share a number. A new file is written and renamed over the old one; a crash leaves one of
-// the two, and either is lower than the next number handed out. A damaged file is refused and never repaired, because an epoch that went
-// backwards would get a live node fenced.
+// the two, and either is lower than the next number handed out. A damaged file is refused, so that the operator learns of the damage.
 //
 // Format, little-endian: magic "SGB1", epoch u64, XxHash3 of both u64.
 
@@ -22,12 +21,18 @@ public static class BootCounter
     /// <summary>Counts one more boot, durably, and returns the number; 1 on an empty disk.</summary>
     /// <exception cref="BootCounterException">The counter is damaged.</exception>
     /// <exception cref="DiskException">The device failed.</exception>
-    public static async Task<ulong> NextAsync(IDisk disk, string folder, CancellationToken cancellationToken)
+    public static Task<ulong> NextAsync(IDisk disk, string folder, CancellationToken cancellationToken) =>
+        NextAboveAsync(disk, folder, 0, cancellationToken);
+
+    /// <summary>Like <see cref="NextAsync"/>, but the number is also above one that this node has used on another disk.</summary>
+    /// <exception cref="BootCounterException">The counter is damaged.</exception>
+    /// <exception cref="DiskException">The device failed.</exception>
+    public static async Task<ulong> NextAboveAsync(IDisk disk, string folder, ulong used, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(disk);
         await disk.CreateDirectoryAsync(folder, cancellationToken);
         string path = $"{folder}/{Name}";
-        ulong epoch = checked(await ReadAsync(disk, path, cancellationToken) + 1);
+        ulong epoch = checked(Math.Max(used, await ReadAsync(disk, path, cancellationToken)) + 1);
         byte[] content = new byte[Length];
         BinaryPrimitives.WriteUInt32LittleEndian(content, Magic);
         BinaryPrimitives.WriteUInt64LittleEndian(content.AsSpan(4), epoch);
@@ -49,8 +54,7 @@ public static class BootCounter
             || BinaryPrimitives.ReadUInt64LittleEndian(content[12..]) != XxHash3.HashToUInt64(content[..12]))
         {
             throw new BootCounterException(
-                $"the boot counter '{path}' is damaged: restore it with a number above any that this node has used, or give the node "
-                    + "a new id and an empty disk");
+                $"the boot counter '{path}' is damaged: delete it, and the node learns its number from the other members");
         }
 
         return BinaryPrimitives.ReadUInt64LittleEndian(content[4..]);

@@ -22,7 +22,7 @@ public sealed partial class MemberTable
         AdmissionVerdict.Fenced,
         known,
         $"epoch {record.Epoch} of node {record.Node.Value} at {record.Address} is stale, epoch {known} is known: a clone, or a wiped "
-            + "disk; give it a new node id");
+            + "disk; it is refused while the newer process answers");
 
     private static Admission Rival(MemberRecord refused, MemberRecord holder) => new(
         AdmissionVerdict.Conflict,

@@ -10,7 +10,9 @@ namespace SimGraph.Replication.Discovery;
 /// <param name="KnownEpoch">The newest epoch of the requester that the responder knows; 0 if the requester did not announce itself.</param>
 /// <param name="Reason">Why the requester is refused; empty if it is accepted.</param>
 /// <param name="Own">The responder's own record; null if it refuses the request.</param>
-/// <param name="Others">The members that the responder considers healthy from direct contact; empty unless requested.</param>
+/// <param name="Others">
+/// The members that the responder considers healthy from direct contact: all on request, and the one that holds a refused identity.
+/// </param>
 internal readonly record struct DiscoveryAnswer(
     ushort Version, DiscoveryVerdict Verdict, ulong KnownEpoch, string Reason, MemberRecord? Own,
     IReadOnlyList<MemberRecord> Others) : IFramePayload

@@ -35,4 +35,12 @@ internal static partial class DiscoveryLog
 
     [LoggerMessage(EventId = 5609, Level = LogLevel.Debug, Message = "Discovery connection from {Address} ended: {Reason}")]
     public static partial void InboundEnded(ILogger logger, NetworkAddress address, string reason);
+
+    [LoggerMessage(
+        EventId = 5610, Level = LogLevel.Warning,
+        Message = "Node {Node} continues in epoch {Epoch}, because its process of epoch {Known} no longer answers")]
+    public static partial void Reclaimed(ILogger logger, NodeId node, ulong epoch, ulong known);
+
+    [LoggerMessage(EventId = 5611, Level = LogLevel.Warning, Message = "Node {Node} cannot store a higher epoch: {Reason}")]
+    public static partial void NotReclaimed(ILogger logger, NodeId node, string reason);
 }

@@ -8,7 +8,7 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Replication.Discovery;
 
 /// <summary>A thread-safe wrapper of the member table.</summary>
-internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, int eventsMax)
+internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, int eventsMax, IdentityClaim? claim = null)
 {
     private readonly object _gate = new();
     private readonly Queue<MemberEvent> _events = new();
@@ -78,6 +78,12 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
             TimeSpan now = clock.Elapsed();
             Admission admission = request.Announced is { } announced ? table.ReceiveAnnouncement(announced, now) : default;
             IReadOnlyList<MemberRecord> others = request.WantsList ? table.ToGossip(request.Announced?.Node, now) : [];
+            if (admission.Verdict is AdmissionVerdict.Fenced or AdmissionVerdict.Conflict
+                && table.Snapshot(now).Find(request.Announced!.Node) is { IsHealthy: true } holder)
+            {
+                others = [.. others, holder.Record];
+            }
+
             answer = new DiscoveryAnswer(
                 DiscoveryRequest.CurrentVersion, (DiscoveryVerdict)admission.Verdict, admission.KnownEpoch,
                 admission.Reason ?? string.Empty, table.Own, others);
@@ -94,6 +100,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         lock (_gate)
         {
             TimeSpan now = clock.Elapsed();
+            claim?.Observe(answer, table.Own, askedAt, now);
             table.ReceiveRefusal(new Admission((AdmissionVerdict)answer.Verdict, answer.KnownEpoch, answer.Reason));
 
             // Gossip from a refused member is ignored.
@@ -105,6 +112,26 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
                 }
             }
 
+            Collect();
+        }
+
+        _changed.Set();
+    }
+
+    /// <inheritdoc cref="IdentityClaim.TakeDue"/>
+    public ulong? TakeDueClaim()
+    {
+        lock (_gate)
+        {
+            return claim?.TakeDue();
+        }
+    }
+
+    public void RaiseEpoch(ulong epoch)
+    {
+        lock (_gate)
+        {
+            table.RaiseEpoch(epoch);
             Collect();
         }
 

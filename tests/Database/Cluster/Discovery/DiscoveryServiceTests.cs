@@ -102,6 +102,28 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
+    public void A_refused_node_gets_the_identity_only_after_its_holder_has_gone()
+    {
+        RunResult result = Worlds.Run(3, async (world, harness) =>
+        {
+            DiscoveryService first = await StartAsync(world, 1);
+            await StartAsync(world, 2);
+            await first.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Timeout, CancellationToken.None);
+            DiscoveryService successor = await StartAsync(world, 2, "successor");
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(40), CancellationToken.None);
+            Assert.Equal(1UL, successor.Own!.Epoch);
+
+            world.Machines[1].PowerLoss();
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(15), CancellationToken.None);
+            ObservedMember member = first.Members!.Find(new NodeId(2))!;
+            Assert.Equal(("successor", 2UL, true), (member.Record.DiscoveryAddress.Host, member.Record.Epoch, member.IsHealthy));
+            Assert.Null(successor.FencedBecause);
+            await StopAllAsync(world);
+        });
+        Assert.True(result.Violation is null, result.Violation?.ToString());
+    }
+
+    [Fact]
     public void Mismatched_requests_get_a_clear_refusal_and_garbage_ends_only_its_own_connection()
     {
         RunResult result = Worlds.Run(4, async (world, harness) =>
