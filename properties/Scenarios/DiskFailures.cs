@@ -28,9 +28,14 @@ internal static class DiskFailures
     public static bool IsStallByStarvation(Machine machine, Exception exception) =>
         machine.Process?.StarvedTime > TimeSpan.Zero && exception.GetBaseException() is LsmStalledException;
 
-    /// <summary>True if the exception, or one of its causes, indicates a disk failure.</summary>
+    /// <summary>True if the exception, or one of its causes, indicates a disk failure. A failed call never damages durable data.</summary>
     public static bool Explain(Exception exception)
     {
+        if (exception.GetBaseException() is LsmCorruptException or LogCorruptException or AuditCorruptException)
+        {
+            return false;
+        }
+
         for (Exception? cause = exception; cause is not null; cause = cause.InnerException)
         {
             if (cause is DiskException or WriteAheadLogException or LsmException or AuditException)

@@ -54,6 +54,11 @@ internal sealed class BackupRun : ClusterPhases
 
         _keeper.PatientSince = World.Now;
         await SurviveOutageAsync(() => _keeper.VerifiedEnd);
+        ulong committed = Cluster.Commits.Newest;
+        await UntilAsync(
+            () => Math.Max(_keeper.End, _keeper.VerifiedEnd) >= committed,
+            "backup.no-progress",
+            () => $"no backup reaches entry {committed} while the clients continue");
         await EndWorkAsync();
         _keeper.IsEnding = true;
         await UntilAsync(

@@ -12,7 +12,6 @@ internal static class HttpAuditExportCheck
     public static async Task RunAsync(
         Machine member, Func<HttpRequest, CancellationToken, Task<HttpReply?>> ask, Random random, CancellationToken stop)
     {
-        Incarnation? process = member.Process;
         string range = $"after={random.Next(4 * LinesMax)}&limit={LinesMax}";
         if (await ask(new("GET", $"/audit?{range}"), stop) is not { Lines: [_, ..] lines })
         {
@@ -25,8 +24,7 @@ internal static class HttpAuditExportCheck
         string format = random.GetItems(["jsonl", "json", "csv", "syslog"], 1)[0];
         string target = $"/audit?format={format}&{range}&{name}={Uri.EscapeDataString(value)}";
 
-        // A restart may lose lines that were not yet durable.
-        if (await ask(new("GET", target), stop) is not { } reply || process is not { IsAlive: true })
+        if (await ask(new("GET", target), stop) is not { } reply)
         {
             return;
         }

@@ -7,9 +7,6 @@ namespace SimGraph.Properties.Http;
 /// <summary>Compares queries, upserts, and exports as CSV and GraphML with the model of a graph that has been imported.</summary>
 internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
-    // A shorter export is sent as one chunk, so it is complete if any of it arrives.
-    private const int ExportLengthMax = 16_000;
-
     private string? _upserted;
 
     public Task StepAsync(Random random, ulong importedAt, bool hasIndex, CancellationToken stop) => random.Next(6) switch
@@ -57,7 +54,7 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
     {
         string format = random.GetItems(["csv&of=nodes", "csv&of=edges", "graphml"], 1)[0];
         if (await AskAsync(new HttpRequest("GET", $"/export?at-least={importedAt}&format={format}"), stop)
-            is not { Text: { Length: < ExportLengthMax } text })
+            is not { Text: var text })
         {
             return;
         }

@@ -81,7 +81,7 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
 
     /// <summary>True if an injected disk failure explains the exception.</summary>
     public bool IsDiskFailure(Exception exception) =>
-        DiskFails && (exception is DiskException or LsmException || exception.InnerException is DiskException);
+        DiskFails && DiskFailures.Explain(exception);
 
     /// <summary>Sleeps longer than any stop waits, so a stop that fails to cancel it times out.</summary>
     public Task LingerAsync(CancellationToken cancellation) => platform.Clock.DelayAsync(LingerTime, cancellation);

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using System.Net.Security;
 using System.Runtime.InteropServices;
@@ -167,6 +168,11 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             JsonElement found = await http.GetFromJsonAsync<JsonElement>($"https://{server}/nodes/{_nodes[node]}");
             JsonElement properties = found.GetProperty("properties");
             return properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : Unset;
+        }
+        catch (HttpRequestException exception) when (exception.StatusCode == HttpStatusCode.NotFound)
+        {
+            // This is an answer, from a state that lacks every write of the node.
+            return Unset;
         }
         catch (Exception exception) when (IsNetworkError(exception))
         {
