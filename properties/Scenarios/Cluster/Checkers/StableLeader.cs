@@ -10,8 +10,11 @@ internal sealed class StableLeader(World world, TimeProvider clock, ClusterUnder
     public async Task WatchAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         ulong term = cluster.Elections.NewestTerm;
+
+        // This task resumes late if the faults are held meanwhile.
+        TimeSpan end = world.Now + duration;
         await clock.DelayAsync(duration, cancellationToken);
-        if (term > 0 && cluster.Elections.NewestTerm > term && world.FaultCounts.Keys.All(IsHarmless))
+        if (term > 0 && cluster.Elections.HadEnded(term, end) && world.FaultCounts.Keys.All(IsHarmless))
         {
             world.Fail(
                 ViolationClass.Liveness, "election.while-state-stalls",
