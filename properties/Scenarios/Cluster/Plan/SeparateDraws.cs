@@ -135,13 +135,10 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         }
     }
 
-    /// <summary>
-    /// Nodes lose their disks in a third of the runs with membership changes. Runs with discovery are excluded: it rejects the
-    /// announcements of a node that has lost its start counter, so the node's address would stay unknown.
-    /// </summary>
+    /// <summary>Nodes lose their disks in a third of the runs with membership changes.</summary>
     private ClusterPlan AddDisks(ClusterPlan plan)
     {
-        if (plan.Changes.Count == 0 || plan.Finding is not null || draw("separate.disks", 3) != 0)
+        if (plan.Changes.Count == 0 || draw("separate.disks", 3) != 0)
         {
             return plan;
         }
