@@ -35,6 +35,11 @@ internal static partial class ReplicationLog
         EventId = 5008, Level = LogLevel.Information, Message = "Node {Node} follows the membership of entry {Index}: {Membership}")]
     public static partial void MembershipChanged(ILogger logger, NodeId node, Membership membership, ulong index);
 
+    [LoggerMessage(EventId = 5020, Level = LogLevel.Warning,
+        Message = "Node {Node} may have lost its last entries of term {Term}. Until a leader has repaired its log, its vote counts only if "
+            + "all voters agree. If no leader is elected because a voter is gone for good, see --accept-cut-log")]
+    public static partial void VoteIsUncertain(ILogger logger, NodeId node, ulong term);
+
     [LoggerMessage(EventId = 5101, Level = LogLevel.Information, Message = "Connected to node {Peer} at {Address}")]
     public static partial void PeerConnected(ILogger logger, NodeId peer, NetworkAddress address);
 

@@ -44,6 +44,13 @@ internal sealed class ServerCommand
             + "every node.",
     };
 
+    private readonly Option<ulong> _acceptCutLog = new("--accept-cut-log")
+    {
+        HelpName = "term",
+        Description = "Vote as usual, although the node warns that it may have lost its last entries of this term. Use it only if a voter "
+            + "is gone for good: if the disk has damaged those entries, acknowledged writes may be lost.",
+    };
+
     private readonly Option<string[]> _dial = new("--dial")
     {
         Description = "Address at which this node reaches another one, as ID=HOST:PORT, if its member address does not work from here. "
@@ -85,7 +92,7 @@ internal sealed class ServerCommand
     {
         Root = new RootCommand(
             "A node of a SimGraph cluster.") { _id, _data, _listen, _members, _advertise, _dial, _cluster, _heartbeatMs,
-            _electionTimeoutMs, _leaseDriftBound, _flushEntries };
+            _electionTimeoutMs, _leaseDriftBound, _flushEntries, _acceptCutLog };
         _discovery.AddTo(Root);
         _fanout.AddTo(Root);
         _http.AddTo(Root);
@@ -170,6 +177,7 @@ internal sealed class ServerCommand
             ListenAddress = listen,
             AdvertisedAddress = advertised,
             LeaseDriftBound = parsed.GetValue(_leaseDriftBound),
+            AcceptedCutTerm = parsed.GetValue(_acceptCutLog),
             FlushEntries = parsed.GetValue(_flushEntries),
             ClusterId = parsed.GetValue(_cluster)!,
             HeartbeatInterval = TimeSpan.FromMilliseconds(parsed.GetValue(_heartbeatMs)),

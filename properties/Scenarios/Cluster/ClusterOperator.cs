@@ -289,15 +289,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>The node that has lost its disk and is not replaced yet. There is at most one.</summary>
     private ClusterNode? WithoutDisk => cluster.Nodes.FirstOrDefault(static node => node.LostFolder != 0);
 
-    /// <summary>
-    /// Every node must know the data folders of its voters, or it mistakes a node with an empty disk for a founder. A sole founder with an
-    /// empty disk would form a new cluster at once.
-    /// </summary>
-    private bool MayLoseDisk => cluster.Founders.Count > 1 && cluster.Nodes.All(node => node.IsGone || KnowsFolders(node));
-
-    private bool KnowsFolders(ClusterNode node) => cluster.Memberships.Of(node.Id) is { } followed
-        ? followed.Membership.Voters.All(static voter => voter.Incarnation != 0)
-        : !cluster.Founders.Contains(node);
+    /// <summary>A sole founder with an empty disk would form a new cluster at once.</summary>
+    private bool MayLoseDisk => cluster.Founders.Count > 1 && cluster.AreFoldersKnown;
 
     /// <summary>
     /// Replaces a node that has lost its disk, and resumes an earlier attempt that was interrupted. Half of the planned changes use the

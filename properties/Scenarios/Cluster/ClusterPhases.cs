@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Plan;
@@ -78,7 +79,11 @@ internal abstract class ClusterPhases : PhasedRun
         base.Heal();
     }
 
-    protected override void Supervise() => BootAll();
+    protected override void Supervise()
+    {
+        AcceptCutLogs();
+        BootAll();
+    }
 
     protected override string Describe() => Cluster.Describe();
 
@@ -144,6 +149,27 @@ internal abstract class ClusterPhases : PhasedRun
     }
 
     private MajorityProgress ProgressOf(HealthyMajority majority) => new(World, Harness, _plan, Cluster, majority);
+
+    /// <summary>
+    /// A node with a cut log helps to elect only in a unanimous election. If a voter cannot return, the manual tells the operator to accept
+    /// the cut. That is safe here, because the harness knows which logs were merely torn.
+    /// </summary>
+    private void AcceptCutLogs()
+    {
+        bool lacksVoter = Cluster.Nodes.Any(static node => node.IsGone || node.LostFolder != 0 || node.Damage.IsReported);
+        if (!lacksVoter || Cluster.Leader is { Replica.Status.Role: ConsensusRole.Leader })
+        {
+            return;
+        }
+
+        foreach (ClusterNode node in Cluster.Nodes.Where(static node => node is { Machine.IsOn: true, IsUncertain: true }))
+        {
+            if (!node.Damage.Exists)
+            {
+                node.AcceptCutLog();
+            }
+        }
+    }
 
     private bool CanServe(Machine client) =>
         Health.HasGroup(client, Machines, group => Cluster.HasMajority(node => group.Contains(node.Machine) && CanCatchUp(node)));

@@ -45,6 +45,8 @@ internal static class ClusterProbes
     public static IReadOnlyList<string> Required { get; } =
     [
         ServedByMajority,
+        Faults.FileDamage.DamagedProbe,
+        "raft.term-begun-after-cut",
         Checkers.MajorityProgress.CaughtUpWithoutWrites,
         Checkers.MajorityProgress.CaughtUpDuringWrites,
         AbsentReturned,

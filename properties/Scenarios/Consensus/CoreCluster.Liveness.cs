@@ -119,12 +119,16 @@ internal sealed partial class CoreCluster
     private bool CouldWin(CoreNode candidate)
     {
         ConsensusCore core = candidate.Core!;
-        int votes = 0;
+        (int votes, int fullVotes) = (0, 0);
         foreach (Member voter in core.Membership.Voters)
         {
             CoreNode node = Nodes[voter.Id.Value - 1];
-            votes += Reaches(candidate, node) && WouldVote(node, core.Last) ? 1 : 0;
+            bool grants = Reaches(candidate, node) && WouldVote(node, core.Last);
+            votes += grants ? 1 : 0;
+            fullVotes += grants && node.HasFullVoteFor(core.Last) ? 1 : 0;
         }
+
+        votes = votes == core.Membership.Voters.Length ? votes : fullVotes;
 
         // A node campaigns until it knows that its removal is committed.
         return votes > core.Membership.Voters.Length / 2 && (IsVoterIn(core.Membership)

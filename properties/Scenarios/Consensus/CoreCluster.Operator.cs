@@ -94,6 +94,25 @@ internal sealed partial class CoreCluster
         return Start(slot);
     }
 
+    /// <summary>
+    /// Any log may be torn, but only one node of at least three voters loses entries. Runs with lost disks have no cuts, because without
+    /// the lost voter no election is unanimous; the scenario cluster has the operator's remedy.
+    /// </summary>
+    private bool CutLog(CoreStep step)
+    {
+        CoreNode victim = Nodes[step.Nodes.First];
+        bool isMinority = victim.Recoverable().Membership.Voters.Length >= 3 && Nodes.All(node => node == victim || node.Lost.IsEmpty);
+        if (_folders > 0 || (step.Number > 0 && !isMinority))
+        {
+            return false;
+        }
+
+        _ = victim.Core is not null && Crash(victim, parts: 0);
+        _trace?.Fault(step);
+        victim.CutLog(step.Number);
+        return true;
+    }
+
     private void UseNewFolder(int target)
     {
         _folders++;

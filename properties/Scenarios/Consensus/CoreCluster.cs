@@ -130,6 +130,7 @@ internal sealed partial class CoreCluster
         _ when step.Nodes.IsEmpty => false,
         CoreStepKind.Partition or CoreStepKind.Cut => Cut(step),
         CoreStepKind.Start => Start(step.Nodes.First),
+        CoreStepKind.CutLog => CutLog(step),
         CoreStepKind.LoseDisk => LoseDisk(step),
         _ => Nodes[step.Nodes.First] is { Core: not null } node && TryPlayOn(node, step),
     };

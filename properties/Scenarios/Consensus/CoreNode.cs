@@ -33,6 +33,12 @@ internal sealed class CoreNode(NodeId id)
 
     public HardState DurableHard { get; private set; }
 
+    /// <summary>The cuts of its log, as a real log reports them.</summary>
+    public TailCut Cut { get; private set; }
+
+    /// <summary>The durable entries that those cuts have removed. Their acknowledgements may still arrive.</summary>
+    public ImmutableArray<LogPosition> Lost { get; private set; } = [];
+
     /// <summary>The newest durable snapshot.</summary>
     public LogPosition Snapshot { get; private set; }
 
@@ -117,7 +123,7 @@ internal sealed class CoreNode(NodeId id)
         Core = new ConsensusCore(
             options,
             new ConsensusState { Hard = DurableHard, Start = Snapshot, Membership = _snapshotMembership,
-            Entries = _disk.ToImmutableArray() }, jitter, probes);
+            Entries = _disk.ToImmutableArray(), Cut = Cut }, jitter, probes);
     }
 
     public void Receive(ConsensusMessage message, ulong incarnation = 0)
@@ -164,6 +170,22 @@ internal sealed class CoreNode(NodeId id)
         Taken = null;
         Stage = 0;
     }
+
+    /// <summary>Cuts a bad tail off the log of a node that is down.</summary>
+    /// <param name="damaged">The most commands that the tail includes; 0 for a torn write.</param>
+    public void CutLog(int damaged)
+    {
+        while (damaged-- > 0 && _disk is [.., { Kind: LogEntryKind.Command } last] && last.Index > Snapshot.Index)
+        {
+            Lost = Lost.Add(new LogPosition(last.Index, last.Term));
+            _disk.RemoveAt(_disk.Count - 1);
+        }
+
+        Cut = new TailCut(Math.Max(Cut.Term, Recoverable().Last.Term), IsAfterState: true);
+    }
+
+    /// <summary>Whether its vote for a candidate whose log ends at this position counts without the votes of all others.</summary>
+    public bool HasFullVoteFor(LogPosition candidate) => Cut.Term == 0 || Cut.Term < candidate.Term;
 
     /// <summary>Returns whether the core accepts the read.</summary>
     public bool RequestRead(ulong context, ulong committedIndex)
@@ -242,6 +264,7 @@ internal sealed class CoreNode(NodeId id)
         if (ready.Hard is { } hard && parts-- > 0)
         {
             DurableHard = hard;
+            Cut = Cut with { IsAfterState = false };
         }
 
         if (ready.Snapshot is { } start && parts-- > 0)

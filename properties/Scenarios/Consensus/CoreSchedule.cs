@@ -99,6 +99,7 @@ internal sealed partial class CoreSchedule
             new(Pick(0, 0, 5, 15), Pick(0, 0, 5), node => Step(CoreStepKind.Transfer, PreferLeader(node), node)),
             new(Pick(0, 0, 0, 3), Pick(0, 0, 0, 3), node => Step(Handover, PreferLeader(node))),
             new(disks, disks, node => Step(LoseDisk, node, number: _random.Next(6))),
+            new(Pick(0, 0, 0, 4), Pick(0, 0, 0, 4), node => Step(CutLog, node, number: _random.Next(4))),
             new(holds, holds, _ => AnyOf(InFlight, Hold)),
             new(holds + (4 * disks), holds + disks, _ => AnyOf(_cluster.Network.Held, Release)),
             new(5 * _nodes.Length, 2, node => Step(Jitter, node, number: _random.Next(100))),

@@ -59,6 +59,9 @@ internal enum CoreStepKind : byte
 
     LoseDisk,
 
+    /// <summary>The node crashes, and a bad tail is cut off its log: a torn write, and up to this number of damaged commands.</summary>
+    CutLog,
+
     /// <summary>A client proposes a command, with this number of extra bytes.</summary>
     Write,
 

@@ -19,14 +19,18 @@ internal sealed class PossibleElections
         {
             (LogPosition last, Membership membership) = disks[i];
             uint supporters = 0;
+            uint withFullVote = 0;
             foreach (Member voter in membership.Voters)
             {
                 int slot = voter.Id.Value - 1;
                 LogPosition other = disks[slot].Last;
                 bool grants = nodes[slot].Is(voter) && (other.Term != last.Term ? other.Term < last.Term : other.Index <= last.Index);
                 supporters |= grants ? Bit(nodes[slot]) : 0;
+                withFullVote |= nodes[slot].HasFullVoteFor(last) ? Bit(nodes[slot]) : 0;
             }
 
+            bool isUnanimous = BitOperations.PopCount(supporters) == membership.Voters.Length;
+            supporters &= isUnanimous ? supporters : withFullVote;
             var candidate = new Winner(nodes[i], membership, supporters);
             if (candidate.WinsWith(supporters))
             {

@@ -265,7 +265,8 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
                     // The acknowledgement of a disk may arrive after the disk is lost.
                     CoreNode? server = node.Is(leader.Core.Membership.Find(node.Id)) ? node : node.Predecessor;
                     voters++;
-                    holders += server is not null && server.IsDurable(index, entry!.Term) ? 1 : 0;
+                    bool wasDamaged = node.Lost.Contains(new LogPosition(index, entry!.Term));
+                    holders += wasDamaged || (server is not null && server.IsDurable(index, entry.Term)) ? 1 : 0;
                 }
             }
 

@@ -20,6 +20,9 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
 
     public Machine Machine => machine;
 
+    /// <summary>The node of the latest process.</summary>
+    public ReplicaNode? Node { get; private set; }
+
     /// <summary>The state machine of the running process.</summary>
     public ReplicatedStateMachine? State { get; private set; }
 
@@ -29,6 +32,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
 
     public void Boot()
     {
+        Node = null;
         State = null;
         Publisher = null;
         machine.Boot(RunAsync);
@@ -38,6 +42,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
     {
         var publisher = new CommittedPublisher(platform, publishing);
         var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, publisher.Tap(new Observer(this))));
+        Node = node;
         Publisher = publisher;
         await HostedPrograms.RunAsync(
             platform,

@@ -111,6 +111,9 @@ internal sealed class FanoutRun : SupervisedRun
 
     protected override async Task RecoverAsync()
     {
+        await UntilAsync(
+            () => _members.TrueForAll(static member => ElectionRule.HasFullVote(member.Node)), "fanout.no-progress",
+            static () => "a member does not start, or no leader repairs its torn log");
         Machine[] spare =
         [
             .. _members.Where(_ => _members.Count > 2).Select(static member => member.Machine),
@@ -238,7 +241,7 @@ internal sealed class FanoutRun : SupervisedRun
             RequireProgress(new ProgressGoal(
                 "fanout.no-progress", $"{writer.Machine.Name} receives no acknowledgements",
                 () => _plan.EvictsSessions ? _writers.Sum(static any => any.Acknowledged) : writer.Acknowledged,
-                () => Health.HasMajority(writer.Machine, members)));
+                () => Health.HasGroup(writer.Machine, members, CanElect)));
         }
 
         foreach (FanoutFollower follower in _followers)
@@ -246,9 +249,12 @@ internal sealed class FanoutRun : SupervisedRun
             RequireProgress(new ProgressGoal(
                 "fanout.no-convergence", $"{follower.Machine.Name} applies none of the entries that it lacks",
                 () => (long)follower.AppliedIndex,
-                () => follower.AppliedIndex < _checker.Newest && Health.HasMajority(follower.Machine, members)));
+                () => follower.AppliedIndex < _checker.Newest && Health.HasGroup(follower.Machine, members, CanElect)));
         }
     }
+
+    private bool CanElect(IEnumerable<Machine> group) =>
+        ElectionRule.CanElect([.. _members.Where(member => group.Contains(member.Machine)).Select(static one => one.Node)], _members.Count);
 
     private void AddMembers()
     {

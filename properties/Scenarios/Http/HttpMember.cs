@@ -29,6 +29,9 @@ internal sealed class HttpMember(
 
     public Machine Machine => machine;
 
+    /// <summary>The node of the latest process.</summary>
+    public ReplicaNode? Node { get; private set; }
+
     public NetworkAddress Address => new(machine.Name, Port);
 
     /// <summary>Whether all of its processes ended with a graceful stop.</summary>
@@ -37,7 +40,11 @@ internal sealed class HttpMember(
     /// <summary>The roles that the guest's token has had on this member, in order.</summary>
     public IReadOnlyList<string> GuestRoles => _guestRoles;
 
-    public void Boot() => _exits.Add(machine.Boot(RunAsync).Exited);
+    public void Boot()
+    {
+        Node = null;
+        _exits.Add(machine.Boot(RunAsync).Exited);
+    }
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
@@ -47,6 +54,7 @@ internal sealed class HttpMember(
         var watch = new StateWatch(graph);
         var tap = new ChangeTap(changes, publisher?.Tap(watch) ?? watch);
         var node = new ReplicaNode(platform, cluster.Member(machine.Name), ReplicaTrace.Around(machine, tap));
+        Node = node;
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try

@@ -77,6 +77,9 @@ internal sealed class HttpRun : SupervisedRun
 
     protected override async Task RecoverAsync()
     {
+        await UntilAsync(
+            () => _members.TrueForAll(static member => ElectionRule.HasFullVote(member.Node)), "http.no-progress",
+            static () => "a member does not start, or no leader repairs its torn log");
         Machine[] spare = _members.Count > 2 ? [.. _members.Select(static member => member.Machine)] : [];
         await DespiteAsync(_plan.Outage?.Faults, _plan.Outage?.Among(spare) ?? [], async () =>
         {
@@ -117,9 +120,11 @@ internal sealed class HttpRun : SupervisedRun
         return new ProgressGoal(
             "http.no-progress", "no client's write succeeds",
             () => _counters.Sum(static counter => counter.Acknowledged) + _replicaClients.Sum(static client => client.WritesSeen),
-            () => clients.Any(client => Health.HasGroup(
-                client, servers, group => needed.All(group.Contains) && group.Count - needed.Length > _members.Count / 2)));
+            () => clients.Any(client => Health.HasGroup(client, servers, group => needed.All(group.Contains) && CanElect(group))));
     }
+
+    private bool CanElect(IEnumerable<Machine> group) =>
+        ElectionRule.CanElect([.. _members.Where(member => group.Contains(member.Machine)).Select(static one => one.Node)], _members.Count);
 
     private static HttpOptions ServiceOptions(HttpPlan plan) => new()
     {

@@ -87,6 +87,7 @@ public sealed partial class ConsensusCore
             _hard = new HardState(_log.Last.Term, null);
         }
 
+        RestoreCut(restored.Cut);
         RestoreMembership(restored, applied);
         RestartElectionTimer();
 

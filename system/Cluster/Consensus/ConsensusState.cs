@@ -20,4 +20,7 @@ public sealed record ConsensusState
 
     /// <summary>The contiguous entries after <see cref="Start"/>.</summary>
     public IReadOnlyList<LogEntry> Entries { get; init; } = [];
+
+    /// <summary>What the log may have lost with a bad tail.</summary>
+    public TailCut Cut { get; init; }
 }

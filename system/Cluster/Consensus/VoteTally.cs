@@ -9,6 +9,7 @@ internal sealed class VoteTally
     private int _voters;
     private int _granted;
     private int _rejected;
+    private int _uncertain;
     private ulong _term;
     private bool _preVote;
 
@@ -19,7 +20,8 @@ internal sealed class VoteTally
         Rejected = 2,
     }
 
-    public VoteOutcome Outcome => Quorum.Outcome(_voters, _granted, _rejected);
+    /// <summary>Uncertain votes (see ConsensusCore.CutTail.cs) count only if every voter has granted its vote.</summary>
+    public VoteOutcome Outcome => Quorum.Outcome(_voters, _granted == _voters ? _granted : _granted - _uncertain, _rejected);
 
     /// <param name="term">Only votes for this term count.</param>
     /// <param name="preVote">Whether this ballot counts pre-votes.</param>
@@ -32,10 +34,11 @@ internal sealed class VoteTally
         _preVote = preVote;
         _granted = 0;
         _rejected = 0;
+        _uncertain = 0;
         _ballots = new Ballot[slots];
     }
 
-    public void Record(ulong term, bool preVote, int slot, bool granted)
+    public void Record(ulong term, bool preVote, int slot, bool granted, bool isUncertain = false)
     {
         if (term != _term || preVote != _preVote || _ballots[slot] != Ballot.None)
         {
@@ -46,6 +49,7 @@ internal sealed class VoteTally
         if (granted)
         {
             _granted++;
+            _uncertain += isUncertain ? 1 : 0;
         }
         else
         {

@@ -16,6 +16,7 @@ internal sealed class PublishedStatus(NodeId self)
     private ulong _appliedIndex;
     private LogPosition _logStart;
     private LogPosition _last;
+    private ulong _uncertainTerm;
     private LogPosition _durable;
     private long _logBytes;
     private int _waitingRequests;
@@ -32,6 +33,7 @@ internal sealed class PublishedStatus(NodeId self)
             _appliedIndex = appliedIndex;
             _logStart = core.Start;
             _last = core.Last;
+            _uncertainTerm = core.UncertainTerm;
             _durable = durable;
             _logBytes = core.LogBytes;
             _waitingRequests = waitingRequests;
@@ -55,6 +57,7 @@ internal sealed class PublishedStatus(NodeId self)
                 AppliedIndex = _appliedIndex,
                 LogStart = _logStart,
                 Last = _last,
+                UncertainTerm = _uncertainTerm,
                 Durable = _durable,
                 LogBytes = _logBytes,
                 WaitingRequests = _waitingRequests,

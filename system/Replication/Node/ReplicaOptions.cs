@@ -51,6 +51,12 @@ public sealed record ReplicaOptions
     public double? LeaseDriftBound { get; init; }
 
     /// <summary>
+    /// Lets this node vote as usual while its <see cref="ReplicaStatus.UncertainTerm"/> would have this value. For a cluster that cannot
+    /// elect a leader because a voter is gone for good. If the disk has damaged the log, acknowledged writes may be lost.
+    /// </summary>
+    public ulong AcceptedCutTerm { get; init; }
+
+    /// <summary>
     /// The acknowledgement for writes whose clients do not choose one. The current leader's setting applies, so use the same value on every
     /// member. Default Quorum.
     /// </summary>

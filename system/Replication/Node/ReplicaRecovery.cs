@@ -41,7 +41,7 @@ internal sealed record ReplicaRecovery(ConsensusState State, bool LogMustStartAt
         ConsensusState restored = continues
             ? new ConsensusState { Hard = hard, Start = log.Start, Applied = applied, Membership = membership, Entries = log.Entries }
             : new ConsensusState { Hard = hard, Start = applied, Applied = applied, Membership = membership };
-        return new ReplicaRecovery(restored, LogMustStartAtState: !continues);
+        return new ReplicaRecovery(restored with { Cut = log.Cut }, LogMustStartAtState: !continues);
     }
 
     private static bool Holds(LogRecovery log, LogPosition position)

@@ -29,6 +29,12 @@ public sealed record ReplicaStatus
     /// <summary>The end of the log.</summary>
     public LogPosition Last { get; init; }
 
+    /// <summary>
+    /// The term whose last entries the node may have lost when a bad tail was cut off its log; 0 for none. Until a leader has repaired the
+    /// log, the node's vote counts only if all voters agree.
+    /// </summary>
+    public ulong UncertainTerm { get; init; }
+
     /// <summary>The position up to which the state is durable and no longer needs the log.</summary>
     public LogPosition Durable { get; init; }
 

@@ -29,6 +29,7 @@ internal static class SettingValues
         string? expected = Type.GetTypeCode(type) switch
         {
             TypeCode.Int32 when !int.TryParse(value, CultureInfo.InvariantCulture, out _) => "a 32-bit integer",
+            TypeCode.UInt64 when !ulong.TryParse(value, CultureInfo.InvariantCulture, out _) => "an integer that is not negative",
             TypeCode.Double when !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _) => "a number",
             TypeCode.Boolean when !bool.TryParse(value, out _) => "true or false",
 

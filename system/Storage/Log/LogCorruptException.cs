@@ -1,13 +1,11 @@
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// The log cannot be opened, because bytes that were once durable are damaged or missing. Nothing was changed on disk. Restore the
-/// machine's data from another replica or from a backup.
+/// The log cannot be opened, because bytes that were once durable are damaged or missing. Nothing was changed on disk.
 /// </summary>
 public sealed class LogCorruptException(string file, long offset, string reason)
     : Exception(
-        $"the write-ahead log is damaged: {file} at offset {offset}: {reason}. Nothing was changed; restore this machine's data from "
-            + "another replica")
+        $"the write-ahead log is damaged: {file} at offset {offset}: {reason}. {DamageAdvice.Text}")
 {
     /// <summary>Path of the damaged segment, or of the folder if a segment is missing.</summary>
     public string File { get; } = file;

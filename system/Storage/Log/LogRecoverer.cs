@@ -3,10 +3,11 @@
 // Fault model. Between two flushes of a segment exactly one batch is in flight, so after a crash only the last batch can be torn, zeroed
 // or partly missing; everything before it was durable. Hence:
 //   - damage in a segment that has an intact successor is corruption: the successor was created after the last flush;
-//   - damage in the last segment is corruption if a later batch follows it, and otherwise a torn tail, which is cut;
+//   - damage in the last segment is corruption if a later batch or the DurableMark follows it, and otherwise a tail that is cut;
 //   - a last segment whose head is damaged was never appended to and is removed, unless earlier segments were deleted: that happens only
 //     after its head was durable.
-// A damaged last batch that had been acknowledged looks exactly like a torn one and is cut too; replication repairs that loss.
+// After a crash, commands that were acknowledged after the mark and then damaged look exactly like a torn write. So every cut is recorded
+// in the mark and reported to the owner (TailCut).
 //
 // The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
 // failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte and then flushes.
@@ -20,7 +21,7 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Storage.Log;
 
 /// <summary>Recovers the segments of one folder. Used once. Changes nothing unless the log is sound.</summary>
-internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOptions options, ILogger logger)
+internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOptions options, MarkFile marks, ILogger logger)
 {
     private readonly LogReplay _replay = new();
     private Segment? _last;
@@ -31,14 +32,26 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     public async Task<RecoveredLog> RecoverAsync(CancellationToken cancellationToken)
     {
         await disk.CreateDirectoryAsync(options.Directory, cancellationToken);
-        List<ulong> sequences = await ListSegmentsAsync(cancellationToken);
+        IReadOnlyList<string> names = await disk.ListAsync(options.Directory, cancellationToken);
+        if (names.Contains(MarkFile.Name))
+        {
+            await marks.ReadAsync(cancellationToken);
+        }
+
+        List<ulong> sequences = SequencesOf(names);
         int afterGap = LeftoverSegments.CountIn(sequences);
         for (int i = afterGap; i < sequences.Count; i++)
         {
             await ReplaySegmentAsync(sequences[i], isLast: i == sequences.Count - 1, cancellationToken);
         }
 
+        RequireMarkedRecords();
         string? reason = _replay.Finish();
+        if (reason is null)
+        {
+            RequireOldestSegment();
+        }
+
         if (afterGap > 0)
         {
             var leftovers = new LeftoverSegments(disk, options, sequences[..afterGap]);
@@ -55,20 +68,72 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             throw new LogCorruptException(options.Directory, 0, reason);
         }
 
+        await RecordCutAsync(cancellationToken);
         long bytesCut = await RemoveTornSegmentAsync(cancellationToken);
-        if (_last is not { } last)
+        SegmentWriter segment = await (_last is null ? BeginFirstSegmentAsync(cancellationToken) : ResumeAsync(_last, cancellationToken));
+        try
         {
-            return new RecoveredLog(_replay, await BeginFirstSegmentAsync(cancellationToken), bytesCut);
+            // The owner may now acknowledge a last batch that the previous process has written but not marked.
+            ulong oldest = Math.Max(marks.Mark.Oldest, _replay.Segments.Oldest);
+            await marks.WriteAsync(new DurableMark(segment.Sequence, segment.Length, oldest, marks.Mark.Cut), cancellationToken);
+            return new RecoveredLog(_replay, segment, marks, bytesCut + (_last?.Scan.DamagedBytes ?? 0));
         }
-
-        bytesCut += last.Scan.DamagedBytes;
-        return new RecoveredLog(_replay, await ResumeAsync(last, cancellationToken), bytesCut);
+        catch
+        {
+            await segment.DisposeAsync();
+            throw;
+        }
     }
 
-    private async Task<List<ulong>> ListSegmentsAsync(CancellationToken cancellationToken)
+    private void RequireMarkedRecords()
+    {
+        DurableMark mark = marks.Mark;
+        if (!mark.IsAfter(_last?.Sequence ?? 0, _last?.Scan.GoodBytes ?? 0))
+        {
+            return;
+        }
+
+        Segment? found = _torn?.Sequence == mark.Sequence ? _torn : _last?.Sequence == mark.Sequence ? _last : null;
+        string damage = found is null ? "the segment is missing" : found.Scan.Damage ?? "its records end here";
+        throw new LogCorruptException(
+            PathOf(mark.Sequence), found?.Scan.GoodBytes ?? 0,
+            $"{damage}, and {MarkFile.Name} shows that it was durable up to offset {mark.Offset}");
+    }
+
+    /// <summary>Later entries would show the gap, but the newest segment may have none.</summary>
+    private void RequireOldestSegment()
+    {
+        // An older program deletes segments without moving the mark, but it begins a new segment first.
+        DurableMark mark = marks.Mark;
+        if (mark.Sequence == _last?.Sequence && mark.Oldest < _replay.Segments.Oldest)
+        {
+            throw new LogCorruptException(options.Directory, 0, $"segment {_replay.Segments.Oldest - 1} is missing");
+        }
+    }
+
+    /// <summary>
+    /// Records a cut before it is made, because afterwards nothing shows it. A damaged mark counts as a cut, because it may have recorded
+    /// one.
+    /// </summary>
+    private async Task RecordCutAsync(CancellationToken cancellationToken)
+    {
+        if (marks.WasDamaged)
+        {
+            WriteAheadLogEvents.LogMarkDamaged(logger, marks.Path);
+        }
+
+        if (marks.WasDamaged || _last?.Scan.Damage is not null)
+        {
+            ulong lastTerm = _replay.Entries.Count > 0 ? _replay.Entries[^1].Term : _replay.Start.Term;
+            var cut = new TailCut(Math.Max(marks.Mark.Cut.Term, lastTerm), IsAfterState: true);
+            await marks.WriteAsync(marks.Mark with { Cut = cut }, cancellationToken);
+        }
+    }
+
+    private static List<ulong> SequencesOf(IReadOnlyList<string> names)
     {
         var sequences = new List<ulong>();
-        foreach (string name in await disk.ListAsync(options.Directory, cancellationToken))
+        foreach (string name in names)
         {
             if (SegmentName.TryParse(name, out ulong sequence))
             {

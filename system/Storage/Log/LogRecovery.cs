@@ -12,6 +12,9 @@ public sealed record LogRecovery
     /// <summary>The entries after <see cref="Start"/>, without gaps.</summary>
     public IReadOnlyList<LogEntry> Entries { get; init; } = [];
 
-    /// <summary>Length of the torn, unacknowledged tail that was truncated.</summary>
+    /// <summary>Length of the bad tail that this opening has truncated.</summary>
     public long BytesCut { get; init; }
+
+    /// <summary>What this opening or an earlier one may have lost with a bad tail.</summary>
+    public TailCut Cut { get; init; }
 }

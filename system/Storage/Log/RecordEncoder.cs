@@ -18,6 +18,9 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
     /// <summary>The bytes encoded since the last Begin; valid until the next Begin.</summary>
     public ReadOnlyMemory<byte> Encoded => _buffer.AsMemory(0, _count);
 
+    /// <summary>Whether every record since the last Begin is an entry with a command.</summary>
+    public bool HasOnlyCommands { get; private set; }
+
     /// <summary>Returns an upper bound on the encoded size of a batch.</summary>
     public static long BytesOf(LogBatch batch)
     {
@@ -72,6 +75,7 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
             _buffer = new byte[Math.Max(InitialBytes, bytes)];
         }
 
+        HasOnlyCommands = true;
         _count = 0;
         _batchStart = batchStart;
         _seed = seed;
@@ -98,5 +102,6 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
         new RecordHeader(kind, entryKind, stored.Length, _batchStart, position.Term, position.Index, checksum, encoding)
             .Write(target, _seed);
         _count += RecordHeader.Bytes + stored.Length;
+        HasOnlyCommands &= kind == RecordKind.Entry && entryKind == (byte)LogEntryKind.Command;
     }
 }

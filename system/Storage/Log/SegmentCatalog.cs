@@ -15,6 +15,9 @@ internal sealed class SegmentCatalog
 
     public int Count => _segments.Count;
 
+    /// <summary>The number of the oldest segment; there must be one.</summary>
+    public ulong Oldest => _segments[0].Sequence;
+
     /// <summary>Adds a new segment, which holds all subsequent appends.</summary>
     public void Begin(ulong sequence) => _segments.Add(new Segment(sequence));
 

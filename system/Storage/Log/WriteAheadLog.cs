@@ -60,6 +60,7 @@ public sealed class WriteAheadLog
                 Start = replay.Start,
                 Entries = replay.Entries,
                 BytesCut = recovered.BytesCut,
+                Cut = recovered.Marks.Mark.Cut,
             };
             WriteAheadLogEvents.LogOpened(
                 logger, options.Directory, replay.Segments.Count, replay.Start.Index, replay.Entries.Count, recovered.BytesCut);
@@ -71,6 +72,7 @@ public sealed class WriteAheadLog
         catch
         {
             await recovered.Segment.DisposeAsync();
+            await recovered.Marks.DisposeAsync();
             throw;
         }
     }
@@ -152,12 +154,19 @@ public sealed class WriteAheadLog
     private static async Task<RecoveredLog> RecoverAsync(
         IPlatform platform, WriteAheadLogOptions options, ILogger logger, CancellationToken cancellationToken)
     {
+        var marks = new MarkFile(platform.Disk, options.Directory);
         try
         {
-            return await new LogRecoverer(platform.Disk, platform.Probes, options, logger).RecoverAsync(cancellationToken);
+            return await new LogRecoverer(platform.Disk, platform.Probes, options, marks, logger).RecoverAsync(cancellationToken);
         }
-        catch (DiskException exception)
+        catch (Exception exception)
         {
+            await marks.DisposeAsync();
+            if (exception is not DiskException)
+            {
+                throw;
+            }
+
             throw new WriteAheadLogException(
                 $"the write-ahead log in '{options.Directory}' cannot be opened: {exception.Message}", exception);
         }

@@ -11,7 +11,8 @@ internal static partial class WriteAheadLogEvents
     public static partial void LogOpened(ILogger logger, string directory, int segments, ulong start, int entries, long bytesCut);
 
     [LoggerMessage(EventId = 2002, Level = LogLevel.Warning,
-        Message = "{File}: a torn tail of {Bytes} bytes at offset {Offset} is cut ({Damage}); it was never acknowledged")]
+        Message = "{File}: a tail of {Bytes} bytes at offset {Offset} is cut ({Damage}). Either a crash has torn the last write, which was "
+            + "then not acknowledged, or the disk has damaged it")]
     public static partial void LogTailCut(ILogger logger, string file, long offset, long bytes, string damage);
 
     [LoggerMessage(EventId = 2003, Level = LogLevel.Warning,
@@ -27,4 +28,8 @@ internal static partial class WriteAheadLogEvents
     [LoggerMessage(EventId = 2006, Level = LogLevel.Critical,
         Message = "Write-ahead log '{Directory}' failed and accepts no more writes; restart the process")]
     public static partial void LogPoisoned(ILogger logger, Exception exception, string directory);
+
+    [LoggerMessage(EventId = 2007, Level = LogLevel.Warning,
+        Message = "{File} is damaged and is written again. It cannot show whether the log has lost its last entries")]
+    public static partial void LogMarkDamaged(ILogger logger, string file);
 }

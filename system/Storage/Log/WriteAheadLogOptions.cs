@@ -3,7 +3,7 @@ namespace SimGraph.Storage.Log;
 /// <summary>Location and limits of a write-ahead log.</summary>
 public sealed record WriteAheadLogOptions
 {
-    /// <summary>Folder of the segments. Nothing else may use it for files named <c>wal-*.log</c>.</summary>
+    /// <summary>Folder of the segments. Nothing else may use it for files named <c>wal-*.log</c> or <c>wal.*</c>.</summary>
     public string Directory { get; init; } = "wal";
 
     /// <summary>

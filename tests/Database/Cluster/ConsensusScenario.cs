@@ -23,6 +23,7 @@
 // cut I [J], heal: Cuts and restores links. Messages sent over a cut link are lost.
 // propose I TEXT, read I CONTEXT, lease-read I, transfer I J, change I add|promote|remove J [priority=P] [force]: Submits a request to I.
 // crash I, restart I, compact I INDEX: Crashes I, restarts it, or compacts its log.
+// cut-log I COUNT: Cuts a bad tail with COUNT commands off the log of I, which has crashed.
 // status, logs, members, identities: Prints each member's role, log, membership, or known data folders and cluster UID.
 // quiet COMMAND: Runs the command without printing its output.
 
@@ -142,6 +143,9 @@ internal sealed partial class ConsensusScenario
                 break;
             case "crash":
                 Node(words[1]).Crash();
+                break;
+            case "cut-log":
+                Node(words[1]).CutLog(int.Parse(words[2], CultureInfo.InvariantCulture));
                 break;
             case "restart":
                 DamageDisk?.Invoke(Node(words[1]));

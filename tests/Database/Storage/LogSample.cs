@@ -5,6 +5,8 @@ namespace SimGraph.Tests.Storage;
 
 internal static class LogSample
 {
+    public const string Mark = "wal/wal.mark";
+
     /// <summary>Nothing preallocated: a file is as long as what was written.</summary>
     public static WriteAheadLogOptions NoZeros { get; } = new() { PreallocatedBytes = 0 };
 
@@ -14,6 +16,9 @@ internal static class LogSample
     /// <summary>Small segments; with <paramref name="zeros"/>, also with preallocation and payload compression.</summary>
     public static WriteAheadLogOptions SmallSegmentsOf(bool zeros) =>
         zeros ? new() { SegmentBytesMax = 600, PreallocatedBytes = 8192, CompressedBytesMin = 16 } : SmallSegments;
+
+    /// <summary>The paths of the log's files without its mark, oldest first.</summary>
+    public static IReadOnlyList<string> Segments(this MemoryDisk disk) => [.. disk.Paths.Where(static path => path != Mark)];
 
     public static LogEntry Entry(ulong index, ulong term = 1, string? payload = null) =>
         new(index, term, LogEntryKind.Command, Encoding.UTF8.GetBytes(payload ?? $"payload of {index} in {term}"));

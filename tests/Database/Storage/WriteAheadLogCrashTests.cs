@@ -192,7 +192,7 @@ public sealed class WriteAheadLogCrashTests
     [InlineData(4, true)]
     public async Task A_crash_during_concurrent_appends_leaves_a_prefix_with_all_acknowledged_ones(int seed, bool zeros)
     {
-        for (long call = zeros ? 8 : 7; call < 40; call++)
+        for (long call = zeros ? 12 : 11; call < 48; call++)
         {
             var disk = new MemoryDisk { DieAt = call, DieAfterEffect = call % 2 == 0 };
             int acknowledged = 0;

@@ -19,7 +19,7 @@ public sealed partial class WriteAheadLogDamageTests
             }
         }
 
-        Assert.True(disk.Paths.Count >= 3);
+        Assert.True(disk.Segments().Count >= 3);
         disk.Remove(Second);
         LogCorruptException refusal = await Assert.ThrowsAsync<LogCorruptException>(
             () => OpenedLog.OpenAsync(disk, LogSample.SmallSegments));
@@ -58,7 +58,7 @@ public sealed partial class WriteAheadLogDamageTests
         await using OpenedLog again = await OpenedLog.OpenAsync(disk);
         Assert.Equal(new LogPosition(start, term), again.Recovered.Start);
         Assert.Empty(again.Recovered.Entries);
-        Assert.Equal([$"wal/{SegmentName.Of(3)}"], disk.Paths);
+        Assert.Equal([$"wal/{SegmentName.Of(3)}"], disk.Segments());
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed partial class WriteAheadLogDamageTests
             await log.AppendAsync(LogSample.Entries(4, 8, 2));
         }
 
-        Assert.Equal(2, disk.Paths.Count);
+        Assert.Equal(2, disk.Segments().Count);
         disk.Put(First, disk.Get(First)[..(int)length]);
         await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(disk, LogSample.SmallSegments));
     }
@@ -112,13 +112,13 @@ public sealed partial class WriteAheadLogDamageTests
     public async Task A_last_segment_with_an_incomplete_header_is_removed_if_its_predecessor_exists(int bytes)
     {
         (MemoryDisk disk, List<LogModel> models, _) = await WriteSampleAsync(LogSample.SmallSegments);
-        string torn = $"wal/wal-{disk.Paths.Count + 1:D16}.log";
+        string torn = $"wal/wal-{disk.Segments().Count + 1:D16}.log";
         disk.Put(torn, disk.Get(First)[..bytes]);
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments))
         {
             Assert.Equal(models[^1].Describe(), LogModel.Of(log.Recovered).Describe());
             Assert.Equal(bytes, log.Recovered.BytesCut);
-            Assert.DoesNotContain(torn, disk.Paths);
+            Assert.DoesNotContain(torn, disk.Segments());
             await log.AppendAsync(LogSample.Entries(25, 40, 5));
         }
 

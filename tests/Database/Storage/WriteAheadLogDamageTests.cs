@@ -5,6 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage;
 
+/// <summary>What the segments alone reveal, as in a folder of an older program. <c>LogMarkTests</c> has what the mark adds.</summary>
 public sealed partial class WriteAheadLogDamageTests
 {
     private const string First = "wal/wal-0000000000000001.log";
@@ -18,15 +19,18 @@ public sealed partial class WriteAheadLogDamageTests
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, options);
         foreach (LogBatch batch in LogSample.Life)
         {
-            string path = disk.Paths[^1];
+            string path = disk.Segments()[^1];
             long length = disk.Get(path).Length;
             await log.AppendAsync(batch);
             models.Add(models[^1].After(batch));
 
             // The batch starts at the previous end of the file or, in a new segment, after the header.
-            lastBatchStart = path == disk.Paths[^1] ? length : BinaryPrimitives.ReadInt32LittleEndian(disk.Get(disk.Paths[^1]).AsSpan(12));
+            string newest = disk.Segments()[^1];
+            lastBatchStart = path == newest ? length : BinaryPrimitives.ReadInt32LittleEndian(disk.Get(newest).AsSpan(12));
         }
 
+        await log.Log.StopAsync();
+        disk.Remove(LogSample.Mark);
         return (disk, models, lastBatchStart);
     }
 
@@ -43,6 +47,7 @@ public sealed partial class WriteAheadLogDamageTests
         byte[] bytes = disk.Get(First);
         bytes[bytes.AsSpan().IndexOf("acknowledged"u8)] ^= 1;
         disk.Put(First, bytes);
+        disk.Remove(LogSample.Mark);
         await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(disk, LogSample.NoZeros));
     }
 
@@ -85,10 +90,10 @@ public sealed partial class WriteAheadLogDamageTests
     {
         WriteAheadLogOptions options = smallSegments ? LogSample.SmallSegments : LogSample.NoZeros;
         (MemoryDisk disk, List<LogModel> models, long lastBatchStart) = await WriteSampleAsync(options);
-        Assert.Equal(smallSegments, disk.Paths.Count > 1);
+        Assert.Equal(smallSegments, disk.Segments().Count > 1);
         string[] lastBatch = [.. models[^2].Steps(LogSample.Life[^1]).Prepend(models[^2]).SkipLast(1).Select(model => model.Describe())];
         int cuts = 0;
-        foreach (string path in disk.Paths)
+        foreach (string path in disk.Segments())
         {
             for (int offset = 0; offset < disk.Get(path).Length; offset++)
             {
@@ -98,11 +103,12 @@ public sealed partial class WriteAheadLogDamageTests
                     byte[] bytes = damaged.Get(path);
                     bytes[offset] ^= flip;
                     damaged.Put(path, bytes);
-                    if (path == disk.Paths[^1] && offset >= lastBatchStart)
+                    if (path == disk.Segments()[^1] && offset >= lastBatchStart)
                     {
                         await using OpenedLog log = await OpenedLog.OpenAsync(damaged, options);
                         Assert.Contains(LogModel.Of(log.Recovered).Describe(), lastBatch);
                         Assert.True(log.Recovered.BytesCut > 0);
+                        Assert.True(log.Recovered.Cut.IsAfterState);
                         cuts++;
                     }
                     else
@@ -154,7 +160,7 @@ public sealed partial class WriteAheadLogDamageTests
             await log.Log.TruncatePrefixAsync(6, CancellationToken.None);
         }
 
-        string newest = disk.Paths[^1];
+        string newest = disk.Segments()[^1];
         byte[] head = disk.Get(newest)[..BitConverter.ToInt32(disk.Get(newest), 12)];
         for (int offset = 0; offset < head.Length; offset++)
         {
@@ -179,7 +185,7 @@ public sealed partial class WriteAheadLogDamageTests
             }
         }
 
-        string sealedFirst = disk.Paths[0];
+        string sealedFirst = disk.Segments()[0];
         byte[] longer = [.. disk.Get(sealedFirst), .. new byte[99], lastByte];
         disk.Put(sealedFirst, longer);
         if (opens)
@@ -248,7 +254,7 @@ public sealed partial class WriteAheadLogDamageTests
         for (int round = 0; round < 3000; round++)
         {
             MemoryDisk damaged = disk.Copy();
-            string path = disk.Paths[random.Next(disk.Paths.Count)];
+            string path = disk.Segments()[random.Next(disk.Segments().Count)];
             damaged.Put(path, Mutate(damaged.Get(path), random));
             try
             {

@@ -72,10 +72,10 @@ public sealed class WriteAheadLogTests
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments);
-        Assert.Single(disk.Paths);
+        Assert.Single(disk.Segments());
         await log.AppendAsync(LogSample.Entries(1, 6));
         await log.AppendAsync(LogSample.Entry(7));
-        Assert.Equal(["wal/wal-0000000000000001.log", "wal/wal-0000000000000002.log"], disk.Paths);
+        Assert.Equal(["wal/wal-0000000000000001.log", "wal/wal-0000000000000002.log"], disk.Segments());
         Assert.True(log.Platform.WasReached("wal.segment-rolled"));
     }
 

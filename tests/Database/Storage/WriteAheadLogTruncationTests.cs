@@ -28,13 +28,13 @@ public sealed class WriteAheadLogTruncationTests
     [Fact]
     public async Task Segments_that_a_durable_start_covers_are_deleted_and_the_rest_is_still_there()
     {
-        int before = (await FilledAsync()).Paths.Count;
+        int before = (await FilledAsync()).Segments().Count;
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(20, 1))), log => TruncateAsync(log, 20));
 
         // Before deleting the older segments, the log began a new one whose header records the start.
-        Assert.InRange(disk.Paths.Count, 2, before - 2);
-        string newest = disk.Paths[^1];
+        Assert.InRange(disk.Segments().Count, 2, before - 2);
+        string newest = disk.Segments()[^1];
         byte[] damaged = disk.Get(newest);
         Array.Clear(damaged, BitConverter.ToInt32(damaged, 12), damaged.Length - BitConverter.ToInt32(damaged, 12));
         disk.Put(newest, damaged);
@@ -48,9 +48,9 @@ public sealed class WriteAheadLogTruncationTests
     [Fact]
     public async Task Segments_that_no_durable_start_covers_are_kept()
     {
-        int before = (await FilledAsync()).Paths.Count;
+        int before = (await FilledAsync()).Segments().Count;
         MemoryDisk disk = await FilledAsync(log => TruncateAsync(log, 30));
-        Assert.Equal(before, disk.Paths.Count);
+        Assert.Equal(before, disk.Segments().Count);
     }
 
     [Theory]
@@ -64,15 +64,15 @@ public sealed class WriteAheadLogTruncationTests
         TaskCompletionSource gate = disk.FlushGate = MemoryDisk.NewSignal();
         Task append = log.AppendAsync(LogSample.Entry(31));
         await disk.FlushEntered.Task;
-        int segments = disk.Paths.Count;
+        int segments = disk.Segments().Count;
         Task truncation = TruncateAsync(log, 20);
         Task overwrite = log.AppendAsync(LogSample.Entry(25, 2));
         Assert.False(truncation.IsCompleted);
-        Assert.Equal(segments, disk.Paths.Count);
+        Assert.Equal(segments, disk.Segments().Count);
         await AssertEndsAtAsync(disk.LosePower(() => false), 30);
         gate.SetResult();
         await Task.WhenAll([append, truncation, overwrite]);
-        Assert.True(disk.Paths.Count < segments);
+        Assert.True(disk.Segments().Count < segments);
         await AssertEndsAtAsync(disk.LosePower(() => false), 25);
 
         async Task AssertEndsAtAsync(MemoryDisk left, ulong last)
@@ -88,7 +88,7 @@ public sealed class WriteAheadLogTruncationTests
     {
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(100, 2))), log => TruncateAsync(log, 100));
-        Assert.Single(disk.Paths);
+        Assert.Single(disk.Segments());
         await using OpenedLog again = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments);
         Assert.Equal(new LogPosition(100, 2), again.Recovered.Start);
         Assert.Empty(again.Recovered.Entries);
@@ -103,10 +103,10 @@ public sealed class WriteAheadLogTruncationTests
         for (ulong index = 1; index < 30; index++)
         {
             await using OpenedLog log = await OpenedLog.OpenAsync(disk.Copy(), LogSample.SmallSegments);
-            int before = ((MemoryDisk)log.Platform.Disk).Paths.Count;
+            int before = ((MemoryDisk)log.Platform.Disk).Segments().Count;
             await log.AppendAsync(LogSample.Batch(null, new LogPosition(index, 1)));
             await TruncateAsync(log, index);
-            covered += (ulong)(before - ((MemoryDisk)log.Platform.Disk).Paths.Count);
+            covered += (ulong)(before - ((MemoryDisk)log.Platform.Disk).Segments().Count);
             await using OpenedLog again = await OpenedLog.OpenAsync(((MemoryDisk)log.Platform.Disk).Copy(), LogSample.SmallSegments);
             Assert.Equal(
                 LogSample.Entries(index + 1, 30).Select(entry => entry.Index), again.Recovered.Entries.Select(entry => entry.Index));
@@ -122,7 +122,7 @@ public sealed class WriteAheadLogTruncationTests
             log => log.AppendAsync(LogSample.Entries(2, 12, 2)),
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(12, 2))),
             log => TruncateAsync(log, 12));
-        Assert.InRange(disk.Paths.Count, 1, 2);
+        Assert.InRange(disk.Segments().Count, 1, 2);
         await using OpenedLog again = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments);
         Assert.Equal(new LogPosition(12, 2), again.Recovered.Start);
     }

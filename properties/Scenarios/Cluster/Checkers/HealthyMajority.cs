@@ -40,9 +40,10 @@ internal sealed class HealthyMajority
     /// <summary>A late change of the membership may take the quorum away, and a slow leader gives its followers no reason to vote.</summary>
     public bool MustProgress => HasQuorum && !(_outage is { MayKeepLeader: true } && Leader is { } leader && _faulty.Contains(leader));
 
-    /// <summary>The members that must catch up. One with a new disk or an unknown address needs the operator first.</summary>
+    /// <summary>The members that must catch up. One with a new or damaged disk, or an unknown address needs the operator first.</summary>
     public IEnumerable<ClusterNode> Members => _cluster.Members.Except(_faulty)
-        .Where(node => node is { LostFolder: 0, HasUnreportedMove: false } && !IsCutFromWorkingLeader(node));
+        .Where(static node => node is { LostFolder: 0, HasUnreportedMove: false, Damage.NeedsNewFolder: false })
+        .Where(node => !IsCutFromWorkingLeader(node));
 
     private bool HasQuorum => _cluster.HasMajority(node => !_faulty.Contains(node));
 

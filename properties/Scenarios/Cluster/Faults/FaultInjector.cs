@@ -31,6 +31,11 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         harness.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
         scope.Run("script", PlayAsync);
         scope.Run("maneuvers", new LogManeuvers(world, harness, plan, cluster, _faults).PlayAsync);
+        if (plan.Damage.Count > 0)
+        {
+            scope.Run("damage", new FileDamage(world, harness, plan, cluster, _faults).PlayAsync);
+        }
+
         StartTriggers();
         foreach (ClusterNode node in cluster.Nodes)
         {

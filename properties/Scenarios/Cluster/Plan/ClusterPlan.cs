@@ -151,6 +151,9 @@ public sealed record ClusterPlan
     /// <summary>The operator's changes, in order of time.</summary>
     public IReadOnlyList<PlannedChange> Changes { get; init; } = [];
 
+    /// <summary>Flipped bits in data folders, in order. They need a run without <see cref="Changes"/>.</summary>
+    public IReadOnlyList<PlannedDamage> Damage { get; init; } = [];
+
     /// <summary>Further options of nodes and clients.</summary>
     public IReadOnlyList<PlannedOption> Options { get; init; } = [];
 

@@ -24,6 +24,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private ClusterPlan AddSafetyPhase(ClusterPlan plan) =>
         draw("state-stalls", 20) == 0 ? new StarvationDraws(profile, draw).Alone(plan)
         : draw("starve.pairs", 6) == 1 ? new StarvationDraws(profile, draw).InPairs(AddOptions(plan))
+        : draw("damage", 10) == 1 ? PlannedDamage.DrawRun(plan, draw)
         : draw("divergent-logs", 12) == 1 ? DivergentLogs.Draw(plan, draw)
         : draw("slow-links", 20) == 1 ? SlowLinks.Draw(plan, draw)
         : AddUsage(AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))))));

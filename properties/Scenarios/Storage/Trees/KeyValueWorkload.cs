@@ -100,15 +100,8 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
                 return true;
             }
 
-            if (KeyValueExpectation.IsSame(expected.Certain, held))
-            {
-                return false;
-            }
-
-            // A damaged last batch of the log looks exactly like a torn write, which is truncated.
-            _ = expected.Pending.Count == 0 && expected.Past.Exists(past => KeyValueExpectation.IsSame(past, held)) ? expected.Certain
-                : expected.Find(held);
-            return true;
+            _ = expected.Find(held);
+            return false;
         }
         catch (Exception exception) when (exception is LsmCorruptException or LogCorruptException)
         {

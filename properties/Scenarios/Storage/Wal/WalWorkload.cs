@@ -1,5 +1,5 @@
 // Crash tests of the write-ahead log. After every crash, acknowledged batches must be present, any prefix of the unacknowledged ones may
-// be, and nothing else. A log that lost durable bytes must refuse to open, unless the loss looks like a torn last batch.
+// be, and nothing else. A log that has lost durable bytes since its stop must refuse to open.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -9,7 +9,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Properties.Storage.Wal;
 
 /// <summary>Runs appends, overwrites, moves of the start and truncations, several at a time.</summary>
-internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
+internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, IFileLossCheck
 {
     private const int EntriesAfterCheck = 2;
     private readonly List<Task> _appends = [];
@@ -120,34 +120,11 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         await again.StopAsync();
     }
 
-    public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
-    {
-        var expected = (WalExpectation)expectation;
-        await using var scope = new TaskScope(platform.Tasks, "rot");
-        WriteAheadLog log;
-        try
-        {
-            log = await WriteAheadLog.OpenAsync(platform, scope, plan.Options, stop);
-        }
-        catch (LogCorruptException)
-        {
-            return true;
-        }
+    public Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
+        new WalDamageCheck(platform, plan.Options, (WalExpectation)expectation).CheckFlippedBitAsync(stop);
 
-        WalModel found = WalModel.Of(log.Recovered);
-        await log.StopAsync();
-        if (found.Holds(expected.Certain))
-        {
-            return false;
-        }
-
-        // A damaged last batch looks exactly like a torn write, which is truncated.
-        return log.Recovered.BytesCut > 0 && expected.Past.Exists(found.Holds)
-            ? true
-            : throw new StorageViolationException(
-                "wal.rot-unnoticed",
-                $"the log holds\n  {found.Describe()}\nwhich it never held; it ended as\n  {expected.Certain.Describe()}");
-    }
+    public Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
+        new WalDamageCheck(platform, plan.Options, (WalExpectation)expectation).CheckWithoutAsync(path, stop);
 
     private static byte[] Payload(ulong index, int size, int salt)
     {

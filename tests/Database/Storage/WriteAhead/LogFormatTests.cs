@@ -44,7 +44,7 @@ public sealed class LogFormatTests
         {
             Assert.Equal(model.Describe(), LogModel.Of(log.Recovered).Describe());
             Assert.Equal(0, log.Recovered.BytesCut);
-            for (ulong index = 25; disk.Paths.Count == 1; index++)
+            for (ulong index = 25; disk.Segments().Count == 1; index++)
             {
                 LogBatch batch = LogSample.Batch(null, null, LogSample.Entry(index, 6, new string('y', 200)));
                 await log.AppendAsync(batch);

@@ -30,6 +30,9 @@ internal static class NodeHash
         "_inflightHead",
     ];
 
+    // This matters only after a cut of a log, which the search does not cover.
+    private static readonly string[] OfCutLogs = ["_ledTerm"];
+
     // A node resets these when it takes the role that reads them. FormerLeaders checks that for the fields of leaders.
     private static readonly string[] OfLeaders = ["_progress", "_termStartIndex", "_uncommittedBytes", "_reads"];
     private static readonly string[] OfCandidates = ["_votes"];
@@ -117,7 +120,7 @@ internal static class NodeHash
         Expression hash = owner.Type.Name != "FollowerProgress" ? Constant(1UL) : Call(
             typeof(NodeHash), nameof(OfRing), null, Field(owner, "_inflight"), Field(owner, "_inflightHead"),
             Property(owner, "InflightCount"));
-        foreach (FieldInfo field in owner.Type.GetFields(Instance).ExceptBy([.. Timers, .. Passive], static field => field.Name))
+        foreach (FieldInfo field in owner.Type.GetFields(Instance).ExceptBy([.. Timers, .. Passive, .. OfCutLogs], static field => field.Name))
         {
             Expression part = Condition(Matters(owner, field), OfValue(Field(owner, field)), Constant(0UL));
             hash = Call(typeof(StateHash), nameof(Append), null, hash, part);

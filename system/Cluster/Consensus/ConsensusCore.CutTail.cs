@@ -1,0 +1,56 @@
+// A node whose log was cut after a crash cannot know whether the bad tail was a torn write, or acknowledged entries that were damaged
+// later (see TailCut). It has lost at most commands: its term, its vote, its memberships and the first entry of each term are intact.
+//
+//   - It begins a new term, because the leader of the old one may remember acknowledgements that are no longer true.
+//   - Until it holds an entry of a later term than the cut, it cannot tell whether a candidate lacks a committed entry. Its vote is then
+//     "uncertain", and counts only in a unanimous election. Unless a majority is damaged, some voter still holds each committed entry, and
+//     refuses a candidate without it. So a cluster recovers by itself even if a power loss tears the logs of all nodes.
+//
+// docs/database/consensus.md has the argument.
+
+using SimGraph.Storage.Log;
+
+namespace SimGraph.Cluster.Consensus;
+
+public sealed partial class ConsensusCore
+{
+    private ulong _cutTerm;
+    private ulong _termBegunAfterCut;
+
+    // The last term that this process has led. A leader holds every entry of its term that is committed.
+    private ulong _ledTerm;
+
+    /// <summary>The term whose last entries this node may have acknowledged and lost; 0 if there is none.</summary>
+    public ulong UncertainTerm => _cutTerm >= _log.Last.Term ? _cutTerm : 0;
+
+    private void RestoreCut(TailCut cut)
+    {
+        _cutTerm = cut.Term;
+        if (cut.IsAfterState && Term > 0)
+        {
+            _probes.Reachable("raft.term-begun-after-cut");
+            _hard = new HardState(Term + 1, null);
+            _termBegunAfterCut = Term;
+        }
+    }
+
+    /// <summary>Whether a voter with this <see cref="UncertainTerm"/> may have lost a committed entry that this candidate lacks.</summary>
+    private bool IsUncertain(ulong voterTerm) => voterTerm > _ledTerm && voterTerm >= _log.Last.Term;
+
+    /// <summary>
+    /// A leader whose term ends only because of a follower's cut campaigns at once, as in a transfer to itself. Otherwise each torn write
+    /// of a follower would stop the cluster for an election timeout.
+    /// </summary>
+    private bool TryRenewLeadership(ConsensusMessage response)
+    {
+        bool isAskedToRenew = response.Transfer && response.Term == Term + 1;
+        if (!isAskedToRenew || Role != ConsensusRole.Leader)
+        {
+            return false;
+        }
+
+        BecomeFollower(Term);
+        BeginElection(transfer: true);
+        return true;
+    }
+}

@@ -1,0 +1,59 @@
+// The file that holds the log's DurableMark. It is separate from the segments, so that one bad block or a truncated segment cannot destroy
+// both a record and the proof that the record was durable. Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage"
+// (FAST 2018).
+//
+// The mark fits into one sector, and is overwritten in place. It may lag behind the log, but is never ahead of it.
+
+using SimGraph.Runtime.Disk;
+
+namespace SimGraph.Storage.Log;
+
+/// <summary>Reads and writes <c>wal.mark</c>. One caller at a time.</summary>
+internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
+{
+    public const string Name = "wal.mark";
+    private IFile? _file;
+
+    public string Path { get; } = DiskPath.Join(directory, Name);
+
+    /// <summary>The mark that was read or written last; the default if the file is missing or damaged.</summary>
+    public DurableMark Mark { get; private set; }
+
+    /// <summary>Whether <see cref="ReadAsync"/> has found bytes that are not a mark.</summary>
+    public bool WasDamaged { get; private set; }
+
+    /// <summary>Reads the file, which must exist.</summary>
+    public async Task ReadAsync(CancellationToken cancellationToken)
+    {
+        _file = await disk.OpenAsync(Path, FileOpenMode.Existing, cancellationToken);
+        byte[] bytes = new byte[DurableMark.Bytes];
+        int count = await _file.ReadAsync(0, bytes, cancellationToken);
+        DurableMark? mark = DurableMark.TryDecode(bytes.AsSpan(0, count), Path);
+        Mark = mark ?? default;
+        WasDamaged = mark is null && count > 0;
+    }
+
+    /// <summary>Makes the mark durable, and creates the file if necessary.</summary>
+    public async Task WriteAsync(DurableMark mark, CancellationToken cancellationToken)
+    {
+        // The file gets content only once its name is durable. So an empty file may remain from a failed flush of the folder, which no
+        // later flush repairs.
+        if (_file is { Length: 0 })
+        {
+            await _file.DisposeAsync();
+            _file = null;
+            await disk.DeleteAsync(Path, cancellationToken);
+        }
+
+        if (_file is null)
+        {
+            _file = await disk.OpenAsync(Path, FileOpenMode.CreateNew, cancellationToken);
+            await disk.FlushDirectoryAsync(directory, cancellationToken);
+        }
+
+        await _file.WriteDurablyAsync(0, mark.Encode(), cancellationToken);
+        Mark = mark;
+    }
+
+    public ValueTask DisposeAsync() => _file?.DisposeAsync() ?? ValueTask.CompletedTask;
+}
