@@ -42,6 +42,10 @@ public sealed class ConsensusScenarioTests
     [Fact]
     public void A_late_message_is_not_credited_to_a_replacement_folder() => A_scenario_matches_its_recording("folders_late_message");
 
+    /// <summary>A planted defect refers to this test too.</summary>
+    [Fact]
+    public void A_learner_forgets_a_silent_leader() => A_scenario_matches_its_recording("learner_loses_leader");
+
     /// <summary>Blocks are separated by empty lines. Lines that begin with # are comments and are preserved.</summary>
     private static string Replay(string recorded)
     {
